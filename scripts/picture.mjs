@@ -16,14 +16,14 @@ await main(async (args) => {
   keepOutputClean();
   await installPackages();
   const { readPicture } = await import("../www/package/cli/picture.js");
-  const { gifOf, here, momentOf, openRun, pngOf, sourceOf, svgOf } = await import("./picture/stills.mjs");
+  const { gifOf, here, openRun, pngOf, sourceOf, svgOf } = await import("./picture/stills.mjs");
   const { run, file, where, appearance } = readPicture(args);
   await buildEngines(["engine"]);
 
   const opened = await openRun(sourceOf(run));
   if (file.endsWith(".gif")) return writeFileSync(here(file), await gifOf(opened, appearance));
 
-  const svg = svgOf(momentOf(opened, where), appearance);
+  const svg = await svgOf(opened, where, appearance);
   if (!file) process.stdout.write(svg);
   else writeFileSync(here(file), file.endsWith(".png") ? await pngOf(svg) : svg);
 });

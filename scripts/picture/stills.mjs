@@ -2,13 +2,12 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { animationOf, momentOf } from "../../www/package/cli/picture.js";
+import { animationOf, pictureOf } from "../../www/package/cli/picture.js";
 import { FACES, fileOf, Rasteriser } from "../../www/package/cli/raster.js";
-import { STORY } from "../../www/views/stage/presets.js";
 import { loadEngine } from "../build/engine.mjs";
 import { at, UserError } from "../tools.mjs";
 
-export { momentOf, svgOf } from "../../www/package/cli/picture.js";
+export { momentOf } from "../../www/package/cli/picture.js";
 
 const FONTS = at("node_modules", "@expo-google-fonts", "inter");
 
@@ -39,14 +38,6 @@ export function sourceOf(what) {
 }
 
 /**
- * Returns a moment of one of the course's stories, which name their messages in everyday words.
- * @param {Parameters<typeof momentOf>} args
- */
-export function lessonMomentOf(...args) {
-  return { ...momentOf(...args), preset: STORY };
-}
-
-/**
  * Opens a scenario. The engine must have been built.
  * @param {{ text: string } | { link: string }} source
  * @returns {Promise<import("../../www/engine/types").Run>}
@@ -58,6 +49,17 @@ export async function openRun(source) {
   } catch (error) {
     throw new UserError(error.message ?? String(error));
   }
+}
+
+/**
+ * Renders a step or a moment of a run as SVG.
+ * @param {import("../../www/engine/types").Run} run
+ * @param {string | undefined} where
+ * @param {import("../../www/views/pictures/story.js").Appearance} appearance
+ */
+export async function svgOf(run, where, appearance) {
+  const { Run } = await loadEngine();
+  return pictureOf(Run, run, where, appearance);
 }
 
 /**

@@ -4,10 +4,16 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { DirectEngine } from "../../www/engine/direct.js";
 import { escaped } from "../../www/ui/escape.js";
+import { pictureFile } from "../../www/views/pictures/markup.js";
+import { cardsOf } from "../../www/views/pictures/story.js";
+import { storyMoments } from "../../www/views/pictures/story-moments.js";
 import { stepsOf } from "../../www/views/player/story/story.js";
+import { STORY } from "../../www/views/stage/presets.js";
 import { course, hour, moved, readingHtml } from "../build/course.mjs";
-import { lessonMomentOf, openRun, svgOf } from "../picture/stills.mjs";
+import { loadEngine } from "../build/engine.mjs";
+import { momentOf, openRun } from "../picture/stills.mjs";
 import { at, readText } from "../tools.mjs";
 import { page, previewOf } from "./pages.mjs";
 
@@ -64,18 +70,19 @@ async function writeLesson({ key, title, name, chapter }, next, site) {
   const steps = stepsOf(run.info());
   const folder = path.join(site.out, FOLDER, key);
   mkdirSync(folder, { recursive: true });
+
+  const { Run } = await loadEngine();
+  const moments = await storyMoments(new DirectEngine(Run, run));
+  const pictures = cardsOf(moments, { width: WIDTH, preset: STORY, isBare: true });
   let first = title;
   const items = steps.map((step, n) => {
-    const moment = lessonMomentOf(run, String(n + 1));
-    writeFileSync(
-      path.join(folder, `${n + 1}.svg`),
-      svgOf(moment, { width: WIDTH, parts: ["stage", "logs"] }),
-    );
+    const { moment } = moments[n];
+    writeFileSync(path.join(folder, `${n + 1}.svg`), pictureFile(pictures[n]));
     if (n === 0) first = stepText(step, moment.frame);
     return itemOf(step, moment.frame, `${key}/${n + 1}.svg`);
   });
   const asked = steps.findIndex(({ kind }) => kind === "ask");
-  const previewMoment = lessonMomentOf(
+  const previewMoment = momentOf(
     run,
     steps.length ? String((asked < 0 ? steps.length >> 1 : asked) + 1) : undefined,
   );

@@ -5,12 +5,16 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { colourRules, sizeRules } from "../../www/ui/colour.js";
 import { escaped } from "../../www/ui/escape.js";
+import { bandShapes } from "../../www/views/pictures/band.js";
+import { pictureFile } from "../../www/views/pictures/markup.js";
+import { stageShapes } from "../../www/views/pictures/stage.js";
+import { placed, sheet } from "../../www/views/pictures/still.js";
 import { firstStoryFile } from "../build/course.mjs";
 import { metaPolicy } from "../build/csp.mjs";
 import { BUILT_FONT, FONT_FOLDER, fontPreload } from "../build/font.mjs";
 import { headerOf } from "../build/header.mjs";
 import { SECTION_PAGES } from "../build/landing-pages.mjs";
-import { lessonMomentOf, openRun, pngOf, svgOf } from "../picture/stills.mjs";
+import { momentOf, openRun, pngOf } from "../picture/stills.mjs";
 import { at } from "../tools.mjs";
 
 /** @import { Site } from "./make.mjs" */
@@ -106,17 +110,17 @@ ${body}
 }
 
 /**
- * Draws a link preview image, with a headline above the servers.
+ * Draws a link preview image, with a headline below the servers. Unlike a card, it has a fixed size.
  * @param {import("../../www/views/pictures/still.js").PictureInput} moment
  * @param {string} claim the headline
  */
-export function previewOf({ frame, info }, claim) {
-  const caption = { ...frame.caption, text: claim };
-  const moment = {
-    frame: { ...frame, caption, pause: null, off: [] },
-    info: { ...info, title: NAME, synthetic: "" },
-  };
-  return pngOf(svgOf(moment, { ...PREVIEW, colours: "light", parts: ["caption", "stage"] }));
+export function previewOf(moment, claim) {
+  const { width, height } = PREVIEW;
+  const band = bandShapes({ caption: claim, notes: [{ text: NAME, colour: "dim" }], moment }, width);
+  const stage = stageShapes(moment, width, height - band.height, false);
+
+  const shapes = [...stage.shapes, placed("band", 0, stage.height, band.shapes)];
+  return pngOf(pictureFile(sheet(width, height, claim, shapes, "light")));
 }
 
 /**
@@ -140,7 +144,7 @@ export function writeStyles({ out }) {
  * @param {Site} site
  */
 export async function describeAppPages(site) {
-  const moment = lessonMomentOf(await openRun({ text: readFileSync(firstStoryFile(), "utf8") }), "2");
+  const moment = momentOf(await openRun({ text: readFileSync(firstStoryFile(), "utf8") }), "2");
   const picture = "preview.png";
   writeFileSync(
     path.join(site.out, picture),

@@ -43,7 +43,7 @@ const RUST_COMMANDS = [
 const loadDrawing = () => import("./cli/picture.js");
 
 async function picture(args) {
-  const { animationOf, momentOf, readPicture, svgOf } = await loadDrawing();
+  const { animationOf, pictureOf, readPicture } = await loadDrawing();
   const { run: what, file, where, appearance } = readPicture(args);
   const { Run } = await loadEngine();
   const run = /#|:\/\//.test(what) ? Run.fromLink(what) : await open(what);
@@ -54,7 +54,7 @@ async function picture(args) {
     return 0;
   }
 
-  const svg = svgOf(momentOf(run, where), appearance);
+  const svg = await pictureOf(Run, run, where, appearance);
   if (file) writeFileSync(file, file.endsWith(".png") ? (await loadRasteriser()).png(svg) : svg);
   else process.stdout.write(svg);
   return 0;

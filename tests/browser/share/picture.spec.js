@@ -34,14 +34,15 @@ test("Share still offers the link if the picture can't be drawn", async ({ page 
   await open(page, LESSON);
   await page.evaluate(() => {
     const { engine } = document.querySelector("consensus-app");
-    const { do: ask } = engine;
-    engine.do = (name, ...given) =>
-      name === "window" ? Promise.reject(new Error("no lanes")) : ask.call(engine, name, ...given);
+    const { all } = engine;
+    engine.all = (calls) =>
+      calls[0]?.[0] === "window" ? Promise.reject(new Error("no messages")) : all.call(engine, calls);
   });
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByLabel("Opens at this moment", { exact: true })).toHaveValue(
     new RegExp(`${LESSON}$`),
   );
+  await page.getByRole("checkbox", { name: "Messages" }).check();
   await page.getByRole("button", { name: "Save picture" }).click();
   await expect(page.getByText("This moment can't be drawn as a picture.")).toBeVisible();
 });

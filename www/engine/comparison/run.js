@@ -13,7 +13,7 @@ import { checkAnswer } from "../bindings/arguments.js";
 
 /** The length of one step, in microseconds or events. */
 const STEP = { time: 5_000, steps: 1 };
-/** How much of the timeline before the playhead is sent with each frame. The picture never shows more. */
+/** How much of the timeline before the playhead is sent with each frame. */
 const STRETCH = { time: 1_500_000, steps: 30 };
 /**
  * The width in pixels at which full timelines are requested. It is large so that no messages are collapsed.

@@ -8,7 +8,9 @@ import { seatsFor } from "../../engine/seats.js";
 import { storyGif } from "../../playground/share/animation.js";
 import { Draft } from "../../playground/share/story/draft.js";
 import { pictureFile } from "../../views/pictures/markup.js";
-import { still, stretchBefore } from "../../views/pictures/still.js";
+import { momentPicture } from "../../views/pictures/moment.js";
+import { stepPicture } from "../../views/pictures/story.js";
+import { storyMoments } from "../../views/pictures/story-moments.js";
 import { hasHeadline } from "../../views/player/headline.js";
 import { Losses, positionsToReplay, RECENT_EVENTS } from "../../views/player/losses.js";
 import { lineOfStep, stepsOf } from "../../views/player/story/story.js";
@@ -16,6 +18,8 @@ import { UserError } from "./user-error.js";
 
 /** @import { Run, RunConstructor } from "../../engine/types" */
 
+/** Matches an `--at` that names a step of the story. */
+const STEP = /^\d+$/;
 const UNITS = { us: 1, ms: 1_000, s: 1_000_000 };
 /** Stops the search for the end of a script that never finishes. */
 const MAX_MOMENTS = 100_000;
@@ -79,8 +83,7 @@ export function momentOf(run, where) {
   info.byHand ||= isManualText(text);
   info.seats = seatsFor(frame, info, text);
 
-  const window = run.window(...stretchBefore(frame, info));
-  if (!hasHeadline({ frame, info })) return { frame, info, window };
+  if (!hasHeadline({ frame, info })) return { frame, info };
 
   const feed = run.feed(frame.position, RECENT_EVENTS);
   const losses = new Losses();
@@ -91,7 +94,8 @@ export function momentOf(run, where) {
 
   if (run.frame().at < frame.at) run.seekTime(frame.at);
 
-  return { frame, info, window, headline: feed.headline, losses: losses.recent(frame, window.actions) };
+  const { actions } = run.window(0, frame.position, 1, "steps");
+  return { frame, info, headline: feed.headline, losses: losses.recent(frame, actions) };
 }
 
 /**
@@ -106,7 +110,7 @@ function goTo(run, where) {
   if (time) return run.seekTime(Math.round(Number(time) * UNITS[unit]));
   if (where === undefined) return info.openAt ? undefined : toEnd(run);
 
-  const step = /^\d+$/.test(where) && steps[Number(where) - 1];
+  const step = STEP.test(where) && steps[Number(where) - 1];
   if (!step)
     throw new UserError(
       `--at ${where}: expected a time such as 1.2s, or a step of the story (there are ${steps.length})`,
@@ -127,9 +131,19 @@ function toEnd(run) {
   }
 }
 
-/** @param {Parameters<typeof still>} args */
-export function svgOf(...args) {
-  return pictureFile(still(...args));
+/**
+ * Returns the SVG file that the Share dialog would save for a step of the story, or for any other moment.
+ * @param {RunConstructor} maker
+ * @param {Run} run
+ * @param {string | undefined} where as for `momentOf`
+ * @param {import("../../views/pictures/story.js").Appearance} appearance
+ */
+export async function pictureOf(maker, run, where, appearance) {
+  if (!STEP.test(where ?? "")) return pictureFile(momentPicture(momentOf(run, where), appearance));
+
+  goTo(run, where); // rejects a step that the story doesn't have
+  const steps = await storyMoments(new DirectEngine(maker, run));
+  return pictureFile(stepPicture(steps, Number(where) - 1, appearance));
 }
 
 /**

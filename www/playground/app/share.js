@@ -9,10 +9,11 @@ import { html } from "../../ui/element.js";
 import { track } from "../../ui/pending.js";
 import { courseAt, playgroundAt } from "../../ui/urls.js";
 import { pictureFile } from "../../views/pictures/markup.js";
-import { partsFor, still, stretchBefore } from "../../views/pictures/still.js";
+import { momentPicture } from "../../views/pictures/moment.js";
 import { detailsOf } from "../../views/player/headline.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
+import { sequenceOf } from "../../views/timeline/sequence.js";
 import { Draft } from "../share/story/draft.js";
 import { isPlainStory, renamed } from "../share/story/script.js";
 import { titleOf } from "../share/story/title.js";
@@ -20,7 +21,7 @@ import { FORMS, transcript } from "../share/transcript/transcript.js";
 import { drafts, hasAuthoredCaptions } from "./authored-story.js";
 import { linkTo, phoneLink, SAME } from "./phone-link.js";
 
-/** @import { Caption, Frame, Headline, Info } from "../../engine/types" */
+/** @import { Frame, Headline, Info } from "../../engine/types" */
 /** @import { Shareable, SharedRun } from "../share/sharing.js" */
 /** @import { StorySource } from "../share/story/shared-story.js" */
 /** @import { Appearance } from "../../views/pictures/story.js" */
@@ -212,8 +213,7 @@ async function singleRun(page, address, whole, title, sentence = "", labels = pa
 
   return {
     /** @param {Appearance} appearance */
-    picture: (appearance) =>
-      pictureOf(page, { title, labels }, caption, headline, appearance).catch(() => ""),
+    picture: (appearance) => pictureOf(page, labels, caption, headline, appearance).catch(() => ""),
     write: (/** @type {string} */ form) => transcript((calls) => page.engine.all(calls), form, words),
     forms: Object.keys(FORMS),
   };
@@ -229,24 +229,24 @@ async function headlineOnScreen({ root, engine, player: { frame } }) {
 }
 
 /**
- * Renders the current moment as an SVG file, with the user's title and caption.
+ * Renders the current moment as an SVG file, with the user's caption and names for the servers.
  * @param {Page} page
- * @param {Pick<Info, "title" | "labels">} naming
+ * @param {Info["labels"]} labels
  * @param {string} sentence
  * @param {Headline | null} headline replaces the caption
  * @param {Appearance} appearance
  */
-async function pictureOf({ player, engine, stage }, naming, sentence, headline, appearance) {
+async function pictureOf({ player, engine, stage }, labels, sentence, headline, appearance) {
   const { frame, info } = player;
   if (!frame || !info) return "";
 
-  const window = await engine.do("window", ...stretchBefore(frame, info));
-  const caption = sentence ? /** @type {Caption} */ ({ ...frame.caption, text: sentence }) : frame.caption;
   const losses = player.losses.recent(frame, player.window?.actions);
-  const moment = { frame: { ...frame, caption }, info: { ...info, ...naming }, window, losses };
+  const moment = { frame, info: { ...info, labels }, headline, losses };
 
-  const shown = { colours: appearance.colours, parts: partsFor(appearance) };
-  return pictureFile(still({ ...moment, headline, preset: stage()?.preset }, shown));
+  const stop = { position: frame.position, caption: sentence };
+  const sequence = appearance.messages ? await sequenceOf(engine, [stop]) : null;
+  const complete = { ...appearance, preset: stage()?.preset, sequence, restoredSequence: sequence };
+  return pictureFile(momentPicture(moment, complete, sentence));
 }
 
 /**

@@ -78,7 +78,10 @@ export class FigurePicture {
     if (!player.info || !hasPicture(shown.parts)) return {};
 
     const { servers, logs } = this.needsOf(shown.parts, player.info);
-    return { servers, logs, messages: shown.parts.has("messages"), sequence: this.sequence };
+    /** @type {import("./diagram.js").SequenceDiagram | null} */
+    const diagram = this.figure.renderRoot.querySelector("playground-sequence");
+    const sequence = (player.frame?.onStory && this.sequence) || diagram?.recent?.sequence;
+    return { servers, logs, messages: shown.parts.has("messages"), sequence };
   }
 
   /** True if the picture is resting at a step, where it leaves out what the step isn't about. */

@@ -1,20 +1,15 @@
-// Renders a static image of a side-by-side comparison: the caption, and a column for each protocol at the
-// same time.
+// Renders a static image of a side-by-side comparison: a column for each protocol at the same time, above the caption.
 
-import { formatTime } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
-import { commandStates } from "../player/commands.js";
+import { BAND_PADDING, bandShapes } from "./band.js";
 import { logShapes } from "./logs.js";
 import { stageShapes } from "./stage.js";
-import { EDGE, heading, laneShapes, placed, sheet } from "./still.js";
+import { EDGE, placed, sheet } from "./still.js";
 import { paragraph, TEXT } from "./words.js";
 
-/** @import { Frame, TimelineWindow } from "../../engine/types" */
 /** @import { Shape } from "../stage/scene.js" */
 /** @import { Colours } from "./paint.js" */
 /** @import { PictureInput } from "./still.js" */
-
-/** @typedef {PictureInput & { name: string }} Side one protocol's moment */
 
 /** Dimensions in pixels. */
 const COLUMN = 380;
@@ -27,69 +22,34 @@ const STAGE = 290;
  * @param {Colours} [colours]
  * @returns {Shape} an `svg`
  */
-export function comparisonStill({ frame, info, window }, text, colours = "auto") {
-  const { title } = info;
-  const { at, sides: frames = [] } = frame;
-  const sides = (info.comparison?.sides ?? []).map(({ name }, n) => {
-    const sideInfo = info.sides?.[n] ?? info;
-    const timeline = window?.sides?.[n];
-    return { name, info: sideInfo, frame: frames[n], window: timeline && upTo(timeline, at) };
-  });
-
-  const width = sides.length * COLUMN;
-  const head = heading(info, formatTime(at), width, commandStates(frame), [[text, "ink"]]);
-  const top = head.height;
-
-  const columns = sides.map((side) => columnOf(side));
-  // The logs start at the same height in every column, and so do the lanes.
-  const logs = Math.max(...columns.map((column) => column.logs.height));
-  const lanes = Math.max(...columns.map((column) => column.lanes.height));
-  const shapes = columns.map(({ name, stage, ...below }, n) =>
-    placed(name, n * COLUMN, top, [
-      ...paragraph(name, EDGE, 0, { size: TEXT, width: COLUMN, colour: "ink", bold: true }).shapes,
-      placed("stage", 0, NAME, stage.shapes),
-      placed("logs", EDGE, NAME + STAGE + 6, below.logs.shapes),
-      placed("lanes", EDGE, NAME + STAGE + logs + 18, below.lanes.shapes),
-    ]),
+export function comparisonStill({ frame, info }, text, colours = "auto") {
+  const { sides: frames = [] } = frame;
+  const columns = (info.comparison?.sides ?? []).map(({ name }, n) =>
+    columnOf(name, { frame: frames[n], info: info.sides?.[n] ?? info, isQuiet: true }),
   );
+  const width = columns.length * COLUMN;
+  const bottom = Math.max(...columns.map(({ height }) => height)) + 2 * BAND_PADDING;
 
-  const height = top + NAME + STAGE + logs + lanes + 30;
-  return sheet(width, height, withNames(`${title}: ${text}`, info), [...head.shapes, ...shapes], colours);
+  const caption = withNames(text, info);
+  const band = bandShapes({ caption, moment: { frame, info } }, width);
+  const shapes = [
+    ...columns.map((column, n) => placed(`side ${n}`, n * COLUMN, BAND_PADDING, column.shapes)),
+    placed("band", 0, bottom, band.shapes),
+  ];
+  return sheet(width, bottom + band.height, caption, shapes, colours);
 }
 
 /**
- * Returns a timeline as it looked at time `seen`, without the outcomes that clients learn later.
- * @param {TimelineWindow} window
- * @param {number} seen
- * @returns {TimelineWindow}
+ * @param {string} name
+ * @param {PictureInput} side one protocol's moment
  */
-export function upTo(window, seen) {
-  const isLate = (/** @type {number | null} */ to) => to !== null && to > seen;
-  const ops = window.ops.map((op) =>
-    isLate(op.to) ? { ...op, outcome: /** @type {const} */ ("pending") } : op,
-  );
-  return { ...window, ops };
-}
-
-/**
- * Removes the clients to make room on the small stage. The lanes already show what they do.
- * @param {Frame} frame
- * @returns {Frame}
- */
-function withoutClients(frame) {
-  const servers = new Set(frame.nodes.map(({ name }) => name));
-  const messages = frame.messages.filter(({ from, to }) => servers.has(from) && servers.has(to));
-  return { ...frame, clients: [], messages };
-}
-
-/** @param {Side} side */
-function columnOf(side) {
-  const width = COLUMN - 2 * EDGE;
-  const logs = logShapes(side, width);
-  return {
-    name: side.name,
-    stage: stageShapes({ ...side, frame: withoutClients(side.frame) }, COLUMN, STAGE, logs.height > 0),
-    logs,
-    lanes: laneShapes(side, width),
-  };
+function columnOf(name, side) {
+  const logs = logShapes(side, COLUMN - 2 * EDGE);
+  const logsTop = NAME + STAGE + 6;
+  const shapes = [
+    ...paragraph(name, EDGE, 0, { size: TEXT, width: COLUMN, colour: "ink", bold: true }).shapes,
+    placed("stage", 0, NAME, stageShapes(side, COLUMN, STAGE, logs.height > 0).shapes),
+    placed("logs", EDGE, logsTop, logs.shapes),
+  ];
+  return { shapes, height: logsTop + logs.height };
 }

@@ -3,7 +3,7 @@
 import { entryClasses } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
-import { mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "../log-grid/mentions.js";
+import { mentionsInLooks, mentionsInText, merged } from "../log-grid/mentions.js";
 import { commitName, gridOf } from "../log-grid/model.js";
 import { NOTE_GAP } from "../log-grid/removed.js";
 import { CELL_GAP, markWidth, namesWidth, paddedWidth, STRIPE, sum } from "../log-grid/widths.js";
@@ -38,21 +38,20 @@ const LOOKED_AT = { fill: "none", stroke: "var(--ink)", "stroke-width": 2 };
 const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke-dasharray": "4 3" };
 
 /**
- * @param {Pick<PictureInput, "frame" | "info" | "losses" | "headline">} moment
+ * @param {Pick<PictureInput, "frame" | "info" | "losses">} moment
  * @param {number} width
  * @param {{ pitch?: number, showsEmpty?: boolean } & Pick<Input, "longest" | "reserve" | "mentions">} [options] the
  *   distance between rows, whether to draw logs that have no entries yet, and what a story needs
  * @returns {{ shapes: Shape[], height: number }}
  */
-export function logShapes({ frame, info, losses = new Map(), headline }, width, options = {}) {
+export function logShapes({ frame, info, losses = new Map() }, width, options = {}) {
   const { pitch = ROW, showsEmpty = false, reserve } = options;
   const longest = options.longest ?? (info.story.length > 0 ? frame.log.last : undefined);
   const isEmpty = frame.nodes.every(({ cells }) => cells.length === 0);
   if (isEmpty && !showsEmpty) return { shapes: [], height: 0 };
 
   const caption = frame.caption?.authored ? frame.caption.text : "";
-  const named = headline ? mentionsInHeadline(headline) : mentionsInText(caption);
-  const mentions = merged(options.mentions ?? named, mentionsInLooks(frame));
+  const mentions = merged(options.mentions ?? mentionsInText(caption), mentionsInLooks(frame));
   // A picture only has the entries in the frame.
   mentions.indexes = mentions.indexes.filter((index) => index >= frame.log.from);
 

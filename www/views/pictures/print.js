@@ -6,7 +6,7 @@ import { hasHeadline } from "../player/headline.js";
 import { stepsOf } from "../player/story/story.js";
 import { draw } from "../stage/svg.js";
 import { comparisonStill } from "./comparison.js";
-import { partsFor, still } from "./still.js";
+import { momentPicture } from "./moment.js";
 import { cardsOf } from "./story.js";
 import { captionOf } from "./story-moments.js";
 
@@ -73,10 +73,11 @@ function pictureOf({ player, stage, cover, appearance }) {
 
   const headline = hasHeadline({ frame, info }) ? FeedSource.of(player).headline : null;
   const losses = player.losses.recent(frame, window?.actions);
-  const moment = { frame, info, headline, losses, preset: stage?.preset, ...(window && { window }) };
+  const moment = { frame, info, headline, losses };
 
   try {
-    if (!frame.sides) return still(moment, { colours: "light", parts: partsFor(appearance) });
+    if (!frame.sides)
+      return momentPicture(moment, { ...appearance, colours: "light", preset: stage?.preset });
     return comparisonStill(moment, frame.pause?.text || (frame.caption?.text ?? ""), "light");
   } catch {
     return null;

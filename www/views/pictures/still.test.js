@@ -6,11 +6,10 @@ import { contrast, PALETTE } from "../../ui/colour.js";
 import { entryShape } from "../stage/entry-shape.js";
 import { stageStyles } from "../stage/stage-styles.js";
 import { rulesOf, styled } from "./cascade.js";
-import { comparisonStill } from "./comparison.js";
 import { pictureFile } from "./markup.js";
+import { momentPicture } from "./moment.js";
 import { colourOf, painted } from "./paint.js";
 import { asOnStage } from "./stage.js";
-import { still, stretchBefore } from "./still.js";
 import { paragraph, wrapped } from "./words.js";
 
 function moment(ms) {
@@ -18,30 +17,28 @@ function moment(ms) {
   run.seekTime(ms * 1000);
   const frame = run.frame();
   const info = run.info();
-  return { frame, info, window: run.window(...stretchBefore(frame, info)) };
+  return { frame, info };
 }
 
 const shapesIn = (shape) => [shape, ...(shape.children ?? []).flatMap(shapesIn)];
 
 test("an image is self-contained, with no stylesheets, variables or external references", () => {
   for (const colours of ["light", "dark", "auto"]) {
-    const file = pictureFile(still(moment(1262), { colours }));
+    const file = pictureFile(momentPicture(moment(1262), { colours }));
     expect(file).not.toMatch(/var\(|color-mix|undefined|NaN|data-|aria-/);
     expect(file.match(/https?:[^"]*/g)).toEqual(["http://www.w3.org/2000/svg"]);
     expect(file).not.toContain("url(");
   }
 });
 
-test("it shows what the page shows: caption, servers with their roles, logs and lanes", () => {
-  const { frame, info, window } = moment(1262);
-  const texts = shapesIn(still({ frame, info, window })).flatMap(({ text }) => text ?? []);
+test("it shows what the page shows: caption, servers with their roles, and logs", () => {
+  const { frame, info } = moment(1262);
+  const texts = shapesIn(momentPicture({ frame, info })).flatMap(({ text }) => text ?? []);
   const all = texts.join(" ").replace(/\s+/g, " ");
   expect(all).toContain(frame.caption.text);
   for (const { name } of frame.nodes) expect(all).toContain(name);
   for (const { cells } of frame.nodes) for (const cell of cells) expect(texts).toContain(`t${cell.term}`);
   expect(texts).toContain(frame.nodes[0].state);
-  // Once in the logs and once on its lane.
-  expect(texts.filter((text) => text === "n1").length).toBeGreaterThanOrEqual(2);
 });
 
 test.each(["light", "dark"])("in the %s theme, entries are legible and links are visible", (theme) => {
@@ -69,31 +66,15 @@ test("a violation is described first and highlighted", () => {
     },
     ...{ promise: "Election Safety", says: "", reachesClient: false, faults: [], falseAnswers: [] },
   };
-  const shapes = shapesIn(still({ frame, info }));
+  const shapes = shapesIn(momentPicture({ frame, info }));
   const texts = shapes.flatMap(({ text }) => text ?? []).join(" ");
   expect(texts).toContain("Term 2 had two leaders: n1 and n4.");
   expect(texts).toContain("That breaks Election Safety.");
   expect(shapes.find(({ key }) => key === "floor").attrs.fill).toBe(PALETTE.light["red-ground"]);
 });
 
-test("the lanes don't clip their end time label", () => {
-  const { frame, info, window } = moment(1262);
-  const comparison = /** @type {any} */ ({ sides: [{ name: "One" }, { name: "Other" }] });
-  const both = {
-    frame: { ...frame, sides: [frame, frame] },
-    info: { ...info, comparison, sides: [info, info] },
-    window: { ...window, sides: [window, window] },
-  };
-  const shapes = shapesIn(comparisonStill(/** @type {any} */ (both), ""));
-  const textsIn = (one) => shapesIn(one).flatMap(({ text }) => text ?? []);
-  const lanes = shapes.filter(({ key, tag }) => key === "lanes" && tag === "svg");
-  expect(lanes.flatMap(textsIn)).not.toContain("1,262 ms");
-  // Once per side and once in the header.
-  expect(shapes.filter(({ text }) => text === "1,262 ms")).toHaveLength(3);
-});
-
 test("dark colours apply only on a dark page", () => {
-  const file = pictureFile(still(moment(400), { colours: "auto" }));
+  const file = pictureFile(momentPicture(moment(400), { colours: "auto" }));
   const [, dark] = /<style>@media \(prefers-color-scheme:dark\)\{(.*?)\}<\/style>/.exec(file) ?? [];
   expect(dark).toContain(`fill:${PALETTE.dark.ink}`);
   expect(file.replace(dark, "")).not.toContain(PALETTE.dark.ink);
@@ -102,8 +83,8 @@ test("dark colours apply only on a dark page", () => {
 
 test("any text is escaped and the file stays well-formed", () => {
   const one = moment(400);
-  one.info.title = `</title><script>alert("1")</script>&\u0007\ud800 ok`;
-  const file = pictureFile(still(one));
+  one.frame.caption.text = `</title><script>alert("1")</script>&\u0007\ud800 ok`;
+  const file = pictureFile(momentPicture(one));
   expect(file).not.toContain("<script");
   expect(file).toContain("&lt;script&gt;alert(&quot;1&quot;)&lt;/script&gt;&amp;\ufffd\ufffd ok");
 });
@@ -142,7 +123,7 @@ test("a leader's lease is drawn in the colour of its term", async () => {
   const text = "consensus 1\nprotocol raft\noption reads lease\n\nuntil leader within 2s\nrun 500ms\n";
   const there = momentOf(await openRun({ text }));
   const { name } = there.frame.nodes.find(({ lease }) => lease);
-  const stage = still(there, { colours: "light" }).children.find(({ key }) => key === "stage");
+  const stage = momentPicture(there, { colours: "light" }).children.find(({ key }) => key === "stage");
   const ring = stage.children.find(({ key }) => key === `${name} timer`);
   expect(ring.attrs.stroke).toBe(PALETTE.light.now);
 });
@@ -199,7 +180,7 @@ test("a scenario's moment is drawn deterministically without a browser", async (
   for (const _ of "12") {
     const there = momentOf(await openRun({ text }));
     expect(there.frame.nodes.filter(({ up }) => !up).length).toBe(1);
-    pictures.push(await pngOf(pictureFile(still(there))));
+    pictures.push(await pngOf(pictureFile(momentPicture(there))));
   }
   expect(pictures[0].subarray(1, 4).toString()).toBe("PNG");
   expect(pictures[0].equals(pictures[1])).toBe(true);
@@ -209,8 +190,8 @@ test("the command line strikes out a discarded write in the headline and in the 
   const run = await openRun({ text: STALE_LEADER });
   const healed = momentOf(run, `${TRUNCATED}us`);
   expect(run.frame().at).toBe(TRUNCATED);
-  for (const part of ["caption", "logs"]) {
-    const shapes = shapesIn(still(healed, { parts: [part] }));
+  for (const part of ["band", "logs"]) {
+    const shapes = shapesIn(momentPicture(healed).children.find(({ key }) => key === part));
     const struck = shapes.filter(({ attrs }) => attrs["text-decoration"] === "line-through");
     expect(struck.map(({ text }) => text).join(), part).toContain("x=2");
   }

@@ -15,6 +15,7 @@ import { sequenceOf } from "../timeline/sequence.js";
 /**
  * @typedef {object} StepMoments
  * @property {string} caption
+ * @property {{ text: string, colour: string }[]} [notes] the small print below the caption
  * @property {PictureInput} moment
  * @property {PictureInput[]} approach the moments just before it
  */

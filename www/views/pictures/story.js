@@ -1,23 +1,21 @@
 // Draws a story without a browser: each step as a card like the embedded figure, all steps as a strip, and the
 // frames of its animation.
 
-import { capital, counted } from "../../ui/format.js";
+import { counted } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
+import { mentionsInHeadline } from "../log-grid/mentions.js";
 import { logNeedsOf, pictureLayout } from "../log-grid/picture-layout.js";
 import { reserveFor } from "../log-grid/reserve.js";
 import { surveyOf } from "../log-grid/survey.js";
 import { readingTime } from "../player/captions.js";
-import { commandStates, partsOf, plainText } from "../player/commands.js";
-import { captionParts } from "../player/story/caption-parts.js";
-import { isRestored, lineText, struckState } from "../player/story/struck.js";
-import { explainViolation } from "../player/violation.js";
+import { isRestored } from "../player/story/struck.js";
 import { withoutRoutine } from "../stage/quiet.js";
-import { group } from "../stage/scene.js";
+import { BAND_PADDING, bandShapes } from "./band.js";
 import { logShapes } from "./logs.js";
 import { sequenceShapes } from "./sequence.js";
 import { stageShapes } from "./stage.js";
 import { EDGE, placed, sheet } from "./still.js";
-import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
+import { note, paragraph, SMALL, STRONG } from "./words.js";
 
 /** @import { Box } from "../draw/geometry.js" */
 /** @import { Preset } from "../stage/presets.js" */
@@ -32,6 +30,7 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
  * @property {number} [width] of one card
  * @property {Colours} [colours]
  * @property {Preset} [preset] the sandbox's, with the protocol's own message names, unless it is set
+ * @property {boolean} [isBare] true to leave out the caption and the border, for a page that has its own
  * @property {boolean} [servers] false to leave out the servers
  * @property {boolean} [logs] false to leave out the logs. Unless it's set, only empty logs are left out
  * @property {boolean} [messages] true to draw `sequence` as the message diagram, in place of the servers
@@ -59,9 +58,6 @@ const STAGE_ABOVE = 250;
 /** The limits on the distance between log rows, and the room for their heading and legend. In pixels. */
 const PITCH = { min: 26, max: 42 };
 const AROUND_ROWS = 118;
-/** The room for a step's number, and the padding above and below a caption. In pixels. */
-const NUMBER = 56;
-const BAND_PADDING = 12;
 const STRIP = { columns: 2, gap: 20 };
 
 /** The number of frames that lead up to each step, and how long each is shown in milliseconds. */
@@ -163,7 +159,7 @@ export function stripOf(steps, appearance = {}) {
  * @returns {Card}
  */
 function cardOf(steps, appearance) {
-  const { width = 640, servers = true, messages = false } = appearance;
+  const { width = 640, servers = true, messages = false, isBare = false } = appearance;
   const { info } = steps[0].moment;
   const frames = steps.map(({ moment }) => moment.frame);
   const survey = surveyOf(
@@ -171,12 +167,17 @@ function cardOf(steps, appearance) {
     frames,
     steps.map(({ caption }) => caption),
   );
+  // The survey only sees the steps, so it misses what was discarded on the way to a lone moment.
+  for (const [n, { moment }] of steps.entries()) {
+    if (moment.losses) survey.steps[n].losses = moment.losses;
+    if (moment.headline) survey.steps[n].mentions = mentionsInHeadline(moment.headline);
+  }
 
   const { logs = frames.some(({ nodes }) => nodes.some(({ cells }) => cells.length > 0)) } = appearance;
   const places = placesOf({ ...logNeedsOf(survey, info), servers: servers || messages, logs }, width);
   const grid = places.logs && survey.hasLogs ? { info, width: places.logs.w, size: SMALL } : null;
 
-  const band = Math.max(...steps.map((step) => captionShapes(step, width).bottom)) + BAND_PADDING;
+  const band = isBare ? 0 : Math.max(...steps.map((step) => bandShapes(step, width).height));
   const reserve = grid && reserveFor(survey.steps, grid);
   return { ...places, width, height: places.picture + band, survey, reserve, appearance };
 }
@@ -218,6 +219,8 @@ function placesOf(needs, width) {
  * @returns {Shape[]}
  */
 function cardShapes(steps, n, card, isNumbered = true) {
+  if (card.appearance.isBare) return pictureShapes(steps[n], n, card);
+
   const size = { x: 0.5, y: 0.5, width: card.width - 1, height: card.height - 1 };
   const border = { key: "border", tag: "rect", attrs: { ...size, fill: "none", stroke: "var(--line)" } };
   return [...pictureShapes(steps[n], n, card), bandShape(steps, n, card, { isNumbered }), border];
@@ -260,47 +263,7 @@ function pictureShapes({ moment, caption }, n, { stage, logs, pitch, survey, res
  * @param {{ isDimmed?: boolean, isNumbered?: boolean }} appearance
  */
 function bandShape(steps, n, { width, picture, height }, { isDimmed = false, isNumbered = true }) {
-  const number = `${n + 1} of ${steps.length}`;
-  const count = note("number", width - BAND_PADDING, BAND_PADDING + TEXT, number, "dim", {
-    "text-anchor": "end",
-  });
-  return placed("band", 0, picture, [
-    { key: "paper", tag: "rect", attrs: { width, height: height - picture, fill: "var(--raised)" } },
-    { key: "rule", tag: "line", attrs: { x2: width, stroke: "var(--line)" } },
-    group("caption", isDimmed ? { opacity: 0.4 } : {}, captionShapes(steps[n], width).shapes),
-    ...(isNumbered ? [count] : []),
-  ]);
-}
-
-/**
- * Lays out a caption with its title in bold, as the figure does.
- * @param {StepMoments} step
- * @param {number} cardWidth
- */
-function captionShapes({ caption, moment: { frame, info } }, cardWidth) {
-  const { title, below } = captionParts({ text: caption, headline: "", tone: "" });
-  const stateOf = commandStates(explainViolation({ frame })?.picture ?? frame);
-  const width = cardWidth - EDGE - NUMBER - BAND_PADDING;
-
-  const lead = paragraph(partsOf(plainText(title), stateOf), EDGE, BAND_PADDING, {
-    width,
-    size: TEXT,
-    colour: "ink",
-    bold: true,
-  });
-  const detail = paragraph(partsOf(below, stateOf), EDGE, lead.bottom + 2, {
-    width,
-    size: SMALL + 1,
-    colour: "dim",
-  });
-  const struck = struckState(info, frame);
-  if (!struck) return { shapes: [...lead.shapes, ...detail.shapes], bottom: detail.bottom };
-
-  const words = `${capital(struck.label)}: ${struck.lines.map(lineText).join("; ")}.`;
-  const line = paragraph(words, EDGE, detail.bottom + 4, {
-    width,
-    size: SMALL,
-    colour: struck.isOn ? "now" : "red",
-  });
-  return { shapes: [...lead.shapes, ...detail.shapes, ...line.shapes], bottom: line.bottom };
+  const number = isNumbered ? `${n + 1} of ${steps.length}` : "";
+  const { shapes } = bandShapes(steps[n], width, { height: height - picture, number, isDimmed });
+  return placed("band", 0, picture, shapes);
 }

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../tests/unit/engines.js";
 import { DirectEngine } from "../../engine/direct.js";
+import { pictureOf } from "../../package/cli/picture.js";
 import { pictureFile } from "./markup.js";
 import { cardsOf, stepPicture } from "./story.js";
 import { storyMoments } from "./story-moments.js";
@@ -37,4 +38,9 @@ test("a picture has the parts that were chosen, and no number if it stands alone
     ["logs"],
   ]);
   expect(pictureFile(stepPicture(steps, 1))).not.toContain("2 of 2");
+});
+
+test("the `picture` command draws a step as Share does", async () => {
+  expect(await pictureOf(Run, Run.fromText(WRITE), "2", {})).toBe(pictureFile(stepPicture(steps, 1)));
+  await expect(pictureOf(Run, Run.fromText(WRITE), "3", {})).rejects.toThrow("there are 2");
 });

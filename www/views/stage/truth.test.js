@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../../tests/unit/engines.js";
 import { momentOf } from "../../package/cli/picture.js";
 import { PALETTE } from "../../ui/colour.js";
-import { still } from "../pictures/still.js";
+import { momentPicture } from "../pictures/moment.js";
 import { computeLayout, layoutKey } from "./layout.js";
 import { picture } from "./picture.js";
 import { SANDBOX, STORY } from "./presets.js";
@@ -114,7 +114,7 @@ test.each(["raft", "multi-paxos", "zab"])(
     for (const time of ["1.5s", "2.25s", "2.6s"]) {
       const moment = momentOf(run, time);
       const { frame, info } = moment;
-      const exported = still(moment, { width: 900 });
+      const exported = momentPicture(moment, { width: 900 });
       const { title, titleParts, body } = run.feed(frame.position, 30).headline;
       expect(textsIn(exported).join("").replaceAll(" ", "")).toContain(title.replaceAll(" ", ""));
       const chips = shapesIn(exported).filter(({ key }) => key.startsWith("chip "));

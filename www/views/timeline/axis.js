@@ -67,14 +67,3 @@ export function axisStrokes(chart, bottom) {
 
   return strokes;
 }
-
-/**
- * Draws the playhead's label. It is separate from the axis because it changes on every frame.
- * @param {Chart} chart
- * @param {number} [top] the top of the label area
- * @returns {Stroke[]}
- */
-export function playheadStrokes(chart, top = 0) {
-  const { x, text } = playheadWords(chart);
-  return [{ ...WORD, x, y: top + 17, text, colour: "ink", bold: true }];
-}

@@ -26,7 +26,7 @@ export function xOf({ from, to, width }, at) {
  * @param {Chart["scale"]} scale
  * @param {number} cursor
  */
-export function playheadAt(scale, cursor) {
+function playheadAt(scale, cursor) {
   return scale === "steps" ? cursor + 0.5 : cursor;
 }
 

@@ -14,14 +14,14 @@ import { COMPARISON_FORMS, comparisonTranscript } from "../../share/transcript/c
  * @param {string} whole a link to the start of the run
  */
 export async function sharedComparison({ player, runMode }, address, whole) {
-  const { at, window } = player;
+  const { at } = player;
   const frame = /** @type {Frame} */ (player.frame);
   const info = /** @type {Info} */ (player.info);
   const { comparison, sides = [], windows = [] } = info;
   const { title = "", story, sides: named = [] } = comparison ?? {};
 
   const said = spokenOf(runMode.content);
-  const draw = async () => pictureFile(comparisonStill({ frame, info, ...(window && { window }) }, said));
+  const draw = async () => pictureFile(comparisonStill({ frame, info }, said));
   const written = named.map(({ name }, n) => {
     return { name, info: sides[n], window: windows[n], broken: frame.sides?.[n].checks.broken ?? [] };
   });

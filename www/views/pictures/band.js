@@ -1,0 +1,92 @@
+// Draws the band below a picture, which holds its caption as a figure's does.
+
+import { capital } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
+import { commandStates, partsOf, withTerms } from "../player/commands.js";
+import { captionParts } from "../player/story/caption-parts.js";
+import { lineText, struckState } from "../player/story/struck.js";
+import { explainViolation } from "../player/violation.js";
+import { group } from "../stage/scene.js";
+import { EDGE } from "./still.js";
+import { note, paragraph, SMALL, TEXT } from "./words.js";
+
+/** @import { Part } from "../player/commands.js" */
+/** @import { Shape } from "../stage/scene.js" */
+/** @typedef {Omit<import("./story-moments.js").StepMoments, "approach">} Captioned */
+
+/** The room for a step's number, and the padding above and below a caption. In pixels. */
+const NUMBER = 56;
+export const BAND_PADDING = 12;
+
+/**
+ * @param {Captioned} step
+ * @param {number} width
+ * @param {{ height?: number, number?: string, isDimmed?: boolean }} [options] the height defaults to the caption's
+ * @returns {{ shapes: Shape[], height: number }}
+ */
+export function bandShapes(step, width, options = {}) {
+  const caption = captionShapes(step, width - EDGE - NUMBER - BAND_PADDING);
+  const { height = caption.bottom + BAND_PADDING, number = "", isDimmed = false } = options;
+
+  const count = note("number", width - BAND_PADDING, BAND_PADDING + TEXT, number, "dim", {
+    "text-anchor": "end",
+  });
+  /** @type {Shape[]} */
+  const shapes = [
+    { key: "paper", tag: "rect", attrs: { width, height, fill: "var(--raised)" } },
+    { key: "rule", tag: "line", attrs: { x2: width, stroke: "var(--line)" } },
+    group("caption", isDimmed ? { opacity: 0.4 } : {}, caption.shapes),
+    ...(number ? [count] : []),
+  ];
+  return { shapes, height };
+}
+
+/**
+ * Lays out a caption with its title in bold, followed by its small print.
+ * @param {Captioned} step
+ * @param {number} width
+ */
+function captionShapes({ caption, notes = [], moment: { frame, info, headline } }, width) {
+  const stateOf = commandStates(explainViolation({ frame })?.picture ?? frame);
+  /** @param {string | Part[]} text a caption already has the servers' names, but the engine's sentences don't */
+  const withChips = (text) =>
+    typeof text === "string"
+      ? partsOf(text, stateOf)
+      : withTerms(text, stateOf).map((part) => ({ ...part, text: withNames(part.text, info) }));
+
+  const { title, below } = headline
+    ? { title: headline.titleParts, below: headline.body }
+    : captionParts({ text: caption, headline: "", tone: "" });
+  const lead = paragraph(withChips(title), EDGE, BAND_PADDING, {
+    width,
+    size: TEXT,
+    colour: "ink",
+    bold: true,
+  });
+  const detail = paragraph(withChips(below), EDGE, lead.bottom + 2, {
+    width,
+    size: SMALL + 1,
+    colour: "dim",
+  });
+
+  const shapes = [...lead.shapes, ...detail.shapes];
+  let { bottom } = detail;
+  for (const { text, colour } of [...notes, ...struckNotes({ frame, info })]) {
+    const line = paragraph(text, EDGE, bottom + 4, { width, size: SMALL, colour });
+    shapes.push(...line.shapes);
+    bottom = line.bottom;
+  }
+  return { shapes, bottom };
+}
+
+/**
+ * Returns the note on the line that a rule's story strikes out, if the moment is from such a story.
+ * @param {Captioned["moment"]} moment
+ */
+function struckNotes({ frame, info }) {
+  const struck = struckState(info, frame);
+  if (!struck) return [];
+
+  const text = `${capital(struck.label)}: ${struck.lines.map(lineText).join("; ")}.`;
+  return [{ text, colour: struck.isOn ? "now" : "red" }];
+}
