@@ -4,6 +4,7 @@ import { Game } from "./game.js";
 import { challengeLinkOf, linkOf, triedIn } from "./link.js";
 import { PAXOS } from "./paxos/paxos.js";
 import { RAFT } from "./raft/raft.js";
+import { rightCardOf } from "./rounds.js";
 
 /** Advances the game several times and returns the states it passes through. */
 const press = (game, times) =>
@@ -69,6 +70,19 @@ test("going back to the start and solving a round again doesn't change the score
   game.choose(2, "prevented");
   expect(press(game, 2)).toEqual(["verdict", "ready"]);
   expect(game).toMatchObject({ round: 1, tried: ["12", ""] });
+});
+
+test.each([PAXOS, RAFT])("in $name, neither position nor length gives the right card away", ({ rounds }) => {
+  const lengthRankOf = (round) =>
+    round.cards.filter(({ words }) => words.length < rightCardOf(round).words.length).length;
+
+  for (const n of [0, 1, 2]) {
+    const byPosition = rounds.filter(({ right }) => right === n + 1);
+    const byLength = rounds.filter((round) => lengthRankOf(round) === n);
+
+    expect(byPosition.length / rounds.length, `position ${n + 1}`).toBeLessThanOrEqual(0.4);
+    expect(byLength.length / rounds.length, `length rank ${n + 1}`).toBeLessThanOrEqual(0.4);
+  }
 });
 
 test("a link holds the tried cards and opens the first unsolved round", () => {

@@ -70,7 +70,7 @@ export const RAFT = {
   puzzles,
   riddle: {
     question: "Suppose there are never more than two terms. Which of these rules isn't needed?",
-    rounds: [3, 7, 13, 10],
+    rounds: [3, 13, 7, 10],
     right: 13,
     says: "Figure 8 needs a third term. In 808,393 situations with two terms and this rule off, the servers never disagreed.",
   },
