@@ -6,9 +6,6 @@ import { expect, test } from "./support/playground.js";
 /** Locates the sentence next to the picture. */
 const sentence = (page, words) => bar(page).locator(".text b", { hasText: words });
 
-/** With reduced motion, steps only advance on a key press, so the test doesn't depend on timing. */
-const MANUAL_STEPS = /** @type {const} */ ({ reducedMotion: "reduce" });
-
 /** A phone's screen. */
 const PHONE = { width: 390, height: 844 };
 
@@ -37,7 +34,6 @@ const GAMES = [
 for (const { name, by, size, rounds, lastRoundButtons, end } of GAMES)
   test(`a player can build ${name} ${by}, leaving and resuming along the way`, async ({ page }) => {
     test.slow();
-    await page.emulateMedia(MANUAL_STEPS);
     if (size) await page.setViewportSize(size);
     const link = `build-${name.toLowerCase()}`;
     const game = page.locator("consensus-app");
@@ -118,7 +114,6 @@ test("by touch, delivering in order is harmless, holding back wins, and the next
     baseURL,
     hasTouch: true,
     viewport: PHONE,
-    ...MANUAL_STEPS,
   });
   const page = await context.newPage();
   await page.goto("./#build-raft-3=2.1.3.3.1.2.");
@@ -147,11 +142,10 @@ test("by touch, delivering in order is harmless, holding back wins, and the next
   await context.close();
 });
 
-test("after the last round, the player wins the puzzle by keyboard and watches what breaks without a rule", async ({
+test("after the last round, the player wins the puzzle by keyboard and goes on to the Rules page", async ({
   page,
 }) => {
   test.slow();
-  await page.emulateMedia(MANUAL_STEPS);
   await page.goto(`./#build-paxos-1=${SOLVED.paxos}`);
   const { game, press, advance, message } = controlsOf(page);
   const right = () => page.keyboard.press("ArrowRight");
@@ -165,8 +159,11 @@ test("after the last round, the player wins the puzzle by keyboard and watches w
   await advance(5, right);
   await expect(sentence(page, "You've fooled them.")).toBeVisible();
   await press("Continue", /remembers what it has promised/, "Continue");
-  await press(/refuses any proposal/, "Watch it", "Next");
-  await expect(game.getByRole("img", { name: /c\d is waiting for/ })).toBeVisible();
+  await press("See all the rules");
+  await expect(game.locator("playground-sheet")).toBeVisible();
+  await expect(page).toHaveURL(/#rules\/paxos$/);
+  await page.goBack();
+  await expect(sentence(page, "Your page has ten rules.")).toBeVisible();
 });
 
 test("the whole page of rules is in view, and Build Raft leads on to the course", async ({ page }) => {
@@ -177,14 +174,13 @@ test("the whole page of rules is in view, and Build Raft leads on to the course"
   for (const rule of await rules.all()) await expect(rule).toBeInViewport({ ratio: 1 });
   await press("Try everything", "Now you attack");
   await expect(button(/^Hold back/)).toBeVisible();
-  await press("Skip this puzzle", "Skip this riddle", "Go on to the course");
+  await press("Skip this puzzle", "Skip this riddle", "Course");
   await expect(page).toHaveURL(/course\.html$/);
   await page.waitForLoadState();
 });
 
 test("progress saved by a newer version gets an error and is never overwritten", async ({ page }) => {
   const [key, newer] = ["consensus-playground.build-raft", "build-raft-40=2.1."];
-  await page.emulateMedia(MANUAL_STEPS);
   await page.addInitScript(([key, newer]) => localStorage.setItem(key, newer), [key, newer]);
   await page.goto("./?play=build-raft");
   await expect(page.getByText("Your saved game is from a newer version")).toBeVisible();

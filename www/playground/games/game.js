@@ -30,7 +30,7 @@ export class Game {
     const isAtEnd = ends.includes(this.solved);
     this.round = isAtEnd ? this.solved - 1 : this.solved;
     /**
-     * The first attack starts automatically.
+     * The first round opens on its attack.
      * @type {State}
      */
     this.state = isAtEnd ? "checkpoint" : this.round === 0 ? "attack" : "ready";

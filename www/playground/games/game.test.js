@@ -13,7 +13,7 @@ const press = (game, times) =>
     return game.state;
   });
 
-test("the first attack starts automatically, and later ones wait for a press", () => {
+test("the first round opens on its attack, and later ones on a question", () => {
   const game = new Game([2]);
   expect(game.state).toBe("attack");
   expect(press(game, 3)).toEqual(["failure", "cards", "cards"]);

@@ -47,7 +47,7 @@ export class BuildMode extends LinkedMode {
     if (!this.play) await this.replaceScreen(addsHistory);
     else if (addsHistory && subject !== this.play.session.subject) page.address.step(page.address.fragment);
     if (this.play?.session.subject !== subject) {
-      this.play?.close();
+      this.play?.session.close();
       this.play = new Play(subject, page, () => this.openQuiz(subject.name));
     }
 
@@ -77,7 +77,7 @@ export class BuildMode extends LinkedMode {
 
   /** Called when another run opens. */
   leave() {
-    this.play?.close();
+    this.play?.session.close();
     this.play = null;
     this.page.redraw();
   }

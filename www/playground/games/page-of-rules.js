@@ -78,20 +78,15 @@ function renderGiven(subject, given) {
 }
 
 /**
- * Renders the completed page, on which each rule can be dropped.
+ * Renders the completed page.
  * @param {GameSession} session
- * @param {(round: number) => void} drop attacks the servers without a round's rule
  */
-export function renderBuilt({ subject, game }, drop) {
-  const items = game.tried.slice(0, game.solved).map(
-    (cards, n) => html`
-      <li>
-        <button class="plain" title="See what happens without this rule"
-          @click=${() => drop(n)}>${ruleOf(subject, cards, n)}</button>
-      </li>`,
-  );
+export function renderBuilt({ subject, game }) {
+  const items = game.tried
+    .slice(0, game.solved)
+    .map((cards, n) => html`<li>${ruleOf(subject, cards, n)}</li>`);
   return html`
-    <div class="sheet">
+    <div class="sheet" role="region" aria-label="Your rules" tabindex="0">
       <header><h2>${titleOf(subject)}</h2></header>
       <ol>${items}</ol>
     </div>`;

@@ -145,15 +145,14 @@ function withCurrentStates(message, { nodes }) {
 }
 
 /**
- * Returns the picture of a failure, with the wrong answers and the servers at fault marked in red.
+ * Returns the picture of a failure, with the wrong answers and the servers at fault marked in red. If the
+ * engine doesn't single out a false answer, as when two values are chosen, all the answers are marked.
  * @param {Picture} picture
- * @param {boolean} isScripted true if the run was written so that every answer is part of the failure. If the
- *   engine doesn't single out a false answer, as when two values are chosen, they are then all marked
  * @returns {Picture}
  */
-export function withFailure(picture, isScripted) {
+export function withFailure(picture) {
   const frame = explainViolation(picture)?.picture ?? picture.frame;
-  if (!isScripted || frame.harm?.falseAnswers.length) return { ...picture, frame };
+  if (frame.harm?.falseAnswers.length) return { ...picture, frame };
   const clients = frame.clients.map((client) => ({
     ...client,
     leader: null, // no arrow, because no single server is to blame

@@ -3,7 +3,6 @@
 
 import { copyText } from "../../ui/copy.js";
 import { track } from "../../ui/pending.js";
-import { RuleSearch } from "./end/rule-search.js";
 import { challengeLinkOf, linkOf } from "./link.js";
 import { hasNewerGame, saveFoundRules, saveGame } from "./saved-game.js";
 import { GameSession } from "./session.js";
@@ -43,11 +42,6 @@ export class Play {
     /** The player's name, for the image of their page. */
     this.name = "";
     /**
-     * The attack with one rule removed, which is available at the end of the game.
-     * @type {RuleSearch | null}
-     */
-    this.ruleSearch = null;
-    /**
      * Renders the image of the player's page. Loaded at the end of the game.
      * @type {typeof import("./end/page-picture.js").renderNamed | null}
      */
@@ -69,7 +63,6 @@ export class Play {
    */
   begin(tried, { isBack = false, isOwn, isRestart = false, isChallenge = false }) {
     Object.assign(this, { isOwn, isRestart, written: null });
-    this.attackWithout(null);
     this.session.report(this.session.open(tried, isBack, isChallenge));
   }
 
@@ -103,20 +96,6 @@ export class Play {
     const { renderNamed } = await track(import("./end/page-picture.js"));
     if (this.renderNamed) return;
     this.renderNamed = renderNamed;
-    this.page.redraw();
-  }
-
-  /**
-   * Starts an attack without a round's rule, or ends that attack if `round` is null.
-   * @param {number | null} round
-   */
-  attackWithout(round) {
-    const { subject, game } = this.session;
-    this.ruleSearch?.close();
-    const card = round !== null && subject.rounds[round].cards[Number(game.tried[round].at(-1)) - 1];
-    this.ruleSearch = card
-      ? new RuleSearch(this.session, card, this.page.redraw, () => this.attackWithout(null))
-      : null;
     this.page.redraw();
   }
 
@@ -159,21 +138,10 @@ export class Play {
     else this.session.reveal();
   }
 
-  back() {
-    if (this.ruleSearch) this.attackWithout(null);
-    else this.session.back();
-  }
-
   /** True while a failure is on screen. */
   get isFailure() {
-    const { state, game, puzzle, isMoving } = this.session;
-    if (this.ruleSearch?.isWatched) return !isMoving;
+    const { state, game, puzzle } = this.session;
     if (puzzle) return puzzle.isWon;
     return state === "failure" || state === "cards" || (state === "verdict" && game.outcome === "broken");
-  }
-
-  close() {
-    this.session.close();
-    this.ruleSearch?.close();
   }
 }

@@ -69,7 +69,7 @@ test.each(numbered)(
   async (name, n, round, subject) => {
     const pictureAfter = async (card) => (await stepsIn(subject, n, card)).at(-1).picture;
     const opsIn = ({ frame }) => frame.clients.map(({ ops }) => ops.at(-1));
-    const failure = withFailure(await pictureAfter(), true);
+    const failure = withFailure(await pictureAfter());
     const misled = opsIn(failure);
     const served = opsIn(await pictureAfter(round.right));
     const answerIn = ({ outcome, reply }) => [outcome, reply];
@@ -205,7 +205,7 @@ test.each([
   ["Paxos", 5, 3, "n2 refuses x=A."],
   ["Paxos", 5, 1, undefined], // this card changes nothing
 ])(
-  "%s, round %i: the trial of card %i slows down where it departs from the attack",
+  "%s, round %i: the trial of card %i opens where it departs from the attack",
   async (name, n, card, text) => {
     const subject = SUBJECTS.find((one) => one.name === name);
     const trial = await stepsIn(subject, n, card);

@@ -1,9 +1,8 @@
-// Drives a game: it runs attacks and trials on the engine, paces their steps and tracks the player's
+// Drives a game: it runs attacks and trials on the engine, and tracks the step on screen and the player's
 // progress.
 
 import { Engine } from "../../engine/engine.js";
 import { startHost } from "../../engine/worker-host.js";
-import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { Game } from "./game.js";
 import { Network } from "./network/network.js";
 import { withoutIn } from "./rounds.js";
@@ -15,15 +14,6 @@ import { play } from "./trial.js";
 /** @import { Info, RuleView } from "../../engine/types" */
 /** @import { Card, Subject } from "./rounds.js" */
 /** @import { Outcome, Trial } from "./trial.js" */
-
-/**
- * How long a step stays on screen, in milliseconds. A beginner reads about 230 words a minute. A sentence
- * that was shown before gets half that time, and steps that a trial repeats are shown only briefly.
- */
-const PACE = { min: 500, word: 260, known: 0.5, again: 450 };
-/** The number of ticks in the animation that counts up the exhaustive search. */
-export const TICKS = 20;
-const TICK_MS = 90;
 
 /**
  * Returns the cached result for a key. `ask` is called only once, or again if it failed.
@@ -67,20 +57,8 @@ export class GameSession {
      */
     this.steps = [];
     this.at = 0;
-    /** True while the steps are playing. */
-    this.isMoving = false;
-    /** True if the player advances the steps themselves, as those who prefer reduced motion do from the start. */
-    this.isPaused = prefersReducedMotion();
-    /**
-     * The sentences that the player has already read.
-     * @type {Set<string>}
-     */
-    this.read = new Set();
-    /**
-     * Returns how long a step stays on screen, in milliseconds.
-     * @type {(step: number) => number}
-     */
-    this.paceOf = () => 0;
+    /** The number of steps that the trial skipped, because they're the same as in the attack. */
+    this.skipped = 0;
     /**
      * The most recent puzzle in which the player controlled the network, if any.
      * @type {Network | null}
@@ -137,8 +115,6 @@ export class GameSession {
     this.isClosed = false;
     /** Incremented on every player action, so that stale asynchronous results are discarded. */
     this.turn = 0;
-    /** @type {ReturnType<typeof setTimeout> | undefined} */
-    this.timer = undefined;
   }
 
   get round() {
@@ -150,9 +126,9 @@ export class GameSession {
     return this.subject.parts.findIndex(({ end }) => this.game.round < end);
   }
 
-  /** True while the exhaustive search's counter is animating. */
-  get isCounting() {
-    return this.game.state === "end" && this.at < TICKS;
+  /** True while the player is stepping through an attack or a trial. */
+  get isStepping() {
+    return ["attack", "trial"].includes(this.game.state) && !this.isComputing;
   }
 
   /** The state to display. A failure isn't announced until its attack has been computed. */
@@ -177,9 +153,7 @@ export class GameSession {
    * @returns {Picture | undefined}
    */
   get picture() {
-    return (
-      this.puzzle?.picture ?? this.still ?? this.steps[Math.min(this.at, this.steps.length - 1)]?.picture
-    );
+    return this.puzzle?.picture ?? this.still ?? this.steps[this.at]?.picture;
   }
 
   /** The scenario text of the current run, for opening it in the playground. */
@@ -287,9 +261,6 @@ export class GameSession {
       played: "",
       isComputing: false,
     });
-
-    if (state === "attack") this.wait((step) => this.timeFor(step));
-    if (state === "end") this.count();
     this.onchange();
   }
 
@@ -328,17 +299,6 @@ export class GameSession {
   }
 
   /**
-   * Plays some steps and stops on the last one.
-   * @param {Step[]} steps
-   */
-  playThrough(steps) {
-    this.cancelPending();
-    Object.assign(this, { steps, still: null, at: 0 });
-    this.wait((step) => this.timeFor(step));
-    this.onchange();
-  }
-
-  /**
    * Records a guess in the riddle.
    * @param {number} round
    */
@@ -347,74 +307,17 @@ export class GameSession {
     this.onchange();
   }
 
-  /**
-   * Returns the time needed to read a step, in milliseconds.
-   * @param {number} step
-   */
-  timeFor(step) {
-    const { text } = this.steps[step];
-    const time = PACE.min + PACE.word * text.split(" ").length;
-    return this.read.has(text) ? time * PACE.known : time;
-  }
-
-  /**
-   * Schedules the next step, unless the player has paused.
-   * @param {(step: number) => number} paceOf
-   */
-  wait(paceOf) {
-    clearTimeout(this.timer);
-    Object.assign(this, { paceOf, isMoving: true });
-    if (!this.isPaused) this.timer = setTimeout(() => this.step(), paceOf(this.at));
-  }
-
-  /**
-   * The link that pauses or resumes the steps.
-   * @returns {import("./talk.js").Action}
-   */
-  get pauseLink() {
-    const toggle = () => {
-      this.isPaused = !this.isPaused;
-      if (this.isMoving) this.wait(this.paceOf);
-      this.onchange();
-    };
-    return [this.isPaused ? "Play" : "Pause", toggle];
-  }
-
   /** Advances to the next step, or to the next state after the last step. */
   step() {
-    if (!this.isMoving) return; // the steps are still being computed
-    this.read.add(this.steps[this.at].text);
-    const isLast = this.at >= this.steps.length - 1;
-    if (isLast && this.game.state !== "finale") return this.go();
-    if (isLast) this.cancelPending();
-    else {
-      this.at += 1;
-      this.wait(this.paceOf);
-    }
+    if (!this.isStepping) return; // the steps are still being computed
+    if (this.at >= this.steps.length - 1) return this.go();
+
+    this.at += 1;
     this.onchange();
   }
 
-  /** Animates the count of searched situations. */
-  count() {
-    this.at = 0;
-    const tick = () => {
-      this.at += 1;
-      if (this.at < TICKS) this.timer = setTimeout(tick, TICK_MS);
-      this.onchange();
-    };
-    this.timer = setTimeout(tick, TICK_MS);
-  }
-
-  finish() {
-    this.cancelPending();
-    this.at = TICKS;
-    this.onchange();
-  }
-
-  /** Cancels the timer and any pending results, and returns the new turn. */
+  /** Discards any pending results, and returns the new turn. */
   cancelPending() {
-    clearTimeout(this.timer);
-    this.isMoving = false;
     this.turn += 1;
     return this.turn;
   }
@@ -423,7 +326,6 @@ export class GameSession {
   go() {
     const { game } = this;
     const wasTrial = game.state === "trial";
-    if (this.isCounting) return this.finish();
     // The attack is still being computed, so there's nothing to skip yet.
     if (this.state !== game.state) return;
 
@@ -436,17 +338,20 @@ export class GameSession {
     this.onchange();
   }
 
-  /** Replays the attack at full length, as if the player hadn't read it yet. */
+  /** Replays the attack from its first step. */
   again() {
     this.game.state = "attack";
-    this.read.clear();
     this.report(this.show());
   }
 
-  /** Takes back the last turn of a puzzle, or else goes back one state. */
+  /** Goes back one step or one turn of a puzzle, or else one state. */
   back() {
-    if (this.puzzle?.undo()) this.onchange();
-    else if (this.game.back()) this.report(this.show());
+    if (this.isStepping && this.at > 0) this.at -= 1;
+    // A failure still has its attack's steps, and is on the last one.
+    else if (this.state === "failure") this.game.back();
+    else if (!this.puzzle?.undo() && this.game.back()) this.report(this.show());
+
+    this.onchange();
   }
 
   /**
@@ -473,7 +378,7 @@ export class GameSession {
     const { steps: again } = attackOf(trial.attack, this.subject, round, this.round.cards[card - 1]);
     const test = trial.outcome === "strict" ? trial.everyday : null;
     const steps = [...again, ...(test ? everydayOf(test, this.subject, round) : [])];
-    const fork = forkOf(again, attack.steps);
+    const skipped = Math.max(0, Math.min(forkOf(again, attack.steps), again.length - 1));
 
     this.game.choose(card, trial.outcome, isShown);
     Object.assign(this, {
@@ -481,12 +386,11 @@ export class GameSession {
       isComputing: false,
       steps,
       still: null,
-      at: 0,
+      at: skipped,
+      skipped,
       everydayStart: again.length,
       played: (test ?? trial.attack).text,
     });
-
-    this.wait((step) => (step < fork ? PACE.again : this.timeFor(step)));
     this.onchange();
   }
 

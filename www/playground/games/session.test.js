@@ -39,6 +39,20 @@ test("pressing Next doesn't skip an attack that is still being computed", () => 
   expect(session.game.state).toBe("attack");
 });
 
+test("an attack moves one step at a time, forwards to its failure and back", async () => {
+  const session = new GameSession(SUBJECTS[0], () => {}, vi.fn());
+  session.attacks.set(0, /** @type {any} */ (Promise.resolve({ steps: [{}, {}] })));
+  await session.show();
+
+  const visited = [];
+  for (const move of ["step", "step", "back", "back", "back"]) {
+    session[move]();
+    await session.attack();
+    visited.push(`${session.state} ${session.at}`);
+  }
+  expect(visited).toEqual(["attack 1", "failure 1", "attack 1", "attack 0", "attack 0"]);
+});
+
 test("a returning player can continue while the engine is still busy", async () => {
   const session = new GameSession(SUBJECTS[0], () => {}, vi.fn());
   session.engine = /** @type {any} */ ({ open: () => new Promise(() => {}) });

@@ -246,11 +246,6 @@ const tableAnySize = css`
     margin-bottom: 8px;
     cursor: pointer;
   }
-  .sheet li > button.plain {
-    min-height: 24px;
-    vertical-align: top;
-    text-underline-offset: 0.2em;
-  }
   .tried {
     display: grid;
     align-content: center;

@@ -7,7 +7,6 @@ import { base, controls } from "../../ui/styles.js";
 import { renderTried } from "./end/tried.js";
 import { renderBuilt, renderPage } from "./page-of-rules.js";
 import { arrowOf, withArrows, withFailure } from "./picture.js";
-import { TICKS } from "./session.js";
 import { tableStyles } from "./styles.js";
 
 /** @import { BoardView } from "./board.js" */
@@ -40,13 +39,11 @@ export class GameTable extends BaseElement {
 
 /** @param {Play} play */
 function renderStage(play) {
-  const { session, ruleSearch } = play;
+  const { session } = play;
   const { state, subject, part } = session;
 
-  if (["end", "doubt", "riddle"].includes(state))
-    return renderTried(subject.parts[part], state === "end" ? session.at : TICKS);
-  if (state === "finale" && !ruleSearch?.isWatched)
-    return renderBuilt(session, (round) => play.attackWithout(round));
+  if (["end", "doubt", "riddle"].includes(state)) return renderTried(subject.parts[part]);
+  if (state === "finale") return renderBuilt(session);
 
   const view = viewOf(play);
   const hold = (/** @type {CustomEvent<number>} */ { detail }) => session.hold(detail);
@@ -58,10 +55,10 @@ function renderStage(play) {
  * @param {Play} play
  * @returns {BoardView | null}
  */
-function viewOf({ session: { picture, info, isMoving, puzzle }, isFailure, ruleSearch }) {
+function viewOf({ session: { picture, info, isStepping, puzzle }, isFailure }) {
   if (!picture || !info) return null;
-  if (isFailure) return { picture: withFailure(withArrows(picture, []), !ruleSearch), info };
-  if (!puzzle) return { picture: isMoving ? picture : withArrows(picture, []), info };
+  if (isFailure) return { picture: withFailure(withArrows(picture, [])), info };
+  if (!puzzle) return { picture: isStepping ? picture : withArrows(picture, []), info };
   const messages = puzzle.messages.map((message) => arrowOf(message, puzzle.labelOf(message), "in flight"));
   return { picture, info, holds: { messages, held: puzzle.held, next: puzzle.next?.id } };
 }

@@ -3,11 +3,10 @@
 
 import { html, nothing } from "../../ui/element.js";
 import { capital, grouped } from "../../ui/format.js";
-import { courseAt } from "../../ui/urls.js";
+import { courseAt, playgroundAt } from "../../ui/urls.js";
 import { commandStates } from "../../views/player/commands.js";
 import { networkTalk } from "./network/talk.js";
 import { rightCardOf } from "./rounds.js";
-import { TICKS } from "./session.js";
 import { handsFor, mostChosen, renderCounter } from "./votes.js";
 
 /** @import { Content } from "../../views/player/story/story-bar.js" */
@@ -48,7 +47,7 @@ function rules(count) {
  * @returns {Talk}
  */
 function talkOf(play) {
-  return play.ruleSearch?.talk ?? TALKS[play.session.state](play);
+  return TALKS[play.session.state](play);
 }
 
 /**
@@ -105,7 +104,7 @@ export function actsOf(play) {
   return {
     press,
     moment: press,
-    back: () => play.back(),
+    back: () => play.session.back(),
     answer: (/** @type {number} */ n) => choices[n].out === undefined && choices[n].pick(),
     ...Object.fromEntries(linksOf(talk).map(([, handler], n) => [`link ${n}`, handler])),
   };
@@ -134,10 +133,7 @@ const TALKS = {
   }),
   cards: cardsOf,
   trial: ({ session }) => ({
-    detail:
-      session.at < session.everydayStart
-        ? "Here's the same attack again, with your rule."
-        : "Your rule stops this attack. But can the servers still do their job?",
+    detail: trialDetailOf(session),
     headline: session.steps[session.at]?.text ?? "",
     ...stepping(session),
   }),
@@ -156,6 +152,13 @@ const TALKS = {
   riddle: riddleOf,
   finale: finaleOf,
 };
+
+/** @param {GameSession} session */
+function trialDetailOf({ at, skipped, everydayStart }) {
+  if (at >= everydayStart) return "Your rule stops this attack. But can the servers still do their job?";
+  if (skipped > 0 && at === skipped) return "The same attack with your rule, skipping the unchanged steps.";
+  return "Here's the same attack again, with your rule.";
+}
 
 /**
  * Returns an action that advances the game to its next state.
@@ -176,7 +179,7 @@ function stepping(session) {
   return {
     button: ["Next", () => session.step()],
     isSteady: true,
-    links: [session.pauseLink, onward(session, "Skip")],
+    links: [["Back", () => session.back()], onward(session, "Skip")],
   };
 }
 
@@ -185,7 +188,7 @@ function stepping(session) {
  * @returns {Action}
  */
 function again(session) {
-  return ["Watch it again, slowly", () => session.again()];
+  return ["Watch it again", () => session.again()];
 }
 
 /**
@@ -255,13 +258,6 @@ function endOf({ session }) {
   const { situations, bounds, found, isBuilt, says, next } = subject.parts[part];
   const isLast = !next;
 
-  if (session.isCounting)
-    return {
-      headline: `${grouped(Math.round((situations * session.at) / TICKS))} situations`,
-      button: onward(session, "Skip"),
-      isSteady: true,
-    };
-
   const outcome = `${grouped(situations)} situations, and ${found}.`;
   const conclusion = isLast ? `${says} ${capital(rules(subject.rounds.length))}, ${score}.` : "";
   return {
@@ -305,7 +301,7 @@ function riddleOf({ session }) {
 }
 
 /**
- * Returns the content for the closing screen, which leads on to the course.
+ * Returns the content for the closing screen, which leads on to the Rules page.
  * @param {Play} play
  * @returns {Talk}
  */
@@ -314,9 +310,13 @@ function finaleOf(play) {
   const { subject, score } = session;
   return {
     headline: `You found ${subject.name}'s ${rules(subject.rounds.length)} with ${score}.`,
-    detail: "Select a rule on your page to see the computer attack without it.",
-    button: ["Go on to the course", () => location.assign(courseAt())],
+    detail: "The Rules page has the whole protocol on one sheet. Strike out a rule there to see what breaks.",
+    button: [
+      "See all the rules",
+      () => location.assign(playgroundAt(`#rules/${subject.name.toLowerCase()}`)),
+    ],
     links: [
+      ["Course", () => location.assign(courseAt())],
       ["Challenge a friend", () => play.copyChallenge()],
       ["Spot the rule", () => play.openQuiz()],
     ],
@@ -328,8 +328,8 @@ function finaleOf(play) {
  * @param {Play} play
  */
 export function renderUnder(play) {
-  const { session, copied, ruleSearch } = play;
-  if (session.state !== "finale" || ruleSearch) return null;
+  const { session, copied } = play;
+  if (session.state !== "finale") return null;
   return html`
     <div slot="under" class="after">
       <p role="status">${copied}</p>

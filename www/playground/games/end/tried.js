@@ -1,7 +1,6 @@
 // Draws the situations covered by the exhaustive search as a grid of dots.
 
 import { html } from "../../../ui/element.js";
-import { TICKS } from "../session.js";
 
 /** @import { Part } from "../rounds.js" */
 
@@ -12,13 +11,10 @@ const COLUMNS = 50;
 const ROWS = 20;
 const SIZE = 14;
 
-/**
- * @param {Part} part
- * @param {number} tick
- */
-export function renderTried({ situations }, tick) {
+/** @param {Part} part */
+export function renderTried({ situations }) {
   const each = 10 ** Math.round(Math.log10(situations / DOTS));
-  const dots = Math.round((situations * Math.min(tick, TICKS)) / TICKS / each);
+  const dots = Math.round(situations / each);
 
   const isMany = situations / each > COLUMNS * ROWS;
   const columns = isMany ? COLUMNS * 1.5 : COLUMNS;
