@@ -21,8 +21,7 @@
  * @property {string} [new] a term or fact that this round introduces
  * @property {string} failure describes the failure
  * @property {string} hint a question that leads to the rule
- * @property {string} paper the rule as quoted from the paper
- * @property {string} source the quotation's location in the paper
+ * @property {string} source where the paper states the rule
  * @property {Card[]} cards
  * @property {number} right the card that prevents the failure without blocking the servers, counting from 1
  * @property {{ moves: string[], from?: number }} everyday a routine scenario after which the servers must
@@ -49,7 +48,7 @@
  * @typedef {object} Subject
  * @property {string} name the protocol's name
  * @property {string} link the game's name in the URL
- * @property {string} paper the paper that the rounds quote
+ * @property {string} paper the paper that the rounds cite
  * @property {string} question the question asked before each attack
  * @property {Round[]} rounds
  * @property {Part[]} parts

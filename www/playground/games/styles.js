@@ -8,11 +8,6 @@ export const wordStyles = css`
   .text b {
     white-space: pre-line;
   }
-  blockquote {
-    margin: 0;
-    padding-left: 14px;
-    border-left: 2px solid var(--line);
-  }
   cite {
     display: block;
     font-size: var(--s1);

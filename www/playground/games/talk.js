@@ -199,19 +199,19 @@ function verdictOf({ hands, session }) {
   const { subject, game, round, steps } = session;
   const next = game.breaks.includes(game.round + 1) ? "Now you attack" : "Next attack";
   const { says, words } = round.cards[game.card - 1];
+  const votes = handsFor(hands, game.card);
 
   if (game.outcome === "prevented")
     return {
-      detail: handsFor(hands, game.card),
+      detail: `${words} ${votes}`,
       headline: "Your rule stops this attack.",
-      more: html`<p>${says}</p>
-        <blockquote>${round.paper} <cite>${subject.paper}, ${round.source}</cite></blockquote>`,
+      more: html`<p>${says}</p><cite>See ${subject.paper}, ${round.source}.</cite>`,
       button: onward(session, game.isLastOfPart ? "Continue" : next),
     };
 
   const isStrict = game.outcome === "strict";
   return {
-    detail: `“${words}” ${handsFor(hands, game.card)}`,
+    detail: `“${words}” ${votes}`,
     headline: isStrict ? "Too strict." : "Still broken.",
     more: html`<p>${says}</p>${isStrict ? html`<p class="small">${steps.at(-1)?.text}</p>` : nothing}`,
     button: onward(session, "Choose again"),

@@ -48,7 +48,7 @@ const PARTS = [
 export const PAXOS = {
   name: "Paxos",
   link: "build-paxos",
-  paper: "Lamport, Paxos Made Simple",
+  paper: "Lamport's Paxos Made Simple",
   question: "Can two clients still get two different answers?",
   rounds: roundsOf(descriptions, RUNS),
   parts: PARTS,

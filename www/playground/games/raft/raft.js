@@ -61,7 +61,7 @@ const GIVEN = `
 export const RAFT = {
   name: "Raft",
   link: "build-raft",
-  paper: "The Raft paper",
+  paper: "the Raft paper",
   question: "Can the computer still break something?",
   given: GIVEN,
   rounds: roundsOf(descriptions, RUNS),
