@@ -134,38 +134,39 @@ async function openProgram(page, source) {
 
 test("search reaches lines that aren't drawn, and replacing them all is one edit", async ({ page }) => {
   await page.goto("./write.html");
+  const panel = page.locator(".cm-search");
   await code(page).press("ControlOrMeta+f");
   await page.keyboard.type("lastapplied");
-  const status = page.getByRole("search").getByRole("status");
-  await expect(status).toHaveText("1 of 5");
   await page.keyboard.press("Shift+Enter");
-  await expect(status).toHaveText("5 of 5");
   await expect(code(page).getByText("apply(lastApplied, command)")).toBeInViewport();
-  expect(await violationsInAnyLight(page, page.getByRole("search"))).toEqual([]);
+  expect(await violationsInAnyLight(page, panel)).toEqual([]);
 
   await page.getByRole("textbox", { name: "Replace with" }).fill("done");
   await button(page, "Replace all").click();
-  await expect(status).toHaveText("No results");
   await expect(code(page)).toContainText("apply(done, command)");
 
   await page.keyboard.press("Escape");
   await page.keyboard.press("ControlOrMeta+z");
-  await expect(page.getByRole("search")).toBeHidden();
+  await expect(panel).toBeHidden();
   const source = await page.locator("write-page").evaluate(({ workbench }) => workbench.draft.source);
   expect(source.match(/lastApplied/g)).toHaveLength(5);
 });
 
-test("a dot lists members, and an undefined name is marked once it has been typed", async ({ page }) => {
+test("the API and property names are completed, and an undefined name is marked once it has been typed", async ({
+  page,
+}) => {
   await openProgram(page, "const disk = persistent({ term: 0, log: [] });\nonRequest((command) => {\n\n});");
   await code(page).locator(".cm-line").nth(2).click();
-  await page.keyboard.type("disk.");
-  await expect(page.getByRole("listbox", { name: "Completions" }).getByRole("option")).toHaveText([
-    "log: array",
-    "term: number",
-  ]);
+  const options = page.getByRole("listbox", { name: "Completions" }).getByRole("option");
+  await page.keyboard.type("redir");
+  await expect(options).toHaveText(["redirect(command, server)"]);
+  await page.keyboard.type("ect(command); command.k");
+  await expect(options).toHaveText(["key"]);
+  await page.keyboard.type("ey; disk.t");
+  await expect(options).toHaveText(["term"]);
 
   const mark = code(page).locator(".cm-lintRange-warning");
-  await page.keyboard.type("term = comand");
+  await page.keyboard.type("erm = comand");
   await page.locator("write-page").evaluate(({ workbench }) => workbench.reload());
   await settled(page);
   await expect(mark).toBeHidden();

@@ -3,7 +3,6 @@
 import { afterAll, expect, test } from "vitest";
 import { Engine } from "../../../www/engine/engine.js";
 import { THREADS } from "../../../www/workshop/cli/threads.js";
-import { MEMBERS, NAMESPACES } from "../../../www/workshop/editor/completion/built-ins.js";
 import { ConsoleLines } from "../../../www/workshop/editor/console-lines.js";
 import { BUILT_INS } from "../../../www/workshop/editor/undefined-names.js";
 import { EXAMPLES } from "../../../www/workshop/program/examples.js";
@@ -96,20 +95,4 @@ test("a liar's second copy prints under the name that the picture gives it", asy
 test("the editor knows exactly the globals that the sandbox has", async () => {
   const names = await printedBy('console.log(Object.getOwnPropertyNames(globalThis).join(" "));');
   expect(names.split(" ").sort()).toEqual(BUILT_INS.toSorted());
-});
-
-test("every built-in member that the editor suggests exists in the sandbox", async () => {
-  const samples = {
-    array: "[]",
-    set: "new Set()",
-    map: "new Map()",
-    string: '""',
-    number: "1",
-    function: "send",
-  };
-  const checks = [...MEMBERS].map(([type, members]) => {
-    const owner = NAMESPACES.includes(type) ? type : samples[type];
-    return `...${JSON.stringify([...members.keys()])}.filter((name) => (${owner})[name] === undefined)`;
-  });
-  expect(await printedBy(`console.log("Missing:", ${checks.join(", ")});`)).toBe("Missing:");
 });

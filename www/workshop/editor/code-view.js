@@ -14,8 +14,8 @@ import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, WidgetType } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { focusOf } from "./annotations.js";
-import { completion } from "./completion/completion.js";
-import { find } from "./find-panel.js";
+import { completion } from "./completion.js";
+import { find } from "./find.js";
 
 /** @import { Text } from "@codemirror/state" */
 /** @import { Annotation, Marks } from "./annotations.js" */

@@ -8,7 +8,7 @@ import { formatMoment, grouped } from "../../ui/format.js";
 import { base, controls } from "../../ui/styles.js";
 import { ConsoleLines, countUpTo } from "./console-lines.js";
 import { consoleStyles, GUTTER, ROW_HEIGHT } from "./console-styles.js";
-import { isFindKey } from "./find-panel.js";
+import { isFindKey } from "./find.js";
 import { prose } from "./prose.js";
 
 /** @import { ConsoleLine } from "../program/types" */

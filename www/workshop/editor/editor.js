@@ -14,7 +14,7 @@ import { difference, rangeOf } from "../../views/panel/editor/positions.js";
 import { marksOf, noteFor, shorten } from "./annotations.js";
 import { programState, scrollToLine, scrollToMarks, showMarks } from "./code-view.js";
 import { editorStyles } from "./editor-styles.js";
-import { findStyles } from "./find-panel.js";
+import { findStyles } from "./find.js";
 import { prose } from "./prose.js";
 
 /** @import { Mistake } from "../program/types" */

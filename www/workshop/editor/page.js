@@ -24,7 +24,7 @@ import { ProgramConsole } from "./console.js";
 import { isUnsaved, newDraft } from "./drafts.js";
 import { sideBySide } from "./editor-sandbox.js";
 import { readProgram, watchDrops } from "./files.js";
-import { isFindKey } from "./find-panel.js";
+import { isFindKey } from "./find.js";
 import { renderClusterStatus, renderCodePane } from "./panes.js";
 import { defaultOpening, openingAt } from "./routes.js";
 import { pageStyles } from "./styles.js";
