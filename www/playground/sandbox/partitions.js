@@ -1,4 +1,4 @@
-// Chooses the sides of a partition, and the client that sends a command.
+// Chooses the sides of a partition, and the client and server for a command.
 //
 // A client that a partition doesn't name can reach every server. If its write to a minority times out, it
 // retries on the majority and succeeds, which hides the very effect that the user wanted to see. So the
@@ -63,13 +63,40 @@ export function withClients(frame, calls, seats) {
 }
 
 /**
+ * Returns the server that should get a command when there is no leader. Left to itself, a client may try one that is
+ * down or cut off, so this picks the best-connected one that a client can reach.
+ * @param {Cluster} frame
+ * @returns {string | null} null if any server will do, or none can be reached
+ */
+export function reachableServer({ nodes, clients, cuts }) {
+  const running = nodes.filter(({ up, paused, membership }) => up && !paused && !membership);
+  if (cuts.length === 0 && running.length === nodes.length) return null;
+
+  /** @type {(server: { name: string }, others: { name: string }[]) => number} */
+  const linksTo = (server, others) =>
+    others.filter(({ name }) => isConnected(cuts, name, server.name)).length;
+  const reachable = running.filter((server) => linksTo(server, clients) > 0);
+  return reachable.sort((a, b) => linksTo(b, running) - linksTo(a, running))[0]?.name ?? null;
+}
+
+/**
+ * Whether a request and its reply can both get through.
+ * @param {Cluster["cuts"]} cuts
+ * @param {string} a
+ * @param {string | null} b
+ */
+function isConnected(cuts, a, b) {
+  return !cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+}
+
+/**
  * Returns the client that should send a command: one that can reach the server, and is idle if possible.
  * @param {Cluster} frame
  * @param {string | null} server null if any server will do
  * @returns {string | undefined} undefined if the cluster has no clients
  */
 export function clientFor({ clients, cuts }, server) {
-  const reaching = clients.filter(({ name }) => !cuts.some(({ from, to }) => from === name && to === server));
+  const reaching = clients.filter(({ name }) => isConnected(cuts, name, server));
   const idle = reaching.find(({ ops }) => ops.every(({ outcome }) => outcome !== "pending"));
   return (idle ?? reaching[0] ?? clients[0])?.name;
 }

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { clientFor, leaderMinority, partitionCall, withClients } from "./partitions.js";
+import { clientFor, leaderMinority, partitionCall, reachableServer, withClients } from "./partitions.js";
 
-function cluster(servers, { leader = 0, clients = 2, cuts = [], busy = [] } = {}) {
+function cluster(servers, { leader = 0, clients = 2, cuts = [], busy = [], down = [] } = {}) {
   const numbers = (count) => Array.from({ length: count }, (_, n) => n + 1);
   return {
     nodes: numbers(servers).map((n) => ({
       name: `n${n}`,
-      up: true,
+      up: !down.includes(n),
       kind: n === leader ? "leading" : "idle",
     })),
     clients: numbers(clients).map((n) => ({
@@ -61,4 +61,16 @@ test("a command goes through a client on the server's side, even if that client 
   expect(clientFor(cluster(3, { busy: [1] }), "n1")).toBe("c2");
   expect(clientFor(cluster(3, { busy: [1], cuts: [["c2", "n1"]] }), "n1")).toBe("c1");
   expect(clientFor(cluster(3, { clients: 0 }), "n1")).toBeUndefined();
+});
+
+const between = (side, other) => side.split(" ").flatMap((a) => other.split(" ").map((b) => [a, b]));
+
+test.each([
+  ["any server of a healthy cluster", {}, null, "c1"],
+  ["a running server", { down: [1] }, "n2", "c1"],
+  ["the majority", { cuts: between("n1 n2 c1", "n3 n4 n5 c2") }, "n3", "c2"],
+  ["the minority if it has all the clients", { cuts: between("n4 n5 c1 c2", "n1 n2 n3") }, "n4", "c1"],
+])("without a leader, a command goes to %s", (_, faults, server, client) => {
+  const frame = cluster(5, faults);
+  expect([reachableServer(frame), clientFor(frame, server)]).toEqual([server, client]);
 });

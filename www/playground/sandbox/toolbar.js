@@ -13,7 +13,7 @@ import { named } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
-import { clientFor, leaderMinority, partitionCall } from "./partitions.js";
+import { clientFor, leaderMinority, partitionCall, reachableServer } from "./partitions.js";
 import { toolbarStyles } from "./toolbar-styles.js";
 
 /** @import { Frame } from "../../engine/types" */
@@ -74,12 +74,17 @@ export class Toolbar extends BaseElement {
     return (this.frame && this.hasLeaders && leadersOf(this.frame)[0]?.name) || null;
   }
 
+  /** The server that gets a command unless the user picks one. */
+  get defaultServer() {
+    return this.leader ?? (this.frame ? reachableServer(this.frame) : null);
+  }
+
   /**
    * Sends a command, and then offers the next value so that every write can be told apart.
    * @param {string | null} [server] null lets the client choose
    * @param {string} [command]
    */
-  async submit(server = this.leader, command = this.command.trim() || "set x=1") {
+  async submit(server = this.defaultServer, command = this.command.trim() || "set x=1") {
     const { owner, frame, typed } = this;
     const client = frame && clientFor(frame, server);
     if (!owner || !client) return;
