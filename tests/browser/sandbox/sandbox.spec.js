@@ -371,3 +371,24 @@ test("a scrolled feed says when new events are out of view", async ({ page }) =>
   await expect(feed.getByRole("listitem").first()).toBeInViewport();
   await expect(cue).toHaveCount(0);
 });
+
+test("a moving message waits for a slow click, and one that has arrived has no menu", async ({ page }) => {
+  await open(page, "?play=free");
+  const messages = page.locator('playground-stage [data-target^="m"]');
+  while ((await messages.count()) === 0) await playFor(page, 100);
+  const target = await messages.first().getAttribute("data-target");
+  const message = page.locator(`playground-stage [data-target="${target}"]`);
+
+  await message.dispatchEvent("pointerdown");
+  await playFor(page, 3000);
+  await message.dispatchEvent("pointerup");
+  await message.dispatchEvent("click");
+  await expect(page.getByRole("menuitem", { name: /^Drop/ })).toBeVisible();
+
+  await page.keyboard.press("Escape");
+  await playFor(page, 3000);
+  await expect(message).toHaveCount(0);
+  await page.locator("consensus-app").evaluate((app, target) => app.ask({ target, element: null }), target);
+  await settled(page);
+  await expect(page.locator("playground-menu")).toHaveCount(0);
+});

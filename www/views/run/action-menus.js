@@ -74,14 +74,12 @@ export class ActionMenus {
     const { x = 0, top = 0, bottom = 0 } = element?.getBoundingClientRect() ?? {};
     const position = at ?? { x, y: bottom + 4, above: top - 4 };
 
-    owner.player.clock.hold("menu");
-    try {
-      this.view = { title, at: position, items: await pending, back: element };
-    } catch (error) {
-      owner.player.clock.release("menu");
-      throw error;
-    }
+    // A message has no actions once it has arrived.
+    const items = await pending;
+    if (items.length === 0 || this.view) return;
 
+    this.view = { title, at: position, items, back: element };
+    owner.player.clock.hold("menu");
     owner.requestUpdate();
   }
 

@@ -490,6 +490,8 @@ export class RunElement extends BaseElement {
    * @param {(menus: ActionMenus) => unknown} open
    */
   async withMenus(open) {
+    // The menu's target must stay as it is while the code and the items load.
+    this.player.clock.hold("menu");
     try {
       const [{ ActionMenus }, ownItems] = await Promise.all([
         track(import("./action-menus.js")),
@@ -500,6 +502,8 @@ export class RunElement extends BaseElement {
       await open(this.menus);
     } catch (error) {
       this.fail("Couldn't open the menu", error);
+    } finally {
+      this.player.clock.release("menu");
     }
   }
 

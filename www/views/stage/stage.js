@@ -81,6 +81,7 @@ export class Stage extends BaseElement {
    * @type {Point[]}
    */
   stroke = [];
+  isPressed = false;
   isDrawing = false;
   /**
    * The font sizes of the surrounding page.
@@ -101,7 +102,7 @@ export class Stage extends BaseElement {
         @pointerdown=${this.onPress} @pointermove=${this.onMove}
         @pointerup=${this.onRelease} @pointercancel=${this.onCancel}
         @focusin=${this.onPoint} @focusout=${this.onPoint}
-        @pointerover=${this.onPoint} @pointerleave=${this.onPoint}>
+        @pointerover=${this.onPoint} @pointerleave=${this.onLeave}>
         <g id="shapes"></g>
       </svg>`;
   }
@@ -242,6 +243,8 @@ export class Stage extends BaseElement {
     // Log entries don't have a menu.
     const place = isAnswer(target) ? "" : target;
     this.requestMenu(place, event.target, { x: event.clientX, y: event.clientY }, true);
+    // Some browsers send no `pointerup` after this event.
+    this.onCancel();
   }
 
   /** @param {KeyboardEvent} event */
@@ -297,12 +300,31 @@ export class Stage extends BaseElement {
 
   /** @param {PointerEvent} event */
   onPress(event) {
+    if (this.fixed) return;
+    this.setPressed(true);
+
     const target = this.targetOf(event);
     const isOnBackgroundOrLink = !target || target.includes("-");
-    if (this.fixed || event.button !== 0 || !isOnBackgroundOrLink) return;
+    if (event.button === 0 && isOnBackgroundOrLink) this.stroke = [this.pointOf(event)];
+  }
 
-    this.stroke = [this.pointOf(event)];
-    this.bubble("press");
+  /**
+   * Playback is held during a press, so that a moving message is still there when the click arrives.
+   * @param {boolean} isPressed
+   */
+  setPressed(isPressed) {
+    if (isPressed === this.isPressed) return;
+    this.isPressed = isPressed;
+    this.bubble(isPressed ? "press" : "lift");
+  }
+
+  /**
+   * Only a stroke captures the pointer, so the stage wouldn't see any other press end outside it.
+   * @param {PointerEvent} event
+   */
+  onLeave(event) {
+    this.onPoint(event);
+    this.onCancel();
   }
 
   /** @param {PointerEvent} event */
@@ -328,10 +350,11 @@ export class Stage extends BaseElement {
   }
 
   onCancel() {
+    this.setPressed(false);
     if (!this.stroke.length) return;
+
     this.stroke = [];
     this.draw();
-    this.bubble("lift");
   }
 
   /**
