@@ -80,7 +80,7 @@ async function openCrowd({ text, at }) {
   const app = document.querySelector("consensus-app");
   await app.openText(text, false);
   await app.page.sandbox.reveal("events");
-  await app.player.seek(["seekTime", [at]]);
+  await app.player.scrub(at);
   // Disable the tabs and URL updates, which only happen occasionally and aren't part of a frame.
   app.page.sandbox.data.update = () => false;
   app.address.writeSoon = () => {};
@@ -95,22 +95,21 @@ async function openCrowd({ text, at }) {
  */
 async function playEvents({ count, at, crowd }) {
   const app = document.querySelector("consensus-app");
-  const { engine, player } = app;
+  const { player } = app;
   const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
   // The loop below takes the place of the player's own ticks, but the page must draw as it does during playback.
   Object.defineProperty(player, "moving", { value: true, configurable: true });
-  player.tick = async () => {};
+  app.tick = async () => {};
+  // At this speed, every tick reaches its deadline, which is the next event.
+  player.setSpeed(1e6, true);
   const times = [];
   while (times.length < count) {
-    if (player.frame.messages.length < crowd) await player.seek(["seekTime", [at]]);
+    if (player.frame.messages.length < crowd) await player.scrub(at);
     await painted();
-    const goal = player.frame.nextAt;
+    player.setDeadline(player.frame.nextAt);
     const start = performance.now();
-    const [, frame, window] = await engine.all([["run", [goal]], ["frame"], ...player.historyCalls(goal)]);
+    await player.tick(1);
     const asked = performance.now();
-    player.setFrame(frame);
-    player.window = window;
-    player.revision += 1;
     app.draw(asked);
     for (let depth = 0; depth < 4; depth += 1) await null; // let nested components render
     document.body.getBoundingClientRect();

@@ -109,7 +109,7 @@ function fixFrameRate(step) {
 async function open({ text, from, speed }) {
   const app = document.querySelector("consensus-app");
   await app.openText(text, false);
-  await app.player.seek(["seekTime", [from]]);
+  await app.player.seekTime(from);
   app.player.setSpeed(speed);
 }
 
@@ -120,9 +120,9 @@ async function open({ text, from, speed }) {
 async function play(frames) {
   const { player } = document.querySelector("consensus-app");
   const end = window.framesDrawn + frames;
-  player.clock.send("play");
+  player.play();
   while (window.framesDrawn < end) await new Promise(requestAnimationFrame);
-  player.clock.send("rest");
+  player.rest();
   return player.frame.messages.length;
 }
 

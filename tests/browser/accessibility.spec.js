@@ -112,7 +112,7 @@ test("nothing is clipped, overlapping or off screen at any screen size", async (
   await page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
     const [{ key }] = await app.engine.do("rules");
-    await app.player.resetTo(["switchRule", [key, false]]); // this adds a label to the top bar
+    await app.player.relay("jump", ["switchRule", [key, false]]); // this adds a label to the top bar
   });
   for (const [width, height] of [
     [360, 740],

@@ -189,7 +189,7 @@ test("the console holds a long run's output, and a line that is found leads to i
       if (tick < 100) setTimer("tick", 10);
     });`,
   );
-  await page.locator("program-cluster").evaluate(({ player }) => player.seek(["seekTime", [2_000_000]]));
+  await page.locator("program-cluster").evaluate(({ player }) => player.seekTime(2_000_000));
   await button(page, "Console").click();
   await settled(page);
 

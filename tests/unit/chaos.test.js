@@ -58,7 +58,7 @@ test("ending chaos mode while a fault is being injected clears the player's dead
     clients: [],
     cuts: [],
   };
-  const player = { setSpeed() {}, setDeadline, moving: true, at: 0, frame, changeRun: async () => {} };
+  const player = { setSpeed() {}, setDeadline, play() {}, moving: true, at: 0, frame, changeRun: async () => {} };
   const chaos = new Chaos(player, 1);
   player.at = player.deadline;
   const fault = chaos.follow();
@@ -73,7 +73,7 @@ test.each([
 ])("random faults switch themselves off when %s", async (_, ended, failures) => {
   const frame = { nodes: [{ name: "n1", up: true }], clients: [], cuts: [], ended };
   const changeRun = () => Promise.reject("too many actions");
-  const player = { setSpeed() {}, setDeadline, clock: { send() {} }, moving: true, at: 0, frame, changeRun };
+  const player = { setSpeed() {}, setDeadline, play() {}, moving: true, at: 0, frame, changeRun };
   const page = { player, fail: vi.fn(), redraw() {} };
   const mode = new ChaosMode(page);
   mode.open();

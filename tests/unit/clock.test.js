@@ -55,8 +55,8 @@ async function playerOf(text) {
 
 /** Plays until the player is between two events. */
 async function between({ player, count }) {
-  await player.seek(["seekTime", [700_000]]);
-  player.clock.send("play");
+  await player.seekTime(700_000);
+  player.play();
   for (let n = 0; n < 2_000; n += 1) {
     const { asks } = count;
     await player.tick(16);
@@ -103,7 +103,7 @@ test("between two events, a revived engine restores the time and stepping back g
   const { at, position } = player.frame;
   await engine.revive();
   expect(await engine.do("frame")).toMatchObject({ at, position });
-  await player.seek(["stepBack"]);
+  await player.step(false);
   expect(player.frame.position).toBe(position);
   expect(player.at).toBeLessThan(at);
 });
@@ -129,9 +129,9 @@ test("going back right after a press shows the prompt again, even though no time
   const story = new Story();
   story.begin(player.info);
   const asked = player.info.story.find(({ kind }) => kind === "invite");
-  await player.resetTo(["seekLine", [asked.line]]);
+  await player.seekLine(asked.line);
   const { at, pause } = player.frame;
-  await player.resetTo(["proceed", []]);
+  await player.proceed();
   expect(player.frame).toMatchObject({ at, pause: null });
   story.update(player.frame);
   await goBack(player, story);
@@ -141,7 +141,7 @@ test("going back right after a press shows the prompt again, even though no time
 test("the first frame after a press shows its effect", async () => {
   const { text } = scenarios("www/content/starts").find(({ path }) => path.endsWith("/raft.scenario"));
   const { player, count } = await playerOf(text);
-  await player.resetTo(["seekLine", [player.info.story.find(({ kind }) => kind === "invite").line]]);
+  await player.seekLine(player.info.story.find(({ kind }) => kind === "invite").line);
   count.asks = 0;
   await proceed(player);
   expect(player.frame.nodes[0].up).toBe(false);

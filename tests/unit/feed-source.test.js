@@ -15,7 +15,7 @@ async function elected() {
   await engine.open({ text: "consensus 1\nprotocol raft\nservers 5\nseed 16\n" });
   const player = new Player(engine, () => {});
   await player.begin();
-  await player.seek(["seekTime", [1_000_000]]);
+  await player.seekTime(1_000_000);
   const source = FeedSource.of(player);
   await source.refresh();
   return { player, source };
@@ -25,7 +25,7 @@ test("heartbeats don't make the feed stale", async () => {
   const { player, source } = await elected();
   expect(source.feed.headline.title).toBe("n5 is the leader of term 1.");
   for (let n = 0; n < 100; n++) {
-    await player.seek(["step"]);
+    await player.step();
     expect(source.isStale).toBe(false);
   }
 });
@@ -37,7 +37,7 @@ test("the feed matches the engine's after every step of an election", async () =
     await source.refresh();
     const { headline, events } = await player.engine.do("feed", 0, source.limit);
     expect(source.feed).toMatchObject({ headline, events, later: [] });
-    await player.seek(["step"]);
+    await player.step();
   }
   expect(source.feed.events.filter(({ kind }) => kind === "elected")).toHaveLength(2);
 });
@@ -46,7 +46,7 @@ test("later events stay in the feed after seeking, until the user branches off",
   const { player, source } = await elected();
   await player.changeRun(["act", ["crash n5"]]);
   const { position } = player.frame;
-  await player.seek(["seek", [position - 1]]);
+  await player.seek(position - 1);
   await source.refresh();
   expect(source.feed.later).toMatchObject([{ kind: "action", position, servers: ["n5"] }]);
 

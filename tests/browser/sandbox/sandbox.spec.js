@@ -10,7 +10,7 @@ const timeline = (page) => page.locator("playground-track");
 
 /** Runs the cluster up to a simulated time, without waiting for playback. */
 async function runTo(page, ms) {
-  await page.evaluate((at) => document.querySelector("consensus-app").player.seek(["run", [at]]), ms * 1000);
+  await page.evaluate((at) => document.querySelector("consensus-app").player.runTo(at), ms * 1000);
   await settled(page);
 }
 

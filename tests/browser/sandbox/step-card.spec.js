@@ -38,7 +38,7 @@ for (const screen of SCREENS)
     await page.evaluate(() => document.querySelector("consensus-app").player.first());
     await chooseOption(page, "Skip heartbeats");
     await stepUntil(page, "Candidate → Leader");
-    await page.evaluate(() => document.querySelector("consensus-app").player.seek(["run", [1_000_000]]));
+    await page.evaluate(() => document.querySelector("consensus-app").player.runTo(1_000_000));
     await page.keyboard.press("s");
     await stepUntil(page, "commitIndex 1 → 2");
     expect(await violations(page)).toEqual([]);
@@ -50,10 +50,7 @@ test("a truncation's card has a cell for each change, and draws entries as the l
   await page.setViewportSize(SCREENS[0]);
   await open(page, `#text=${encodeURIComponent(STALE_LEADER)}`);
   await halt(page);
-  await page.evaluate(
-    (at) => document.querySelector("consensus-app").player.seek(["run", [at]]),
-    TRUNCATED - 10_000,
-  );
+  await page.evaluate((at) => document.querySelector("consensus-app").player.runTo(at), TRUNCATED - 10_000);
   await stepUntil(page, "log[3]");
 
   await expect(card(page).locator(".change")).toHaveText([

@@ -249,7 +249,7 @@ export async function halt(page) {
     const { player, page } = document.querySelector("consensus-app");
     page.firstScreen.end(); // otherwise the first screen would loop
     await page.firstScreen.ended;
-    player.clock.send("stop");
+    player.pause();
   });
   await settled(page);
 }

@@ -10,7 +10,8 @@ function waiting() {
   const player = {
     info: { story: [invitation] },
     frame: { pause: {} },
-    seek: vi.fn(async () => {}),
+    seekLine: vi.fn(async () => {}),
+    runTo: vi.fn(async () => {}),
     playTo: async () => true,
   };
   const story = { onStory: true, line: 9, steps: [{ line: 3 }] };
@@ -25,11 +26,11 @@ test("the first screen loops after a pause until the user acts", async () => {
   const { firstScreen, player } = waiting();
   await firstScreen.begin();
   await vi.advanceTimersByTimeAsync(2_500);
-  expect(player.seek.mock.calls).toEqual([[["seekLine", [3]]], [["seekLine", [3]]]]);
+  expect(player.seekLine.mock.calls).toEqual([[3], [3]]);
   firstScreen.end();
   await vi.runAllTimersAsync();
-  expect(player.seek).toHaveBeenCalledTimes(3);
-  expect(player.seek).toHaveBeenLastCalledWith(["run", [5_000_000]]);
+  expect(player.seekLine).toHaveBeenCalledTimes(2);
+  expect(player.runTo).toHaveBeenCalledExactlyOnceWith(5_000_000);
 });
 
 test("the first screen doesn't loop once another run has been opened", async () => {
@@ -37,5 +38,5 @@ test("the first screen doesn't loop once another run has been opened", async () 
   await firstScreen.begin();
   firstScreen.stop();
   await vi.runAllTimersAsync();
-  expect(player.seek).toHaveBeenCalledTimes(1);
+  expect(player.seekLine).toHaveBeenCalledTimes(1);
 });

@@ -31,7 +31,7 @@ test("after the first story, the headline follows the user's crash to a new lead
   const screen = await Screen.open(await firstStory("raft"));
   const { player, presenter, story } = screen;
   story.endsFree = true;
-  await screen.wait(player.resetTo(["seekLine", [player.info.story.at(-1).line]]));
+  await screen.wait(player.seekLine(player.info.story.at(-1).line));
   await screen.pass(16);
   await screen.wait(presenter.actAndPlay(["crash", ["leader"]]));
 

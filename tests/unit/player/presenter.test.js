@@ -2,13 +2,10 @@ import { expect, test, vi } from "vitest";
 import { Presenter } from "../../../www/views/player/presenter.js";
 import { Story } from "../../../www/views/player/story/story.js";
 
-import { StoryPace } from "../../../www/views/player/time/story-pace.js";
-
-const CLOCK = { state: "paused", holds: [], send: () => {} };
 const frame = /** @type {any} */ ({ position: 3, holds: [], checks: { broken: [{}] } });
 
 test("an action isn't narrated if the user has since opened another run", async () => {
-  const player = /** @type {any} */ ({ frame, info: {}, clock: CLOCK });
+  const player = /** @type {any} */ ({ frame, info: {}, state: "paused" });
   const presenter = new Presenter(player, new Story(), () => {});
   player.changeRun = async () => {
     player.info = {}; // another run is opened
@@ -19,7 +16,7 @@ test("an action isn't narrated if the user has since opened another run", async 
 });
 
 test("a new run doesn't inherit the previous run's failure", () => {
-  const player = /** @type {any} */ ({ frame, info: {}, clock: CLOCK, isWithoutRule: true });
+  const player = /** @type {any} */ ({ frame, info: {}, state: "paused", isWithoutRule: true });
   const presenter = new Presenter(player, new Story(), () => {});
   const harm = { harm: "x=1 is lost.", faults: [], falseAnswers: [] };
   presenter.followImpact({ ...frame, harm, nodes: [], clients: [] });
@@ -32,16 +29,16 @@ test("the previous action isn't reported as having no effect while a new one is 
   const player = /** @type {any} */ ({
     frame: { ...frame, checks: { broken: [] } },
     info: {},
-    clock: CLOCK,
-    storyPace: new StoryPace(),
+    state: "paused",
+    allowReading() {},
   });
   const presenter = new Presenter(player, new Story(), () => {});
   const follow = vi.fn();
   presenter.reaction = /** @type {any} */ ({ phase: "awaits", follow, begin: () => {}, acts: [] });
   player.changeRun = async () => {
-    player.clock = { ...CLOCK, holds: ["answer"] };
+    player.isActing = true;
     presenter.follow(player.frame, 16);
-    player.clock = CLOCK;
+    player.isActing = false;
   };
   await presenter.actAndPlay(["crash", ["n1"]]);
   expect(follow).not.toHaveBeenCalled();

@@ -93,7 +93,7 @@ test("skipping ahead reaches the action's result, and pausing interrupts the ski
   };
   await crash();
   const skipping = reaction.skip();
-  player.clock.send("stop");
+  player.pause();
   await skipping;
   expect(reaction.phase).toBe("awaits");
   expect(player.isPlaying).toBe(false);

@@ -12,7 +12,7 @@ async function openedAt(step) {
   });
   const story = { now: 0, onStory: true, steps: [{ line: 0 }, { line: 1 }, { line: 2 }], isOver: false };
   const goTo = (line) => Object.assign(story, { now: line, isOver: line === 2 });
-  const player = { resetTo: async ([, [line]]) => goTo(line) };
+  const player = { seekLine: async (line) => goTo(line) };
   const lesson = new ShownLesson(/** @type {any} */ ({ modes: { replacingMode: null }, story, player }));
   const source = { text: "", step };
   lesson.keys.set(source, "a");

@@ -34,7 +34,7 @@ async function withoutRule(text, toBegin) {
 }
 
 test("switching off a rule after the story shows the failure, and stepping back switches it on again", async () => {
-  const toEnd = (player) => player.resetTo(["seekLine", [player.info.story.at(-1).line]]);
+  const toEnd = (player) => player.seekLine(player.info.story.at(-1).line);
   const { screen, position } = await withoutRule(start(), toEnd);
   const { presenter, player } = screen;
   expect(player.frame.checks.broken.length).toBeGreaterThan(0);
@@ -45,7 +45,7 @@ test("switching off a rule after the story shows the failure, and stepping back 
 });
 
 test("if switching off a rule has caused no failure, the page offers to search for one", async () => {
-  const { screen } = await withoutRule(await freePlay("raft"), async (player) => player.clock.send("play"));
+  const { screen } = await withoutRule(await freePlay("raft"), async (player) => player.play());
   expect(screen.content.headline).toBe("Nothing has gone wrong without that rule so far.");
   expect(screen.presenter.content({ searches: true }).offer).toMatchObject({ kind: "breaks", lit: true });
 });

@@ -97,7 +97,7 @@ test(
       const presenter = await open(text);
       for (const { line, kind } of presenter.player.info.story) {
         if (kind === "caption") continue;
-        await presenter.player.resetTo(["seekLine", [line]]);
+        await presenter.player.seekLine(line);
         presenter.followStory(presenter.player.frame);
         // This stop is passed together with the previous one.
         if (presenter.player.frame.pause?.line !== line) continue;

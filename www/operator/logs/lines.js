@@ -179,8 +179,7 @@ class LogDetails extends BaseElement {
     if (!mode || !observed || mode.isAsking) return html`<p class="dim">${SUPPORTED}</p>`;
 
     const { page, line, showsAll } = mode;
-    const seek = (/** @type {number} */ position) =>
-      page.reportErrors(page.player.seek(["seek", [position]]));
+    const seek = (/** @type {number} */ position) => page.reportErrors(page.player.seek(position));
     const showMoreLeaders = () => {
       this.leaders += LEADERS;
     };

@@ -108,7 +108,7 @@ export class LogsMode extends VisitingMode {
   }
 
   showAnswer() {
-    return this.page.player.seek(["seek", [this.decided]]);
+    return this.page.player.seek(this.decided);
   }
 
   /** Moves to the next event in the timeline. */
@@ -118,7 +118,7 @@ export class LogsMode extends VisitingMode {
     // Start with the leader that was lost. Earlier leaders are only listed in the details.
     const lost = leaders.findLast(({ position }) => position < (proof[0]?.position ?? 0));
     const at = this.hasMoved ? (player.frame?.position ?? 0) : (lost?.position ?? 1) - 1;
-    await player.seek(["seek", [steps.find(({ position }) => position > at)?.position ?? lines]]);
+    await player.seek(steps.find(({ position }) => position > at)?.position ?? lines);
   }
 
   /**

@@ -240,7 +240,7 @@ export class App extends RunElement {
   async openNow(source, addsHistory, plays) {
     const { player, address } = this;
     const { modes, lesson, lessonPicture, sandbox, runMode, scenarioText, firstScreen } = this.page;
-    player.clock.send("leave");
+    player.stop();
     firstScreen.stop();
     const waiting = setTimeout(() => player.frame && this.notify(SLOW_OPEN, true), SLOW_OPEN_MS);
 
@@ -298,7 +298,7 @@ export class App extends RunElement {
 
     if ((!plays && !this.startsEmpty) || player.frame?.pause || player.isFixed) return;
     if (this.screen.name === "sandbox") this.page.sandbox.autoplay();
-    else player.clock.send("play");
+    else player.play();
   }
 
   /** True at the start of a run with no story, where there's nothing to see until time passes. */
@@ -446,14 +446,14 @@ export class App extends RunElement {
    * @param {import("lit").TemplateResult} dialog
    */
   show(dialog) {
-    if (!this.dialog) this.player.clock.hold("dialog");
+    if (!this.dialog) this.player.hold("dialog");
     this.dialog = dialog;
   }
 
   onDismiss() {
     if (!this.dialog) return;
     this.dialog = null;
-    this.player.clock.release("dialog");
+    this.player.release("dialog");
   }
 
   willUpdate() {

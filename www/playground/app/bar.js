@@ -53,14 +53,14 @@ function renderTime({ page, player, story, renderKey }, bar) {
  * @param {Page} page
  */
 export function renderSmallPlayback({ player, runMode, firstScreen }) {
-  const { frame, clock } = player;
+  const { frame } = player;
   if (!frame) return nothing;
 
   // Any press ends the first screen's replay before its click arrives, so a Pause here would start the story instead.
   const { isReplaying } = firstScreen;
   const isPlaying = player.isPlaying && !isReplaying;
   // At a story pause, the story's own button continues.
-  const canStep = !isPlaying && !isReplaying && (clock.state === "paused" || !frame.pause);
+  const canStep = !isPlaying && !isReplaying && (player.state === "paused" || !frame.pause);
   return renderPlayback((move) => runMode.move(move), { isPlaying, isSmall: true, canStep });
 }
 

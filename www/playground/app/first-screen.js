@@ -67,7 +67,7 @@ export class FirstScreen {
 
     const [first] = story.steps;
     if (!first) return; // another run was opened in the meantime
-    await player.seek(["seekLine", [first.line]]);
+    await player.seekLine(first.line);
     if (!this.round) return; // the user interacted in the meantime
 
     player
@@ -84,7 +84,7 @@ export class FirstScreen {
     if (!this.round) return;
     const { player, reportErrors } = this.page;
     this.stop();
-    if (this.invitation) this.ended = reportErrors(player.seek(["run", [LATER]]));
+    if (this.invitation) this.ended = reportErrors(player.runTo(LATER));
   }
 
   /** Cancels any further rounds of the replay. */

@@ -63,6 +63,6 @@ export async function openRoute(page, name, addsHistory = true) {
 async function openManual(page, protocol, addsHistory) {
   if (!(await page.openText(freshCluster(protocol, MANUAL_SERVERS) + MANUAL_MODE, false, addsHistory)))
     return;
-  await page.player.seek(["run", [0]]); // manual mode starts with the scenario's two actions
+  await page.player.runTo(0); // manual mode starts with the scenario's two actions
   page.sandbox.select({ tab: "hand" });
 }

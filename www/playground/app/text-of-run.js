@@ -36,7 +36,7 @@ export class TextOfRun {
     const { page } = this;
     page.notify("");
     const isOpen = await page.openText(text, line === null);
-    if (isOpen && line !== null) await page.player.playFrom(() => [["seekLine", [line]]]);
+    if (isOpen && line !== null) await page.player.playFrom(() => page.player.seekLine(line));
   }
 
   /** Lets the user drop files and paste embed code anywhere on the page. */

@@ -272,8 +272,8 @@ export class Figure extends RunElement {
     if (inView) this.ready().catch(() => {});
     if (inView === !this.away) return;
     this.away = !inView;
-    if (this.away) this.player.clock.hold("away");
-    else this.player.clock.release("away");
+    if (this.away) this.player.hold("away");
+    else this.player.release("away");
   }
 
   /** Waits until the element's scenario is open. */
@@ -329,7 +329,7 @@ export class Figure extends RunElement {
       if (differs) this.notify(differs, true);
       if (this.host.hasAttribute("autoplay")) this.followAutoplay();
       // The user has pressed Run, so don't make them press Play too if there's nothing to see yet.
-      else if (wasRun && this.story.steps.length === 0 && !player.info?.openAt) player.clock.send("play");
+      else if (wasRun && this.story.steps.length === 0 && !player.info?.openAt) player.play();
 
       await this.playgroundLink.refresh();
       preparePrint(this).catch(() => {}); // if this fails, the figure is printed as it appears on screen
@@ -443,7 +443,7 @@ export class Figure extends RunElement {
     const plays = this.host.hasAttribute("autoplay") && !prefersReducedMotion();
     if (!plays) this.stopTime();
     story.autoplay = plays;
-    if (plays && !player.frame?.pause) player.clock.send("play");
+    if (plays && !player.frame?.pause) player.play();
   }
 
   /**
@@ -471,7 +471,7 @@ export class Figure extends RunElement {
   /** Starts playback. */
   async play() {
     await this.whenOpen();
-    this.player.clock.send("play");
+    this.player.play();
   }
 
   /** Stops playback. */
@@ -525,13 +525,12 @@ export class Figure extends RunElement {
   stopTime() {
     this.story.autoplay = false;
     this.story.stopTimer();
-    this.player.endTarget(false);
-    this.player.clock.send("leave");
+    this.player.stop();
   }
 
   /** True during playback, or while autoplay is about to continue the story. */
   get isPlaying() {
-    return this.player.clock.state === "playing" || this.story.waiting !== "";
+    return this.player.state === "playing" || this.story.waiting !== "";
   }
 
   /** Waits until a run is open. If a new run fails to open, the previous one is used. */
@@ -553,10 +552,8 @@ export class Figure extends RunElement {
 
     /** @type {Call} */
     const call = [method, checked];
-    if (kind === "go") return this.player.seek(call);
     if (method === "proceed") return this.proceed(args);
-    if (kind === "jump") return this.player.resetTo(call);
-    if (kind === "act") return this.player.changeRun(call);
+    if (kind !== "ask") return this.player.relay(kind, call);
 
     const [result] = await this.engine.all([call]);
     if (this.program) return structuredClone(this.program.withProgram(method, result));
@@ -571,7 +568,7 @@ export class Figure extends RunElement {
   async proceed(args) {
     const { pause } = this.player.frame ?? {};
     const answer = Number(args[0] ?? -1);
-    await this.player.resetTo(["proceed", args]);
+    await this.player.relay("jump", ["proceed", args]);
     if (pause?.answers[answer]) this.story.answers.set(pause.line, answer);
   }
 
@@ -718,7 +715,7 @@ export class Figure extends RunElement {
   /** Returns to the point where the user left the story. */
   backToStory() {
     const { cameFrom } = this;
-    if (!cameFrom) return this.reportErrors(this.player.resetTo(["toStory"]));
+    if (!cameFrom) return this.reportErrors(this.player.toStory());
     return this.reportErrors(this.openNext(cameFrom.source).then(() => this.toStep(cameFrom.line)));
   }
 
@@ -734,7 +731,7 @@ export class Figure extends RunElement {
       shown.then(() => {
         this.cameFrom = { source, line };
         this.player.markAsWhatIf();
-        this.player.clock.send("play");
+        this.player.play();
       }),
     );
   }

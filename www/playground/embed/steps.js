@@ -5,7 +5,6 @@ import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { proceed, toStep } from "../../views/player/controls.js";
 import { keySteps } from "../../views/player/story/key-steps.js";
 import { isPersonal, stepAt } from "../../views/player/story/story.js";
-import { markOf } from "../../views/player/time/story-pace.js";
 
 /** @import { Feed, Frame, KeyEvent, TimelineWindow } from "../../engine/types" */
 /** @import { Figure } from "./figure.js" */
@@ -142,7 +141,7 @@ export class FigureSteps {
   /** True if a step should appear at once, because nobody would want to watch the way there. */
   get skipsPlayback() {
     const { player, away } = this.figure;
-    return player.target !== null || away || prefersReducedMotion();
+    return player.hasTarget || away || prefersReducedMotion();
   }
 
   /**
@@ -176,11 +175,7 @@ export class FigureSteps {
       return false;
     }
 
-    if (!jumps)
-      player.storyPace.headFor({ ...markOf(-1, player.frame), at: event.at, position: event.position });
-    // Playback may overshoot by the events that share the key event's time.
-    if (jumps || (await player.playTo((frame) => frame.position >= event.position)))
-      await player.seekMoment(event);
+    if (jumps || (await player.playToMoment(event))) await player.seekMoment(event);
     return true;
   }
 

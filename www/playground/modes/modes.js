@@ -73,7 +73,7 @@ export class Modes {
     const mode = this.loaded.get(name) ?? new Kind(this.page);
     this.loaded.set(name, mode);
     if (mode.styles) addStyles(this.page.root, mode.styles);
-    if (!mode.stays) this.page.player.clock.send("rest");
+    if (!mode.stays) this.page.player.rest();
     return mode;
   }
 

@@ -39,7 +39,7 @@ const registry = {
 };
 
 function modes() {
-  const player = { clock: { send: () => {} } };
+  const player = { rest() {} };
   const page = {
     player,
 

@@ -206,12 +206,12 @@ export class PlaygroundFeed extends FeedElement {
    */
   async toKeyEvent(direction) {
     if (!this.player?.frame || this.player.isFixed) return false;
-    return (await this.player.seek(["toKeyEvent", [direction > 0]])) === true;
+    return (await this.player.toKeyEvent(direction > 0)) === true;
   }
 
   /** @param {{ position: number }} moment */
   seek({ position }) {
-    return this.player?.seek(["seek", [position]]);
+    return this.player?.seek(position);
   }
 
   /**
@@ -228,7 +228,7 @@ export class PlaygroundFeed extends FeedElement {
     }
 
     const run = player.engine.source;
-    const why = /** @type {Causes} */ (await player.seek(["causes", [id]]));
+    const [why] = await Promise.all([player.engine.do("causes", id), player.reload()]);
     this.explained = { id, run, why };
     await this.updateComplete;
     this.renderRoot.querySelector(".why")?.parentElement?.scrollIntoView({ block: "nearest" });
@@ -245,7 +245,7 @@ export class PlaygroundFeed extends FeedElement {
    */
   async undo({ position }) {
     this.bubble("rewrite");
-    await this.player?.resetTo(["seek", [position - 1]], ["leave"]);
+    await this.player?.undo({ position: position - 1 });
     this.focusList();
   }
 

@@ -9,7 +9,6 @@ import { nothing } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { track } from "../../ui/pending.js";
 import { move } from "../../views/player/controls.js";
-import { scoutPauses } from "../../views/player/story/preview.js";
 import { isExperiment, stopsOf } from "./experiment-story.js";
 import { PanelData } from "./panel-data.js";
 import { withClients } from "./partitions.js";
@@ -193,8 +192,9 @@ export class Sandbox {
     if (this.tab !== "text") this.select({ tab: frame && isManual(frame) ? "hand" : firstTab });
     this.select({ server: "n1", selectedLink: "", rule: "" });
 
-    if (this.hasExperiment) await scoutPauses(player);
-    this.experimentStops = info && this.hasExperiment ? stopsOf(info.story, player.storyPace.marks) : [];
+    const story = info && this.hasExperiment ? info.story : [];
+    const pauses = story.filter(({ kind }) => kind !== "caption").map(({ line }) => line);
+    this.experimentStops = stopsOf(story, await player.locateLines(pauses));
 
     if (this.host.isWanted()) await this.load();
   }
@@ -219,7 +219,7 @@ export class Sandbox {
     if (tab === "events") stepper.closeCard();
     if (tab !== "step") return;
     // A card explains one event, so it needs the run to be paused.
-    owner.player.clock.send("stop");
+    owner.player.pause();
     stepper.openCard();
   }
 
@@ -255,7 +255,8 @@ export class Sandbox {
 
   /** Starts a fresh cluster's playback, unless the user prefers reduced motion. */
   autoplay() {
-    this.owner.player.clock.send(prefersReducedMotion() ? "stop" : "play");
+    if (prefersReducedMotion()) this.owner.player.pause();
+    else this.owner.player.play();
   }
 
   /**
@@ -287,7 +288,8 @@ export class Sandbox {
 
     const { length } = frame.checks.broken;
     // Stop at the first violation, so that it doesn't scroll out of the feed unnoticed.
-    if (this.isOpen && length > 0 && this.violations === 0 && !player.target) player.clock.send("jump");
+    const isPlayingFreely = player.state === "playing" && !player.hasTarget;
+    if (this.isOpen && length > 0 && this.violations === 0 && isPlayingFreely) player.rest();
     this.violations = length;
 
     const isNew = this.data.update(now, player.moving);
@@ -304,7 +306,7 @@ export class Sandbox {
     const inSandbox = this.isInExperiment ? "experiment" : "constant";
     const pace = this.isOpen ? inSandbox : "story";
     if (pace === this.pace) return;
-    if (this.wasOpen && player.pacing.even) this.rate = rateOf(player);
+    if (this.wasOpen && player.hasEvenSpeed) this.rate = rateOf(player);
     this.pace = pace;
 
     if (pace === "constant") setRate(player, this.rate);

@@ -58,11 +58,11 @@ export function serverItems({ owner }, server) {
  */
 export function renderSandbox(sandbox) {
   const { owner, size } = sandbox;
-  const { frame, info, clock } = owner.player;
+  const { frame, info, state } = owner.player;
   if (!frame || !info) return nothing;
 
   // A menu only holds playback, so the button keeps its label while one is open.
-  const isPlaying = clock.isPlaying || clock.state === "playing";
+  const isPlaying = state === "playing" || state === "seeking";
 
   return html`
     <div class="sandbox-room" ${sandbox.room.target}>

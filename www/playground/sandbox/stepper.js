@@ -88,10 +88,8 @@ export class Stepper {
   async moveBy(isForward, skipsHeartbeats = this.skipsHeartbeats) {
     const { player } = this.owner;
     const isSkipping = skipsHeartbeats && player.frame !== null && !isManual(player.frame);
-    player.clock.send("stop");
-    const hasMoved = await player.seek(
-      isSkipping ? ["skipHeartbeats", [isForward]] : [isForward ? "step" : "stepBack"],
-    );
+    player.pause();
+    const hasMoved = await player.step(isForward, isSkipping);
     if (hasMoved || !isForward) return hasMoved;
 
     const idle = `Nothing ${isSkipping ? "but heartbeats" : "more"} will happen until you act.`;

@@ -36,7 +36,7 @@ export function renderTabs(sandbox) {
         @command=${handle(({ client, target, command }) => act([["submit", [client, target, command]]]))}
         @select-link=${handle((selectedLink) => sandbox.select({ selectedLink }))}
         @server=${handle((server) => sandbox.select({ server, focusRequest: null }))}
-        @jump=${handle((position) => player.seek(["seek", [position]]))}>
+        @jump=${handle((position) => player.seek(position))}>
         ${host.renderTask ? html`<div slot="task">${host.renderTask()}</div>` : nothing}
         <playground-feed slot="events" .player=${player} .renderKey=${renderKey}></playground-feed>
         ${renderCard(sandbox)} ${owner.renderWhy()}

@@ -22,7 +22,7 @@ export function renderTimeBar(sandbox) {
   /** @param {Event} event */
   const offerOptions = (event) => owner.openMenu("Options", optionItems(sandbox), event);
 
-  const speed = player.pacing.even ? `${rateOf(player)}×` : "Auto";
+  const speed = player.hasEvenSpeed ? `${rateOf(player)}×` : "Auto";
   const speedButton = html`
     <button class="speed" aria-haspopup="menu" aria-label="Speed: ${speed}" @click=${offerSpeeds}>
       ${speed}${icon("down")}
@@ -44,7 +44,7 @@ export function renderTimeBar(sandbox) {
  * @returns {Item[]}
  */
 function speedItems({ owner: { player }, isInExperiment }) {
-  const { even } = player.pacing;
+  const even = player.hasEvenSpeed;
   const rates = RATES.map((rate) =>
     radioItem(`${rate}× real time`, even && rate === rateOf(player), () => setRate(player, rate)),
   );
@@ -104,7 +104,7 @@ function playbackItems(sandbox) {
   });
   const replay = async () => {
     const end = player.visited.time;
-    await player.seek(["seek", [Math.max(0, (firstAction?.position ?? 0) - 1)]]);
+    await player.seek(Math.max(0, (firstAction?.position ?? 0) - 1));
     player.playTo(({ at }) => at >= end);
   };
   const whyNoReplay = firstAction ? "" : "You haven't acted yet";

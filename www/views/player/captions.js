@@ -62,7 +62,7 @@ export class Captions {
 
   /** @param {Player} player */
   follow(player) {
-    const { frame, isPlaying, target, storyPace } = player;
+    const { frame, isPlaying, hasTarget } = player;
     if (!frame) return;
 
     const said = frame.caption?.authored ? frame.caption : null;
@@ -73,9 +73,9 @@ export class Captions {
     this.hasForked = player.isWithoutRule;
 
     // There is no need to wait if playback is stopped or heading for a target.
-    if (!isPlaying || target) storyPace.waitFor(0);
-    else if (forks) storyPace.waitFor(Math.max(readingTime(WITHOUT), readingTime(AHEAD)));
-    else if (isNew && !player.isWithoutRule) storyPace.waitFor(said ? readingTime(said.text) : 0);
+    if (!isPlaying || hasTarget) player.allowReading(0);
+    else if (forks) player.allowReading(Math.max(readingTime(WITHOUT), readingTime(AHEAD)));
+    else if (isNew && !player.isWithoutRule) player.allowReading(said ? readingTime(said.text) : 0);
   }
 }
 

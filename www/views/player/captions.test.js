@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { AHEAD, Captions, readingTime, WITHOUT } from "./captions.js";
-import { StoryPace } from "./time/story-pace.js";
 
 const caption = (
   /** @type {string} */ text,
@@ -9,15 +8,14 @@ const caption = (
 ) => /** @type {any} */ ({ text, position, grade: "notable", authored: false, ...more });
 /** Passes a frame to the captions and returns how long playback waits. */
 const hear = (/** @type {Captions} */ captions, /** @type {any} */ frame, isPlaying = true, toRead = 0) => {
-  const storyPace = new StoryPace();
-  storyPace.waitFor(toRead);
   const player = /** @type {any} */ ({
     frame: { caption: null, told: null, ...frame },
     isPlaying,
-    storyPace,
+    toRead,
+    allowReading: (ms) => (player.toRead = ms),
   });
   captions.follow(player);
-  return storyPace.toRead;
+  return player.toRead;
 };
 
 test("playback waits for story captions to be read, but not for events", () => {
@@ -37,10 +35,11 @@ test("with a rule off, playback only waits for the opening caption", () => {
       frame: { caption: null },
       isPlaying: true,
       isWithoutRule: true,
-      storyPace: new StoryPace(),
+      toRead: 0,
+      allowReading: (ms) => (player.toRead = ms),
     });
     captions.follow(player);
-    return player.storyPace.toRead;
+    return player.toRead;
   };
   const ms = wait();
   for (const opening of [WITHOUT, AHEAD]) expect(ms).toBeGreaterThanOrEqual(readingTime(opening));

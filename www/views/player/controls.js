@@ -5,7 +5,6 @@ import { track } from "../../ui/pending.js";
 import { lineOfStep, stepsOf } from "./story/story.js";
 import { nextStoryStep } from "./time/story-pace.js";
 
-/** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Move } from "./keys.js" */
 /** @import { Offer } from "./story/offer.js" */
 /** @import { Player } from "./player.js" */
@@ -17,8 +16,8 @@ const MOVES = {
   previous: (player) => player.previous(),
   nextTurn: (player) => player.next(true),
   backTurn: (player) => player.previous(true),
-  step: (player) => player.seek(["step"]),
-  stepBack: (player) => player.seek(["stepBack"]),
+  step: (player) => player.step(),
+  stepBack: (player) => player.step(false),
   first: (player) => player.first(),
   last: (player) => player.last(),
   play,
@@ -29,7 +28,7 @@ const MOVES = {
  * @param {Move} move
  */
 export async function move(player, move) {
-  if (move !== "play") player.clock.send("stop"); // stepping through a run stops playback
+  if (move !== "play") player.pause(); // stepping through a run stops playback
   await MOVES[move]?.(player);
 }
 
@@ -38,10 +37,10 @@ export async function move(player, move) {
  * @param {Player} player
  */
 async function play(player) {
-  if (player.isPlaying) player.clock.send("stop");
+  if (player.isPlaying) player.pause();
   else if (player.frame?.pause?.kind === "goal") await leave(player);
   else if (player.frame?.pause) await proceed(player);
-  else player.clock.send("play");
+  else player.play();
 }
 
 /**
@@ -52,13 +51,13 @@ async function play(player) {
 export async function goOn(player, kind) {
   if (kind === "proceed") await proceed(player);
   else if (kind === "skip") await skip(player);
-  else if (kind === "return") await player.resetTo(["toStory"]);
-  else if (kind === "halt") player.clock.send("stop");
+  else if (kind === "return") await player.toStory();
+  else if (kind === "halt") player.pause();
   else if (kind === "moment") await next(player);
   else if (kind === "play" && player.frame?.pause?.kind === "goal") await leave(player);
   else {
     if (kind === "again") await player.first();
-    if (!player.frame?.pause) player.clock.send("play");
+    if (!player.frame?.pause) player.play();
   }
 }
 
@@ -67,8 +66,8 @@ export async function goOn(player, kind) {
  * @param {Player} player
  */
 async function leave(player) {
-  await player.resetTo(["leave"], ["proceed"]);
-  player.clock.send("play");
+  await player.leaveStory();
+  player.play();
 }
 
 /**
@@ -80,14 +79,10 @@ export function proceed(player) {
   // A quick double press must not skip the next pause.
   const isHere = () => player.frame?.pause?.line === line;
 
-  const staysHere = player.scale === "time" && !["back", "without", "restore"].includes(does ?? "");
-  /**
-   * Also runs the story's next action if it is due right now, so that the next frame shows it.
-   * @type {Call[]}
-   */
-  const act = staysHere ? [["run", [player.at]]] : [];
+  // If the story's next action is due right now, the next frame should show it.
+  const runsDue = player.scale === "time" && !["back", "without", "restore"].includes(does ?? "");
 
-  return player.playFrom(() => (isHere() ? [["proceed"], ...act] : []));
+  return player.playFrom(() => (isHere() ? player.proceed({ runsDue }) : player.reload()));
 }
 
 /**
@@ -112,7 +107,7 @@ async function next(player) {
 function skip(player) {
   return player.playFrom(() => {
     const next = player.frame?.pause ? null : nextStoryStep(player);
-    return next ? [["seekLine", [next.line]]] : [];
+    return next ? player.seekLine(next.line) : player.reload();
   });
 }
 
@@ -126,7 +121,7 @@ export async function toFirstStep(player, isPlaying = false) {
   const [first] = info ? stepsOf(info) : [];
   if (!first || info?.openAt || !frame?.onStory || frame.pause || frame.position > 1) return;
 
-  await (isPlaying ? player.playFrom(() => [["seekLine", [first.line]]]) : toStep(player, first.line));
+  await (isPlaying ? player.playFrom(() => player.seekLine(first.line)) : toStep(player, first.line));
 }
 
 /**
@@ -135,7 +130,7 @@ export async function toFirstStep(player, isPlaying = false) {
  * @param {number} line
  */
 export function toStep(player, line) {
-  return player.resetTo(["seekLine", [lineOfStep(player.info?.story ?? [], line)]]);
+  return player.seekLine(lineOfStep(player.info?.story ?? [], line));
 }
 
 /**

@@ -6,11 +6,11 @@ import { isManualText } from "../../engine/manual-mode.js";
 import { pointOfView } from "../../engine/point-of-view.js";
 import { seatsFor } from "../../engine/seats.js";
 import { Losses } from "./losses.js";
-import { scoutAhead } from "./story/preview.js";
+import { previewLines } from "./story/preview.js";
 import { stepsOf } from "./story/story.js";
 import { Clock } from "./time/clock.js";
 import { Pacing } from "./time/pacing.js";
-import { StoryPace } from "./time/story-pace.js";
+import { linesAfter, markOf, StoryPace } from "./time/story-pace.js";
 import { Viewport } from "./viewport.js";
 
 /** @import { Engine } from "../../engine/engine.js" */
@@ -18,6 +18,7 @@ import { Viewport } from "./viewport.js";
 /** @import { Frame, Info, TimelineWindow } from "../../engine/types" */
 
 /** @typedef {"time" | "steps"} Scale */
+/** @typedef {{ at: number, position: number }} Moment */
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8];
 /** The width at which the whole run is requested, in pixels. It limits how much detail the engine sends. */
@@ -40,6 +41,27 @@ export const MAX_FRAME_MS = 100;
  */
 
 export class Player {
+  #clock = new Clock(() => this.changed());
+  #pacing = new Pacing();
+  #storyPace = new StoryPace();
+
+  /** The most recent navigation. Resolves to true if playback may continue. */
+  #navigation = Promise.resolve(false);
+  /**
+   * Where playback should stop next, passing any story steps on the way.
+   * @type {{ isThere: (frame: Frame) => boolean, arrive: (isThere: boolean) => void } | null}
+   */
+  #target = null;
+  /** The time at which the story is paused. Its next action must not be visible yet. */
+  #storyPausedAt = -1;
+
+  /** True while a tick is waiting for the engine. */
+  #busy = false;
+  /** Screen time that hasn't been played yet, in milliseconds. */
+  #pendingMs = 0;
+  /** @type {Companion | null} */
+  #companion = null;
+
   /**
    * @param {Engine} engine an engine with an open run
    * @param {(player: Player) => void} onchange called whenever the displayed state changes
@@ -48,22 +70,8 @@ export class Player {
     this.engine = engine;
     this.onchange = onchange;
 
-    this.pacing = new Pacing();
-    this.storyPace = new StoryPace();
     this.views = newViews();
-
     this.speed = 1;
-    this.clock = new Clock(() => this.changed());
-    /**
-     * The most recent navigation. Resolves to true if playback may continue.
-     * @type {Promise<boolean>}
-     */
-    this.navigation = Promise.resolve(false);
-    /**
-     * Where playback should stop next, passing any story steps on the way.
-     * @type {{ isThere: (frame: Frame) => boolean, arrive: (isThere: boolean) => void } | null}
-     */
-    this.target = null;
 
     /** @type {Frame | null} */
     this.frame = null;
@@ -85,15 +93,8 @@ export class Player {
 
     /** The furthest point the cursor has reached. */
     this.visited = { time: 0, steps: 0 };
-    /** The time at which the story is paused. Its next action must not be visible yet. */
-    this.storyPausedAt = -1;
     /** The time of a scheduled action, in microseconds. A single tick never advances past it. */
     this.deadline = Number.POSITIVE_INFINITY;
-
-    /** True while a tick is waiting for the engine. */
-    this.busy = false;
-    /** Screen time that hasn't been played yet, in milliseconds. */
-    this.pendingMs = 0;
 
     /** True if the run is read-only, because it is a side-by-side comparison or was imported from logs. */
     this.isFixed = false;
@@ -108,8 +109,6 @@ export class Player {
     /** @type {import("../../engine/point-of-view.js").PointOfView | null} */
     this.pointOfView = null;
 
-    /** @type {Companion | null} */
-    this.companion = null;
     /** @type {Recording | null} */
     this.recording = null;
     this.losses = new Losses();
@@ -128,32 +127,32 @@ export class Player {
     this.diagram = null;
     this.recording = null;
     this.visited = { time: 0, steps: 0 };
-    this.storyPausedAt = -1;
+    this.#storyPausedAt = -1;
     this.seenAs = "";
     this.pointOfView = null;
     this.isWhatIf = false;
 
-    this.storyPace = new StoryPace();
+    this.#storyPace = new StoryPace();
     this.views = newViews();
     this.losses.forget();
-    this.pacing.forget();
+    this.#pacing.forget();
   }
 
   /** Starts showing the run that the engine has just opened. */
   async begin() {
-    this.clock.send("leave");
+    this.#clock.send("stop");
     this.reset();
 
     const [info, text] = await this.engine.all([["info"], ["text"]]);
     this.info = /** @type {Info} */ (info);
     this.info.byHand ||= !this.info.comparison && isManualText(String(text));
-    this.pacing.isShared = this.info.comparison !== undefined;
-    this.isFixed = this.pacing.isShared || "files" in (this.engine.source ?? {});
+    this.#pacing.isShared = this.info.comparison !== undefined;
+    this.isFixed = this.#pacing.isShared || "files" in (this.engine.source ?? {});
     this.scale = this.info.byHand ? "steps" : "time";
 
-    await this.seek(); // the engine has already moved to the moment stored in a link
+    await this.reload(); // the engine has already moved to the moment stored in a link
     if (this.frame) this.info.seats = seatsFor(this.frame, this.info, String(text));
-    await this.restoreLosses();
+    await this.#restoreLosses();
 
     // A script may contain waits that take no time. If a whole election and a commit have happened at time zero,
     // a time axis would show nothing.
@@ -196,7 +195,7 @@ export class Player {
 
   /** @param {Companion} companion */
   setCompanion(companion) {
-    this.companion = companion;
+    this.#companion = companion;
   }
 
   /** @param {number} at */
@@ -212,21 +211,12 @@ export class Player {
   }
 
   /** Strikes out the entries that were lost before the moment at which a link opens. */
-  async restoreLosses() {
+  async #restoreLosses() {
     const { frame, info } = this;
     // Seeking away from a story's pause and back wouldn't return to the pause.
     if (!frame || !info?.openAt || frame.pause || this.isFixed) return;
     await this.losses.restore(this.engine, frame, info.protocol.slots);
     this.changed();
-  }
-
-  /**
-   * Seeks to a time, then steps back to `position` if later events share that time.
-   * @param {{ at: number, position: number }} place
-   */
-  async seekMoment({ at, position }) {
-    await this.seek(["seekTime", [at]]);
-    if (this.frame && this.frame.position > position) await this.seek(["seek", [position]]);
   }
 
   get at() {
@@ -244,7 +234,7 @@ export class Player {
 
   /** True while simulated time is advancing on screen. */
   get moving() {
-    return this.clock.isRunning;
+    return this.#clock.isRunning;
   }
 
   /** True once the story has finished. Playback only continues from here if the user starts it. */
@@ -274,12 +264,81 @@ export class Player {
 
   /** True once a run with a rule off has finished. The user can only go back from here. */
   get isReplayOver() {
-    return this.isWithoutRule && this.clock.state === "idle" && this.frame?.scriptDone === true;
+    return this.isWithoutRule && this.#clock.state === "idle" && this.frame?.scriptDone === true;
   }
 
   /** True if playback is running or about to start. */
   get isPlaying() {
-    return this.clock.isPlaying;
+    return this.#clock.isPlaying;
+  }
+
+  /** The clock's state, which a hold doesn't change. */
+  get state() {
+    return this.#clock.state;
+  }
+
+  get isHeld() {
+    return this.#clock.holds.length > 0;
+  }
+
+  /** True until the engine has carried out an action. */
+  get isActing() {
+    return this.#clock.holds.includes("action");
+  }
+
+  /** True while `playTo` is on its way. */
+  get hasTarget() {
+    return this.#target !== null;
+  }
+
+  /** True while playback waits for a caption to be read. */
+  get isReading() {
+    return this.#storyPace.toRead > 0;
+  }
+
+  /** True if quiet periods aren't fast-forwarded. */
+  get hasEvenSpeed() {
+    return this.#pacing.even;
+  }
+
+  play() {
+    this.#clock.send("play");
+  }
+
+  /** Pauses at the user's request. Acting doesn't resume playback. */
+  pause() {
+    this.#clock.send("pause");
+  }
+
+  /** Stops until the user acts. */
+  rest() {
+    this.#clock.send("rest");
+  }
+
+  /** Plays, unless the user has paused. */
+  wake() {
+    this.#clock.send("wake");
+  }
+
+  /** Stops, and forgets both the user's pause and where playback was heading. */
+  stop() {
+    this.#endTarget(false);
+    this.#clock.send("stop");
+  }
+
+  /** @param {string} reason holds playback until it is passed to `release` */
+  hold(reason) {
+    this.#clock.hold(reason);
+  }
+
+  /** @param {string} reason */
+  release(reason) {
+    this.#clock.release(reason);
+  }
+
+  /** @param {number} ms how long playback should wait for the user to read */
+  allowReading(ms) {
+    this.#storyPace.waitFor(ms);
   }
 
   /**
@@ -288,19 +347,28 @@ export class Player {
    * @returns {Promise<boolean>}
    */
   playTo(isThere) {
-    this.clock.send("play");
+    this.#clock.send("play");
     return new Promise((arrive) => {
-      this.target = { isThere, arrive };
+      this.#target = { isThere, arrive };
     });
+  }
+
+  /**
+   * Like `playTo`, but at the pace of a story's step. It may overshoot by the events that share the moment's time.
+   * @param {Moment} moment
+   */
+  playToMoment({ at, position }) {
+    if (this.frame) this.#storyPace.headFor({ ...markOf(-1, this.frame), at, position });
+    return this.playTo((frame) => frame.position >= position);
   }
 
   /**
    * Settles the pending `playTo`, because the target was either reached or abandoned.
    * @param {boolean} isThere
    */
-  endTarget(isThere) {
-    const { target } = this;
-    this.target = null;
+  #endTarget(isThere) {
+    const target = this.#target;
+    this.#target = null;
     target?.arrive(isThere);
   }
 
@@ -310,7 +378,7 @@ export class Player {
    */
   setSpeed(speed, even = false) {
     this.speed = speed;
-    this.pacing.even = even;
+    this.#pacing.even = even;
     this.changed();
   }
 
@@ -325,9 +393,9 @@ export class Player {
    * Stops playback, makes calls that move the cursor and shows the result.
    * @param {Call[]} calls
    */
-  seek(...calls) {
-    this.clock.send("jump");
-    this.endTarget(false);
+  #move(...calls) {
+    this.#clock.send("jump");
+    this.#endTarget(false);
     return this.#request(...calls);
   }
 
@@ -337,14 +405,14 @@ export class Player {
    */
   async #request(...calls) {
     if (calls.some(([method]) => BRANCH_SWITCHES.includes(method))) this.losses.forget();
-    this.storyPace.headFor(null);
+    this.#storyPace.headFor(null);
 
-    const view = this.viewCalls();
+    const view = this.#viewCalls();
     const results = await this.engine.all([...calls, ["frame"], ...view]);
     const [frame, ...viewResults] = results.slice(calls.length);
 
-    this.setFrame(/** @type {Frame} */ (frame));
-    await this.showView(view, viewResults);
+    this.#setFrame(/** @type {Frame} */ (frame));
+    await this.#showView(view, viewResults);
     return results[0];
   }
 
@@ -354,39 +422,41 @@ export class Player {
    * @param {Call[]} calls
    */
   async changeRun(...calls) {
-    const { visited, storyPausedAt } = this;
+    const { visited } = this;
+    const storyPausedAt = this.#storyPausedAt;
     const { position = 0 } = this.frame ?? {};
     // The action replaces the old future, so nothing after it has been visited.
     this.visited = { time: this.at, steps: position + calls.length };
-    this.storyPausedAt = -1;
+    this.#storyPausedAt = -1;
 
-    this.clock.hold("answer");
+    this.#clock.hold("action");
     try {
       await this.#request(...calls);
-      this.pacing.forget();
+      this.#pacing.forget();
       // Switching a rule rewinds the run to an earlier moment.
-      if ((this.frame?.position ?? 0) < position) await this.hideFuture();
+      if ((this.frame?.position ?? 0) < position) await this.#hideFuture();
     } catch (error) {
-      Object.assign(this, { visited, storyPausedAt });
+      this.visited = visited;
+      this.#storyPausedAt = storyPausedAt;
       throw error;
     } finally {
-      this.clock.release("answer");
+      this.#clock.release("action");
     }
   }
 
   /**
-   * Like `seek`, but forgets what lay ahead, because the calls may switch branches or rewind a story.
+   * Like `#move`, but forgets what lay ahead, because the calls may switch branches or rewind a story.
    * @param {Call[]} calls
    */
-  async resetTo(...calls) {
+  async #resetTo(...calls) {
     const { position = 0 } = this.frame ?? {};
-    await this.seek(...calls);
-    this.pacing.forget();
-    if ((this.frame?.position ?? 0) < position) await this.hideFuture();
+    await this.#move(...calls);
+    this.#pacing.forget();
+    if ((this.frame?.position ?? 0) < position) await this.#hideFuture();
   }
 
   /** Hides everything after the cursor, because it hasn't happened on this branch yet. */
-  hideFuture() {
+  #hideFuture() {
     this.visited = { time: this.at, steps: this.frame?.position ?? 0 };
     return this.refresh();
   }
@@ -398,31 +468,48 @@ export class Player {
    */
   async playAfter(navigate) {
     const { info } = this;
-    this.clock.send("go");
+    this.#clock.send("go");
 
-    const before = this.navigation.catch(() => {});
+    const before = this.#navigation.catch(() => {});
     // Skip it if another run was opened in the meantime.
     const navigation = before.then(() => info === this.info && navigate());
-    this.navigation = navigation;
+    this.#navigation = navigation;
 
     let isPlaying = false;
     try {
       isPlaying = await navigation;
     } finally {
-      if (this.navigation === navigation) this.clock.send(isPlaying ? "arrive" : "rest");
+      if (this.#navigation === navigation) this.#clock.send(isPlaying ? "arrive" : "rest");
     }
   }
 
   /**
-   * Like `resetTo`, but then resumes playback unless the story is paused there.
-   * @param {() => Call[]} calls
+   * Moves within the story, and then resumes playback unless the story is paused there.
+   * @param {() => Promise<unknown>} move
    */
-  playFrom(calls) {
+  playFrom(move) {
     return this.playAfter(async () => {
       // Sent together, so that a press only waits for one round trip.
-      await Promise.all([scoutAhead(this), this.resetTo(...calls())]);
+      await Promise.all([this.#scoutAhead(), move()]);
       return this.frame?.pause === null && !this.isStoryOver;
     });
+  }
+
+  /** Finds the steps between the story's current pause and the next, so that playback can be paced to reach them. */
+  async #scoutAhead() {
+    const { frame, info } = this;
+    if (frame?.pause && info) await this.locateLines(linesAfter(info.story, frame.pause.line));
+  }
+
+  /**
+   * Finds the moments of some story lines, and returns all that are known.
+   * @param {number[]} lines
+   */
+  async locateLines(lines) {
+    const storyPace = this.#storyPace;
+    const unknown = lines.filter((line) => !storyPace.marks.has(line));
+    if (this.frame?.onStory) storyPace.learn(unknown, await previewLines(this, unknown));
+    return storyPace.marks;
   }
 
   /**
@@ -430,8 +517,8 @@ export class Player {
    * @param {number} cursor
    */
   async scrub(cursor) {
-    this.clock.send("jump");
-    this.endTarget(false);
+    this.#clock.send("jump");
+    this.#endTarget(false);
 
     const call = /** @type {Call} */ (
       this.scale === "time"
@@ -443,28 +530,115 @@ export class Player {
     if (!results) return;
 
     const [, frame] = results;
-    this.setFrame(/** @type {Frame} */ (frame));
+    this.#setFrame(/** @type {Frame} */ (frame));
     await this.refresh();
+  }
+
+  /** @param {number} position */
+  seek(position) {
+    return this.#move(["seek", [position]]);
+  }
+
+  /** @param {number} at */
+  seekTime(at) {
+    return this.#move(["seekTime", [at]]);
+  }
+
+  /**
+   * Seeks to a time, then steps back to `position` if later events share that time.
+   * @param {Moment} moment
+   */
+  async seekMoment({ at, position }) {
+    await this.seekTime(at);
+    if (this.frame && this.frame.position > position) await this.seek(position);
+  }
+
+  /** @param {number} line a line of the story */
+  seekLine(line) {
+    return this.#resetTo(["seekLine", [line]]);
+  }
+
+  /** @param {number} at the time to run until, unless the story pauses first */
+  runTo(at) {
+    return this.#move(["run", [at]]);
+  }
+
+  /** Stops playback, and fetches the current moment again. */
+  reload() {
+    return this.#move();
+  }
+
+  /** Moves by one event. Resolves to false if there is none. */
+  step(isForward = true, skipsHeartbeats = false) {
+    return this.#move(skipsHeartbeats ? ["skipHeartbeats", [isForward]] : [isForward ? "step" : "stepBack"]);
+  }
+
+  /** @param {boolean} isForward */
+  toKeyEvent(isForward) {
+    return this.#move(["toKeyEvent", [isForward]]);
+  }
+
+  /** Returns to where the user left the story. */
+  toStory() {
+    return this.#resetTo(["toStory"]);
+  }
+
+  /** Passes the story's pause, and optionally runs what is due at that same time. */
+  proceed({ runsDue = false } = {}) {
+    return runsDue ? this.#resetTo(["proceed"], ["run", [this.at]]) : this.#resetTo(["proceed"]);
+  }
+
+  /** Passes the story's pause on a new branch, where the user is in control. */
+  leaveStory() {
+    return this.#resetTo(["leave"], ["proceed"]);
+  }
+
+  /**
+   * Returns to just before an action, and continues without it on a new branch.
+   * @param {{ position: number, at?: number }} before
+   * @param {Call[]} inverse what else it takes to undo the action, such as switching a rule back
+   */
+  undo({ position, at }, inverse = []) {
+    /** @type {Call[]} */
+    const wait = at === undefined ? [] : [["run", [at]]];
+    return this.#resetTo(...inverse, ["seek", [position]], ["leave"], ...wait);
+  }
+
+  /**
+   * Makes a call on behalf of a figure's host page, which may use any of the engine's methods.
+   * @param {"go" | "jump" | "act"} kind whether it moves the cursor, may also switch branches, or changes the run
+   * @param {Call} call
+   */
+  relay(kind, call) {
+    if (kind === "act") return this.changeRun(call);
+    return kind === "jump" ? this.#resetTo(call) : this.#move(call);
+  }
+
+  /** Moves to the next moment without showing it until `refresh`. Resolves to false if there is none. */
+  async skipMoment() {
+    const [hasMoved, frame] = await this.engine.all([["nextMoment", [false]], ["frame"]]);
+    this.#setFrame(/** @type {Frame} */ (frame));
+    return hasMoved;
   }
 
   /** @param {boolean} turning */
   next(turning = false) {
-    return this.seek(["nextMoment", [turning]]);
+    return this.#move(["nextMoment", [turning]]);
   }
 
   /** @param {boolean} turning */
   previous(turning = false) {
-    return this.seek(["previousMoment", [turning]]);
+    return this.#move(["previousMoment", [turning]]);
   }
 
   /** Seeks to the furthest position visited. In manual mode, it seeks to the end of the script. */
   async last() {
     await this.seekMoment({ at: this.visited.time, position: this.visited.steps });
-    if (this.info?.byHand) await this.seek(["run", [this.at]]);
+    if (this.info?.byHand) await this.runTo(this.at);
   }
 
   first() {
-    return this.seek(["seek", [0]]);
+    return this.seek(0);
   }
 
   /** @param {number} factor values above 1 show more of the run in the message diagram */
@@ -486,17 +660,17 @@ export class Player {
   /** Redraws after a change of scale, zoom or width. */
   async refresh() {
     if (!this.frame) return;
-    const view = this.viewCalls();
-    await this.showView(view, await this.engine.all(view));
+    const view = this.#viewCalls();
+    await this.#showView(view, await this.engine.all(view));
   }
 
   /**
    * Returns the calls for everything that is displayed in addition to the frame.
    * @returns {Call[]}
    */
-  viewCalls() {
-    const more = (this.recording ?? this.companion)?.calls(this.visited.steps) ?? [];
-    return [...this.historyCalls(), ...more];
+  #viewCalls() {
+    const more = (this.recording ?? this.#companion)?.calls(this.visited.steps) ?? [];
+    return [...this.#historyCalls(), ...more];
   }
 
   /**
@@ -505,7 +679,7 @@ export class Player {
    * @param {number} [seen] how far the run will have been shown, on the current scale
    * @returns {Call[]}
    */
-  historyCalls(seen = this.visited[this.scale] - this.hiddenMicros) {
+  #historyCalls(seen = this.visited[this.scale] - this.#hiddenMicros) {
     const { view, scale, diagramPixels, seenAs } = this;
     /** @type {(from: number, to: number, pixels: number) => Call} */
     const window = (from, to, pixels) => ["window", [from, Math.ceil(Math.max(from, to)), pixels, scale]];
@@ -525,10 +699,10 @@ export class Player {
    * @param {Call[]} calls
    * @param {unknown[]} answers
    */
-  async showView(calls, answers) {
-    const wanted = this.viewCalls();
-    const companion = this.recording ?? this.companion;
-    const { length } = this.historyCalls();
+  async #showView(calls, answers) {
+    const wanted = this.#viewCalls();
+    const companion = this.recording ?? this.#companion;
+    const { length } = this.#historyCalls();
     const isCurrent = JSON.stringify(wanted) === JSON.stringify(calls);
     const results = isCurrent ? answers : await this.engine.all(wanted);
 
@@ -545,7 +719,7 @@ export class Player {
   #setHistory(calls, results) {
     /** @type {(method: string) => any[]} */
     const resultsOf = (method) => results.filter((_, n) => calls[n][0] === method);
-    const windows = resultsOf("window").map((one) => (this.hiddenMicros ? this.withoutNext(one) : one));
+    const windows = resultsOf("window").map((one) => (this.#hiddenMicros ? this.#withoutNext(one) : one));
     const [heard] = resultsOf("heard");
 
     [this.window, this.diagram = null] = windows;
@@ -558,7 +732,7 @@ export class Player {
    * @param {TimelineWindow} window
    * @returns {TimelineWindow}
    */
-  withoutNext(window) {
+  #withoutNext(window) {
     const actions = window.actions.filter(({ position }) => position <= this.visited.steps);
 
     if (this.visited.time > 0) return { ...window, actions };
@@ -567,7 +741,7 @@ export class Player {
   }
 
   /** @param {Frame} frame */
-  setFrame(frame) {
+  #setFrame(frame) {
     // Without story steps, there are only other branches.
     frame.storyWaits &&= this.info !== null && stepsOf(this.info).length > 0;
     this.losses.follow(frame, this.info?.protocol.slots);
@@ -575,14 +749,14 @@ export class Player {
 
     this.visited.time = Math.max(this.visited.time, frame.at);
     this.visited.steps = Math.max(this.visited.steps, frame.position);
-    if (frame.at === this.visited.time) this.storyPausedAt = frame.pause ? frame.at : -1;
+    if (frame.at === this.visited.time) this.#storyPausedAt = frame.pause ? frame.at : -1;
 
     this.view.follow(this.cursor);
   }
 
   /** How many microseconds at the end of the visited time must stay hidden. */
-  get hiddenMicros() {
-    return this.scale === "time" && this.visited.time === this.storyPausedAt ? 1 : 0;
+  get #hiddenMicros() {
+    return this.scale === "time" && this.visited.time === this.#storyPausedAt ? 1 : 0;
   }
 
   /**
@@ -600,43 +774,43 @@ export class Player {
    * @param {number} ms
    */
   async tick(ms) {
-    this.pendingMs = Math.min(this.pendingMs + ms, MAX_FRAME_MS);
-    if (!this.moving || this.busy || !this.frame) return;
+    this.#pendingMs = Math.min(this.#pendingMs + ms, MAX_FRAME_MS);
+    if (!this.moving || this.#busy || !this.frame) return;
 
-    const elapsedMs = this.pendingMs * this.speed;
-    this.pendingMs = 0;
-    if (!this.storyPace.pass(elapsedMs, this.frame, this.info)) return;
+    const elapsedMs = this.#pendingMs * this.speed;
+    this.#pendingMs = 0;
+    if (!this.#storyPace.pass(elapsedMs, this.frame, this.info)) return;
 
-    this.busy = true;
+    this.#busy = true;
     try {
-      await (this.scale === "time" ? this.tickTime(elapsedMs) : this.tickSteps(elapsedMs));
+      await (this.scale === "time" ? this.#tickTime(elapsedMs) : this.#tickSteps(elapsedMs));
     } catch (error) {
-      this.clock.send("rest");
+      this.#clock.send("rest");
       throw error;
     } finally {
-      this.busy = false;
+      this.#busy = false;
     }
   }
 
   /** @param {number} ms */
-  async tickTime(ms) {
-    await this.lookAhead();
+  async #tickTime(ms) {
+    await this.#lookAhead();
     if (!this.moving) return;
 
-    const goal = this.goalIn(ms);
-    if (this.advanceClock(goal)) return;
+    const goal = this.#goalIn(ms);
+    if (this.#advanceClock(goal)) return;
 
     this.view.follow(goal);
     const before = this.frame;
-    const history = this.historyCalls(Math.max(this.visited.time, goal));
+    const history = this.#historyCalls(Math.max(this.visited.time, goal));
     const [reached, frame, ...answers] = await this.engine.all([["run", [goal]], ["frame"], ...history]);
     const shown = /** @type {Frame} */ (frame);
     if (this.frame !== before) return; // the user navigated elsewhere in the meantime
 
-    this.setFrame(shown);
+    this.#setFrame(shown);
     this.#setHistory(history, answers);
 
-    this.stopIfArrived(shown, before, Number(reached) === goal);
+    this.#stopIfArrived(shown, before, Number(reached) === goal);
     if (shown.pause) await this.refresh();
     else this.changed();
   }
@@ -645,9 +819,10 @@ export class Player {
    * Returns the simulated time reached after `ms` of screen time, without passing the next story step.
    * @param {number} ms
    */
-  goalIn(ms) {
-    const { pacing, at } = this;
-    const { stretch } = this.storyPace;
+  #goalIn(ms) {
+    const { at } = this;
+    const pacing = this.#pacing;
+    const { stretch } = this.#storyPace;
     const end = stretch?.end.at ?? Number.POSITIVE_INFINITY;
     const hurry = stretch ? stretch.hurry(pacing.between(at, end)) : 1;
     const goal = Math.round(pacing.advance(at, ms * hurry));
@@ -659,32 +834,32 @@ export class Player {
    * @param {number} goal
    * @returns {boolean} false if an event may be due by then
    */
-  advanceClock(goal) {
+  #advanceClock(goal) {
     const { frame } = this;
     if (!frame || frame.pause || (frame.nextAt !== null && frame.nextAt <= goal)) return false;
     frame.at = goal;
     this.engine.advanceClock(goal);
-    this.setFrame(frame);
+    this.#setFrame(frame);
     this.onchange(this);
     return true;
   }
 
   /** @param {number} ms */
-  async tickSteps(ms) {
+  async #tickSteps(ms) {
     const before = this.frame;
     // With a rule off, only the turning points that lead to the violation are shown.
-    const call = before && this.storyPace.nextMove(ms, before, this.isWithoutRule);
+    const call = before && this.#storyPace.nextMove(ms, before, this.isWithoutRule);
     if (!call) return;
 
-    const view = this.viewCalls();
+    const view = this.#viewCalls();
     const [answer, frame, ...answers] = await this.engine.all([call, ["frame"], ...view]);
     const hasMoved = answer !== false;
     if (this.frame !== before) return; // the user navigated elsewhere in the meantime
 
     const shown = /** @type {Frame} */ (frame);
-    this.setFrame(shown);
-    this.stopIfArrived(shown, before, hasMoved);
-    await this.showView(view, answers);
+    this.#setFrame(shown);
+    this.#stopIfArrived(shown, before, hasMoved);
+    await this.#showView(view, answers);
   }
 
   /**
@@ -694,16 +869,16 @@ export class Player {
    * @param {Frame | null} before
    * @param {boolean} hasMoved false if the run couldn't advance as far as requested
    */
-  stopIfArrived(frame, before, hasMoved) {
+  #stopIfArrived(frame, before, hasMoved) {
     const isPlayedOut = this.isWithoutRule && frame.scriptDone && !before?.scriptDone && !before?.pause;
-    const isThere = this.target?.isThere(frame) === true;
-    if (!hasMoved || frame.pause || isPlayedOut || isThere) this.clock.send("rest");
-    if (isThere) this.endTarget(true);
+    const isThere = this.#target?.isThere(frame) === true;
+    if (!hasMoved || frame.pause || isPlayedOut || isThere) this.#clock.send("rest");
+    if (isThere) this.#endTarget(true);
   }
 
   /** Fetches the beats (periods of activity) around the cursor. */
-  async lookAhead() {
-    const wanted = this.pacing.wants(this.at, this.storyPace.stretch?.end.at);
+  async #lookAhead() {
+    const wanted = this.#pacing.wants(this.at, this.#storyPace.stretch?.end.at);
     if (!wanted) return;
 
     const { from, to } = wanted;
@@ -711,7 +886,7 @@ export class Player {
       ["ahead", [to]],
       ["window", [from, to, 1, "time"]],
     ]);
-    this.pacing.learn(from, to, /** @type {TimelineWindow} */ (window).beats);
+    this.#pacing.learn(from, to, /** @type {TimelineWindow} */ (window).beats);
   }
 }
 

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Engine } from "../../engine/engine.js";
 import { transports } from "../../engine/testing/hosts.js";
 import { SAMPLE, SampleRun } from "../../engine/testing/sample-run.js";
@@ -16,18 +16,25 @@ async function ticks(one, count, ms = 16) {
   for (let n = 0; n < count; n++) await one.tick(ms);
 }
 
+/** Returns the ranges of the run's history that the player requests. */
+async function rangesOf(one) {
+  const requests = vi.spyOn(one.engine, "all");
+  await one.refresh();
+  return requests.mock.lastCall[0].map(([, args]) => args.slice(0, 2));
+}
+
 test("time only advances while playing and not held", async () => {
   const one = await player();
   await ticks(one, 3);
   expect(one.at).toBe(0);
-  one.clock.send("play");
+  one.play();
   await ticks(one, 10);
   const at = one.at;
   expect(at).toBeGreaterThan(0);
-  one.clock.hold("menu");
+  one.hold("menu");
   await ticks(one, 10);
   expect(one.at).toBe(at);
-  one.clock.release("menu");
+  one.release("menu");
   await ticks(one, 1);
   expect(one.at).toBeGreaterThan(at);
 });
@@ -37,8 +44,8 @@ test("the speed setting scales playback", async () => {
   const fast = await player();
   fast.setSpeed(4);
   for (const one of [slow, fast]) {
-    await one.seek(["seekTime", [140_000]]);
-    one.clock.send("play");
+    await one.seekTime(140_000);
+    one.play();
     await ticks(one, 10);
   }
   expect(fast.at - 140_000).toBeCloseTo(4 * (slow.at - 140_000), -2);
@@ -46,7 +53,7 @@ test("the speed setting scales playback", async () => {
 
 test("next and previous move between moments and stop playback", async () => {
   const one = await player();
-  one.clock.send("play");
+  one.play();
   await one.next();
   expect(one.isPlaying).toBe(false);
   const first = one.at;
@@ -65,7 +72,7 @@ test("next and previous move between moments and stop playback", async () => {
 test("playback stops where the run stops", async () => {
   const one = await player(SampleRun, `${SAMPLE}stop\n`);
   one.setSpeed(8);
-  one.clock.send("play");
+  one.play();
   await ticks(one, 400, 100);
   expect(one.isPlaying).toBe(false);
   expect(one.at).toBe(2_000_000);
@@ -73,10 +80,10 @@ test("playback stops where the run stops", async () => {
 
 test("an action keeps playback running and discards the visited future", async () => {
   const one = await player();
-  await one.seek(["seekTime", [900_000]]);
-  await one.seek(["seekTime", [300_000]]);
+  await one.seekTime(900_000);
+  await one.seekTime(300_000);
   expect(one.visited.time).toBe(900_000);
-  one.clock.send("play");
+  one.play();
   await one.changeRun(["crash", ["n1"]]);
   expect(one.isPlaying).toBe(true);
   expect(one.visited.time).toBe(300_000);
@@ -86,8 +93,8 @@ test("pausing during a navigation leaves the run paused at the destination", asy
   for (const halts of [false, true]) {
     const one = await player();
     if (one.info) one.info.story = []; // otherwise this run would already be at its end
-    const led = one.playFrom(() => [["seekTime", [300_000]]]);
-    if (halts) one.clock.send("stop");
+    const led = one.playFrom(() => one.seekTime(300_000));
+    if (halts) one.pause();
     await led;
     expect(one.isPlaying).toBe(!halts);
     expect(one.at).toBe(300_000);
@@ -102,7 +109,7 @@ test("a manual-mode run opens on the step scale", async () => {
   }
   const one = await player(ByHand);
   expect(one.scale).toBe("steps");
-  one.clock.send("play");
+  one.play();
   await ticks(one, 20, 100);
   expect(one.frame?.caption?.moment).toBeGreaterThan(0);
 });
@@ -118,24 +125,24 @@ test("a link opens at the moment it specifies", async () => {
   expect((await player(Linked)).at).toBe(330_000);
 });
 
-test("the story's pending action stays hidden on the timeline", () => {
-  const player = new Player(/** @type {any} */ ({}), () => {});
-  const until = () => /** @type {number[]} */ (player.historyCalls()[0][1])[1];
-  const frame = (at, position, waits) =>
-    /** @type {any} */ ({
-      at,
-      position,
-      pause: waits ? {} : null,
-      nodes: [],
-      log: {},
-      checks: { broken: [] },
-    });
-  player.setFrame(frame(514_000, 16, true));
-  expect(until()).toBe(513_999);
-  player.setFrame(frame(489_000, 14, false));
-  expect(until()).toBe(513_999);
-  player.setFrame(frame(514_000, 17, false));
-  expect(until()).toBe(514_000);
+test("the story's pending action stays hidden on the timeline", async () => {
+  let pause = null;
+  class Pausing extends SampleRun {
+    frame() {
+      return { ...super.frame(), pause };
+    }
+  }
+  const one = await player(Pausing);
+
+  for (const [at, isPaused, shown] of [
+    [514_000, true, 513_999],
+    [489_000, false, 513_999],
+    [514_000, false, 514_000],
+  ]) {
+    pause = isPaused ? {} : null;
+    await one.seekTime(at);
+    expect(await rangesOf(one)).toEqual([[0, shown]]);
+  }
 });
 
 test("End goes to the end of a manual-mode run, and otherwise to the last visited moment", async () => {
@@ -152,7 +159,7 @@ test("End goes to the end of a manual-mode run, and otherwise to the last visite
   await byHand.last();
   expect(byHand.frame?.position).toBe(12);
   const timed = await player();
-  await timed.seek(["seekTime", [300_000]]);
+  await timed.seekTime(300_000);
   await timed.first();
   await timed.last();
   expect(timed.at).toBe(300_000);
@@ -176,7 +183,7 @@ test("leaving a branch of a run without a story offers no story to return to", a
 test("the cursor stays visible after a scale change while paused", async () => {
   const one = await player();
   one.views.steps.span = 3;
-  await one.seek(["seekTime", [300_000]]);
+  await one.seekTime(300_000);
   await one.setScale("steps");
   expect(one.cursor).toBeGreaterThan(3);
   expect(one.view.from).toBeLessThanOrEqual(one.cursor);
@@ -185,15 +192,14 @@ test("the cursor stays visible after a scale change while paused", async () => {
 
 test("the message diagram's range doesn't shorten the run's history", async () => {
   const one = await player();
-  await one.seek(["seekTime", [1_900_000]]);
+  await one.seekTime(1_900_000);
   await one.setDiagramWidth(400);
-  const ranges = () => one.historyCalls().map(([, args = []]) => args.slice(0, 2));
 
-  expect(ranges()).toEqual([
+  expect(await rangesOf(one)).toEqual([
     [0, 1_900_000],
     [430_000, 1_900_000],
   ]);
   expect(one.diagram).not.toBeNull();
   await one.setDiagramWidth(0);
-  expect(ranges()).toEqual([[0, 1_900_000]]);
+  expect(await rangesOf(one)).toEqual([[0, 1_900_000]]);
 });

@@ -90,9 +90,8 @@ export class Presenter {
     // Keep going until the clients get their replies.
     const isPlaying = player.isWithoutRule && !this.isReviewing && reaction.phase !== "tells";
 
-    const { state, holds } = player.clock;
-    if (isPlaying && frame.pause && state !== "seeking") this.reportErrors(proceed(player));
-    story.watch(player.moving || holds.length > 0, () => this.reportErrors(proceed(player)));
+    if (isPlaying && frame.pause && player.state !== "seeking") this.reportErrors(proceed(player));
+    story.watch(player.moving || player.isHeld, () => this.reportErrors(proceed(player)));
   }
 
   /**
@@ -106,8 +105,8 @@ export class Presenter {
     this.followImpact(frame);
     captions.follow(player);
 
-    if (!isFree || player.target) this.reaction.forget();
-    else if (!player.clock.holds.includes("answer") && (this.reaction.phase || !player.isWithoutRule))
+    if (!isFree || player.hasTarget) this.reaction.forget();
+    else if (!player.isActing && (this.reaction.phase || !player.isWithoutRule))
       this.reaction.follow(frame, now);
     if (this.isNarrating) this.refreshHeadline();
   }
@@ -179,7 +178,7 @@ export class Presenter {
     const { frame, info, isPlaying: moving, scale } = player;
     if (!frame || !info) return null;
 
-    const paused = player.clock.state === "paused";
+    const paused = player.state === "paused";
     const feed = this.isNarrating && !context.offer ? FeedSource.of(player).latest : null;
     const here = {
       headline: feed?.headline,
@@ -230,7 +229,7 @@ export class Presenter {
     await player.changeRun(
       ["narrate"],
       ...calls,
-      ...(isAct && player.clock.state !== "paused" ? releaseOf(before) : []),
+      ...(isAct && player.state !== "paused" ? releaseOf(before) : []),
     );
 
     if (!before || !isAct) return;
@@ -250,8 +249,8 @@ export class Presenter {
     if (kind === "act" && act)
       await this.actAndPlay(act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]]);
     else if (kind === "rewatch") {
-      await player.seek(["seek", [this.without ?? 0]]);
-      player.clock.send("play");
+      await player.seek(this.without ?? 0);
+      player.play();
     } else if (kind === "ahead") await reaction.skip();
     else await goOn(player, kind);
   }

@@ -114,7 +114,8 @@ export class Reaction {
 
     this.from = frame;
     this.enterPhase({ text: frame.outcome?.watch ?? "", about: "" }, "awaits");
-    player.clock.send(isManual(frame) || awaitsPuzzleMove(frame) ? "rest" : "act");
+    if (isManual(frame) || awaitsPuzzleMove(frame)) player.rest();
+    else player.wake();
     player.changed();
   }
 
@@ -154,7 +155,7 @@ export class Reaction {
     // The engine may not have had this caption ready earlier.
     if (this.phase === "awaits") this.text ||= frame.outcome?.watch ?? "";
     // There is no next event.
-    const isStuck = player.clock.state === "idle" && !isManual(frame) && !awaitsPuzzleMove(frame);
+    const isStuck = player.state === "idle" && !isManual(frame) && !awaitsPuzzleMove(frame);
     if (this.phase === "awaits" && isStuck) this.reportResult(frame, true);
 
     if (!player.moving) {
@@ -165,7 +166,7 @@ export class Reaction {
 
     this.elapsedMs += ms * player.speed;
     const isQuiet = this.phase === "awaits" && this.elapsedMs > (frame.outcome?.stirs ? MAX_MS : QUIET_MS);
-    if (this.phase === "tells" && player.storyPace.toRead <= 0) this.enterPhase(this, "runs");
+    if (this.phase === "tells" && !player.isReading) this.enterPhase(this, "runs");
     else if (this.phase === "awaits" || this.phase === "runs") this.reportResult(frame, isQuiet);
     if (this.phase === "runs" && this.elapsedMs > IDLE_MS * player.speed) this.rest();
   }
@@ -187,8 +188,8 @@ export class Reaction {
 
     this.from = frame;
     this.enterPhase(result, "tells");
-    this.player.storyPace.waitFor(readingTime(result.text));
-    if (frame.attempt || isBroken) this.player.clock.send("rest"); // give the user time to think
+    this.player.allowReading(readingTime(result.text));
+    if (frame.attempt || isBroken) this.player.rest(); // give the user time to think
     this.player.changed();
     return true;
   }
@@ -221,9 +222,8 @@ export class Reaction {
       if (player.frame.attempt?.reached) return this.solve(player.frame);
       if (this.reportResult(player.frame, false)) return;
 
-      const [hasMoved, frame] = await player.engine.all([["nextMoment", [false]], ["frame"]]);
-      player.setFrame(/** @type {Frame} */ (frame));
-      if (player.clock.state !== "seeking" || this.from !== from) return;
+      const hasMoved = await player.skipMoment();
+      if (player.state !== "seeking" || this.from !== from) return;
       if (!hasMoved) break;
     }
 
@@ -233,7 +233,7 @@ export class Reaction {
   /** Pauses the cluster until the idle user acts again. */
   rest() {
     this.phase = "rests";
-    this.player.clock.send("rest");
+    this.player.rest();
   }
 
   /**
@@ -243,7 +243,7 @@ export class Reaction {
   solve(frame) {
     this.phase = "solved";
     this.from = frame;
-    this.player.clock.send("rest");
+    this.player.rest();
   }
 
   /**
@@ -258,13 +258,13 @@ export class Reaction {
     if (!last) return false;
 
     const remaining = acts.slice(0, acts.indexOf(last));
-    if (remaining.length === 0 && player.frame?.storyWaits) await player.resetTo(["toStory"]);
+    if (remaining.length === 0 && player.frame?.storyWaits) await player.toStory();
     else {
       const [firstCall] = last.calls;
       const [, [key, on] = []] = firstCall;
       /** @type {Call[]} */
       const back = isSwitch(last) ? [["switchRule", [key, !on]]] : [];
-      await player.resetTo(...back, ["seek", [last.position]], ["leave"], ["run", [last.at]]);
+      await player.undo(last, back);
     }
     if (player.info !== info) return true; // another run was opened in the meantime
 

@@ -1,12 +1,11 @@
 import { expect, test, vi } from "vitest";
 import { Reaction } from "./reaction.js";
-import { StoryPace } from "./time/story-pace.js";
 
 test("the hint on what to watch is drawn while paused, even if it arrives after the action is drawn", () => {
   const before = /** @type {any} */ ({ at: 0, position: 3, holds: [] });
   const player = /** @type {any} */ ({
     frame: { ...before, position: 4, outcome: { watch: "n1 is down. Who takes over?" } },
-    clock: { send: () => {} },
+    wake() {},
     changed: vi.fn(),
   });
   const reaction = new Reaction(player);
@@ -19,7 +18,7 @@ test("an action whose caption isn't ready yet gets it in a later frame", () => {
   const before = /** @type {any} */ ({ at: 0, position: 3, holds: [], checks: { broken: [] } });
   const player = /** @type {any} */ ({
     frame: { ...before, position: 4 },
-    clock: { send: () => {} },
+    wake() {},
     changed: () => {},
   });
   const reaction = new Reaction(player);
@@ -32,16 +31,18 @@ test("an action whose caption isn't ready yet gets it in a later frame", () => {
 
 test.each([
   [1, "rest"],
-  [3, "act"],
-])("in a three-move puzzle, move %i sends the clock event %s", (moves, event) => {
+  [3, "wake"],
+])("in a three-move puzzle, move %i makes the player %s", (moves, event) => {
   const before = /** @type {any} */ ({ at: 0, position: 3, holds: [] });
   const send = vi.fn();
   const attempt = { moves, of: 3, reached: false };
   const outcome = { watch: "", rest: { text: "Nothing more can happen.", about: "" } };
   const player = /** @type {any} */ ({
     frame: { ...before, position: 4, nextAt: 9, attempt, outcome, checks: { broken: [] } },
-    clock: { send, state: "idle" },
-    storyPace: new StoryPace(),
+    state: "idle",
+    rest: () => send("rest"),
+    wake: () => send("wake"),
+    allowReading() {},
     changed: () => {},
   });
   const reaction = new Reaction(player);

@@ -79,7 +79,7 @@ export class ActionMenus {
     if (items.length === 0 || this.view) return;
 
     this.view = { title, at: position, items, back: element };
-    owner.player.clock.hold("menu");
+    owner.player.hold("menu");
     owner.requestUpdate();
   }
 
@@ -123,7 +123,7 @@ export class ActionMenus {
   close() {
     const back = this.view?.back;
     this.view = null;
-    this.owner.player.clock.release("menu");
+    this.owner.player.release("menu");
     this.owner.requestUpdate();
 
     if (back instanceof HTMLElement || back instanceof SVGElement) back.focus();

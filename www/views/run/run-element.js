@@ -145,8 +145,8 @@ export class RunElement extends BaseElement {
     const handlers = {
       ask: (question) => this.during(this.ask(question)),
       why: (about) => this.askWhy(about),
-      press: () => player.clock.hold("press"),
-      lift: () => player.clock.release("press"),
+      press: () => player.hold("press"),
+      lift: () => player.release("press"),
       action: (line) => this.act(["act", [line]]),
       "cut-links": (links) => this.cut(links),
       scrub: (to) => this.reportErrors(player.scrub(to)),
@@ -326,8 +326,8 @@ export class RunElement extends BaseElement {
 
     if (story.hasJustEnded) {
       // After a free ending, the cluster keeps running under the user's control.
-      if (story.endsFree) player.clock.send("act");
-      else if (player.moving && !player.target) player.clock.send("rest");
+      if (story.endsFree) player.wake();
+      else if (player.moving && !player.hasTarget) player.rest();
     }
     presenter.follow(frame, now);
   }
@@ -435,7 +435,7 @@ export class RunElement extends BaseElement {
    * @param {string} about
    */
   async askWhy(about) {
-    this.player.clock.send("rest");
+    this.player.rest();
     await this.reportErrors(
       track(import("./why-box.js")).then(({ WhyBox }) => {
         this.why ??= new WhyBox(this);
@@ -491,7 +491,7 @@ export class RunElement extends BaseElement {
    */
   async withMenus(open) {
     // The menu's target must stay as it is while the code and the items load.
-    this.player.clock.hold("menu");
+    this.player.hold("menu");
     try {
       const [{ ActionMenus }, ownItems] = await Promise.all([
         track(import("./action-menus.js")),
@@ -503,7 +503,7 @@ export class RunElement extends BaseElement {
     } catch (error) {
       this.fail("Couldn't open the menu", error);
     } finally {
-      this.player.clock.release("menu");
+      this.player.release("menu");
     }
   }
 

@@ -212,7 +212,7 @@ export class WhyBox extends BaseElement {
    */
   async visit(index) {
     this.selected = index;
-    if (this.step) await this.page.player.seek(["seek", [this.step.position]]);
+    if (this.step) await this.page.player.seek(this.step.position);
   }
 
   /**
@@ -332,7 +332,7 @@ export class WhyBox extends BaseElement {
     const hasCause = isSelected && this.why?.steps[index + 1];
 
     const because = step.because ? html`<span class="because">Because ${step.because}:</span> ` : nothing;
-    const seek = () => this.page.player.seek(["seek", [step.position]]);
+    const seek = () => this.page.player.seek(step.position);
     const toCause = html`<button class="next" @click=${() => this.select(index + 1)}>Show the cause</button>`;
     const back = html`<button @click=${() => this.select(index)}>Back to this step</button>`;
 

@@ -146,7 +146,7 @@ export class ProgramCluster extends RunElement {
     // The new code may send more or fewer messages, so positions only matter where time doesn't pass.
     const moment = { at, position: at === 0 || player.scale === "steps" ? position : Infinity };
     const stepNumber = pause ? story.now : -1;
-    const wasPlaying = player.clock.state === "playing" || position === this.interruptedAt;
+    const wasPlaying = player.state === "playing" || position === this.interruptedAt;
 
     try {
       const review = await this.whileHeld(async () => {
@@ -236,7 +236,7 @@ export class ProgramCluster extends RunElement {
 
   /** @param {RunPosition} moment */
   visit({ position }) {
-    return this.reportErrors(this.player.seek(["seek", [position]]));
+    return this.reportErrors(this.player.seek(position));
   }
 
   /** @param {number} now */
@@ -268,7 +268,7 @@ export class ProgramCluster extends RunElement {
    */
   async followEvent(frame) {
     const { player, engine } = this;
-    const wanted = player.clock.state === "playing" && player.scale === "time" ? null : frame;
+    const wanted = player.state === "playing" && player.scale === "time" ? null : frame;
     if (wanted === this.described) return;
 
     Object.assign(this, { described: wanted, isDescribing: wanted !== null });

@@ -37,7 +37,7 @@ export class ComparisonMode extends VisitingMode {
       this.showsTables = !this.showsTables;
       this.page.redraw();
     },
-    difference: () => this.page.player.seek(["seekTime", [this.comparison?.difference?.at ?? 0]]),
+    difference: () => this.page.player.seekTime(this.comparison?.difference?.at ?? 0),
   };
 
   /** @returns {Comparison | undefined} */

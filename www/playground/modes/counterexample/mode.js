@@ -154,7 +154,7 @@ export class Counterexample extends VisitingMode {
     this.settings = challenge(await page.engine.do("text"), view.rules, name);
     this.show({ shows: "own", mine: null });
     await this.visit({ text: this.settings });
-    await page.player.seek(["run", [0]]);
+    await page.player.runTo(0);
     if (!view.found) this.more();
   }
 
@@ -164,7 +164,8 @@ export class Counterexample extends VisitingMode {
     this.show({ shows: "mine" });
     await this.visit({ text: this.pair() });
     // The run pauses at the `goal` line, so skip past it: the user has already reached the goal.
-    await player.seek(["run", [0]], ["proceed"]);
+    await player.runTo(0);
+    await player.proceed();
     player.playTo(({ checks }) => checks.broken.length > 0);
   }
 
@@ -178,7 +179,7 @@ export class Counterexample extends VisitingMode {
   async both() {
     const { page } = this;
     await this.visit({ text: this.pair() });
-    await page.player.seek(["seek", [this.mine.end]]);
+    await page.player.seek(this.mine.end);
     const { share } = await track(import("../../app/share.js"));
     await share(page);
   }

@@ -46,7 +46,7 @@ export class TooLate {
     if (player.info !== info) return; // another run has opened in the meantime
     if (!answer) return frame.harm && notify(NO_ANSWER, true);
 
-    await player.seek(["seek", [answer.position]]);
+    await player.seek(answer.position);
     this.headline = `It was too late here: ${answer.sentence}`;
     this.moment = keyOf(/** @type {Frame} */ (player.frame));
     address.setOption(OPTION, true);

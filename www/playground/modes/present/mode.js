@@ -151,10 +151,9 @@ export class Presentation {
    */
   show(what) {
     const { page, shown } = this;
-    const { clock } = page.player;
-    if (shown) clock.release("cover");
+    if (shown) page.player.release("cover");
     this.shown = what === shown ? "" : what;
-    if (this.shown) clock.hold("cover");
+    if (this.shown) page.player.hold("cover");
     page.redraw();
   }
 

@@ -167,7 +167,7 @@ export class RuleQuiz extends VisitingMode {
   async showAll() {
     const { page } = this;
     page.engine.hideAnswer = null;
-    await page.player.seek();
+    await page.player.reload();
     page.sandbox.data.refreshSoon(); // the tabs can show everything now
     page.drawSoon();
   }

@@ -1,7 +1,5 @@
 // Looks at a story's other steps without showing them.
 
-import { linesAfter } from "../time/story-pace.js";
-
 /** @import { Frame } from "../../../engine/types" */
 /** @import { Call } from "../../../engine/worker-host.js" */
 /** @import { Player } from "../player.js" */
@@ -24,33 +22,9 @@ export async function previewLines(player, lines) {
     const visited = { ...player.visited };
     await player.seekMoment(frame);
     // Seeking to a time stops at its first pause, which a link may already have passed.
-    while (player.frame?.pause && player.frame.pause.line < frame.line) await player.seek(["proceed"]);
+    while (player.frame?.pause && player.frame.pause.line < frame.line) await player.proceed();
     // The way back may overshoot, and the message diagram would then give the story away.
     await player.restoreVisited(visited);
   }
   return lines.map((_, n) => /** @type {Frame} */ (results[2 * n + 1]));
-}
-
-/**
- * Finds the steps between the story's current pause and the next, so that playback can be paced to reach them.
- * @param {Player} player
- */
-export async function scoutAhead(player) {
-  const { frame, info, storyPace } = player;
-  if (!frame?.pause || !frame.onStory || !info) return;
-
-  const lines = linesAfter(info.story, frame.pause.line).filter((line) => !storyPace.marks.has(line));
-  storyPace.learn(lines, await previewLines(player, lines));
-}
-
-/**
- * Finds all the pauses of a story that is opening.
- * @param {Player} player
- */
-export async function scoutPauses(player) {
-  const { frame, info, storyPace } = player;
-  if (!frame?.onStory || !info) return;
-
-  const lines = info.story.filter(({ kind }) => kind !== "caption").map(({ line }) => line);
-  storyPace.learn(lines, await previewLines(player, lines));
 }

@@ -1,4 +1,4 @@
-// The state machine that decides whether playback is running. The rest of the page only sends it events.
+// The state machine that decides whether playback is running. Only the player sends it events.
 
 /**
  * An `idle` clock starts when the user acts, but one that they have `paused` doesn't. While it is `seeking`, the
@@ -13,9 +13,9 @@
 const EVENTS = {
   play: { to: "playing" },
   go: { to: "seeking" },
-  stop: { to: "paused" },
-  leave: { to: "idle" },
-  act: { to: "playing", from: ["idle", "playing"] }, // acting while paused doesn't resume playback
+  pause: { to: "paused" },
+  stop: { to: "idle" },
+  wake: { to: "playing", from: ["idle", "playing"] }, // acting while paused doesn't resume playback
   arrive: { to: "playing", from: ["seeking"] },
   jump: { to: "idle", from: ["idle", "playing"] },
   rest: { to: "idle", from: ["idle", "playing", "seeking"] },

@@ -5,17 +5,17 @@ import { Clock } from "./clock.js";
  * The events that bring a clock into each state.
  * @type {Record<string, Parameters<Clock["send"]>[0][]>}
  */
-const WAYS = { idle: [], playing: ["play"], seeking: ["go"], paused: ["play", "stop"] };
+const WAYS = { idle: [], playing: ["play"], seeking: ["go"], paused: ["play", "pause"] };
 
 /** Each transition: the initial state, the event and the resulting state. */
 const STEPS = [
-  "idle act playing",
+  "idle wake playing",
   "playing jump idle",
   "playing rest idle",
-  "paused act paused", // a user who paused playback has to resume it
+  "paused wake paused", // a user who paused playback has to resume it
   "paused rest paused",
   "paused play playing",
-  "paused leave idle",
+  "paused stop idle",
   "seeking jump seeking",
   "seeking arrive playing",
   "idle arrive idle", // a navigation that was stopped doesn't resume playback on arrival
