@@ -269,7 +269,7 @@ export class RunElement extends BaseElement {
   /** Draws the current moment. */
   draw() {
     const { frame, info, at, scale } = this.player;
-    const view = frame && info && this.drawAround(frame, info);
+    const view = frame && info && this.drawAround(frame);
     if (!view) return;
 
     const { winner: won } = this.presenter;
@@ -305,10 +305,9 @@ export class RunElement extends BaseElement {
   /**
    * Draws the parts around the stage.
    * @param {Frame} _frame
-   * @param {Info} _info
    * @returns {Partial<StageView> | null} overrides for the stage's view, or null to skip drawing the stage
    */
-  drawAround(_frame, _info) {
+  drawAround(_frame) {
     return {};
   }
 
