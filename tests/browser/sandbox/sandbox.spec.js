@@ -272,7 +272,7 @@ test("a large cluster keeps its size in another protocol, and its toolbar on one
 test("a lesson opens in the sandbox at the same moment, also after a reload", { tag: "@everyday" }, async ({
   page,
 }) => {
-  await open(page, "#two-leaders-at-once-are-legal-in-two-terms/3");
+  await open(page, "#a-leader-in-the-minority-talks-to-itself/6");
   await halt(page);
   const at = await instant(page);
   await button(page, "Open in Sandbox").click();
