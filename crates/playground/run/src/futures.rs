@@ -9,7 +9,7 @@
 //! Futures are played in batches, which several workers can share. The result doesn't depend on the number of
 //! workers.
 
-use crate::explain::futures::{Damage, damage, departure, departures, event, is_saved_from, rescue};
+use crate::explain::futures::{Damage, damage, departures, event, is_saved_from, rescue, rules_to_blame};
 use crate::open::Protocols;
 use crate::play::observers::Recording;
 use crate::play::random_faults::{FaultPattern, draw};
@@ -73,8 +73,8 @@ pub struct Futures {
     /// The key that clients read and write.
     key: String,
     moments: Vec<StartingPoint>,
-    /// The fault's index in `moments`, if the missing rules would have saved the run.
-    fault: Option<usize>,
+    /// The fault's index in `moments` and its description, if the missing rules would have saved the run.
+    fault: Option<(usize, String)>,
     /// One tally per moment, plus a last one for the random runs from the start.
     tallies: Vec<Tally>,
     /// The number of futures to play for each tally.
@@ -149,11 +149,11 @@ impl Futures {
         };
 
         let last = if broken.promise == invariant { broken.position } else { end - 1 };
-        let mut departures = departures(&session, broken.position).into_iter();
-        let fault = departures.find(|event| is_saved_from(&session, *event, broken));
+        let departures = departures(&session, broken.position, rules_to_blame(&session, broken));
+        let fault = departures.into_iter().find(|one| is_saved_from(&session, one.event, broken));
 
-        let events = moments_of(&session, last, fault);
-        let fault = fault.and_then(|fault| events.binary_search(&fault).ok());
+        let events = moments_of(&session, last, fault.as_ref().map(|fault| fault.event));
+        let fault = fault.and_then(|fault| Some((events.binary_search(&fault.event).ok()?, fault.sentence)));
         let moments: Vec<StartingPoint> =
             events.into_iter().map(|event| starting_point(&mut session, event)).collect();
 
@@ -221,7 +221,7 @@ impl Futures {
             }
         }
 
-        if let Some(fault) = self.fault {
+        if let Some((fault, _)) = self.fault {
             self.goals[fault] = FAULT_FUTURES;
         }
         self.goals[count] = RUNS;
@@ -279,11 +279,11 @@ impl Futures {
             })
             .collect();
 
-        let fault = self.fault;
+        let fault = self.fault.as_ref().map(|(index, _)| *index);
         let last = self.moments.len() - 1;
         let runs = self.tallies[last + 1];
         let is_done = self.is_refined && self.batch.is_empty();
-        let turn = self.turn(fault);
+        let turn = self.turn();
         let describe = |(index, what): &(usize, String)| {
             let is_counting = fault.is_some() && self.tallies[*index].of < FAULT_FUTURES;
             if is_counting { what.clone() } else { format!("{what} {}", moments[*index].text) }
@@ -304,10 +304,9 @@ impl Futures {
 
     /// Returns the moment at which it became too late, and what happened there. That is the fault or, if no
     /// rule is missing, the last event after which far more futures end in the violation.
-    fn turn(&self, fault: Option<usize>) -> Option<(usize, String)> {
-        if let Some(fault) = fault {
-            let (_, _, description) = departure(&self.session, self.moments[fault].event)?;
-            return Some((fault, description));
+    fn turn(&self) -> Option<(usize, String)> {
+        if self.fault.is_some() {
+            return self.fault.clone();
         }
 
         let percent = |index: usize| self.tallies[index].percent();

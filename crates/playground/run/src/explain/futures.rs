@@ -8,11 +8,12 @@ use crate::explain::event::EventSummary;
 use crate::explain::why::at;
 use crate::play::observers::Recording;
 use crate::play::random_faults::FaultPattern;
-use crate::play::script::Progress;
+use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
 use crate::text::stopped;
 use check::Violation;
-use protocol::{Firing, NodeId, ProtocolSpec, RuleInfo, Verdict};
+use protocol::{NodeId, ProtocolSpec, RuleInfo, RuleSet, Verdict};
+use scenario::Scenario;
 
 /// A kind of failure that a future can end in.
 #[derive(Clone, Copy)]
@@ -155,33 +156,68 @@ impl Damage {
 /// The maximum number of departures from the protocol that are tried as a violation's cause.
 const MAX_DEPARTURES: usize = 64;
 
-/// Returns an event's first firing that departs from the protocol: its rule is either switched off or an
-/// extra.
-fn departing(session: &RunSession, event: u32) -> Option<&(NodeId, Firing)> {
-    let extra = session.scenario.config.extra;
-    let mut firings = session.trace.firings_of(event).iter();
-    firings.find(|(_, firing)| firing.verdict == Verdict::Overridden || extra.has(firing.rule))
+/// A step in which a server departs from the protocol, because a rule is either switched off or an extra.
+pub(crate) struct Departure {
+    pub(crate) event: u32,
+    pub(crate) node: NodeId,
+    pub(crate) rule: &'static RuleInfo,
+    pub(crate) sentence: String,
 }
 
-/// Returns the server, rule and sentence of an event's first departure from the protocol.
-pub(crate) fn departure(session: &RunSession, event: u32) -> Option<(NodeId, &'static RuleInfo, String)> {
-    let (node, firing) = departing(session, event)?;
-    Some((*node, session.spec().rule(firing.rule), stopped(firing.sentence(*node))))
+/// Returns an event's first departure that is due to one of `rules`.
+fn departure(session: &RunSession, event: u32, rules: RuleSet) -> Option<Departure> {
+    session.trace.firings_of(event).iter().find_map(|(node, firing)| {
+        let rule = session.spec().rule(firing.rule);
+        let departs = rules.has(firing.rule) && (firing.verdict == Verdict::Overridden || rule.is_extra());
+        departs.then(|| Departure { event, node: *node, rule, sentence: stopped(firing.sentence(*node)) })
+    })
 }
 
-/// Returns the events up to and including `last` that depart from the protocol, latest first.
-pub(crate) fn departures(session: &RunSession, last: u32) -> Vec<u32> {
-    (0..=last).rev().filter(|event| departing(session, *event).is_some()).take(MAX_DEPARTURES).collect()
+/// Whether a server departs from the protocol in an event.
+pub(crate) fn departs(session: &RunSession, event: u32) -> bool {
+    departure(session, event, session.scenario.config.switched()).is_some()
+}
+
+/// Returns the departures that are due to `rules`, up to and including the event `last`, latest first.
+pub(crate) fn departures(session: &RunSession, last: u32, rules: RuleSet) -> Vec<Departure> {
+    (0..=last).rev().filter_map(|event| departure(session, event, rules)).take(MAX_DEPARTURES).collect()
+}
+
+/// Returns the switched rules that a violation depends on. Each rule is restored in turn, and stays restored if
+/// the schedule still fails.
+pub(crate) fn rules_to_blame(session: &RunSession, broken: &Violation) -> RuleSet {
+    let switched = session.scenario.config.switched();
+    if switched.iter().count() < 2 {
+        return switched;
+    }
+
+    // A later line might violate the same invariant for another reason.
+    let mut failing = session.scenario.clone();
+    failing.lines.truncate(at(session, broken.position + 1).line + 1);
+
+    for rule in switched.iter() {
+        let mut tried = failing.clone();
+        tried.config.off = tried.config.off.without(rule);
+        tried.config.extra = tried.config.extra.without(rule);
+        if !avoids(session, session.cursor.with_scenario(&tried), &tried, broken) {
+            failing = tried;
+        }
+    }
+    failing.config.switched()
 }
 
 /// Returns true if restoring the rules just before an event would have prevented a violation.
 pub(crate) fn is_saved_from(session: &RunSession, event: u32, broken: &Violation) -> bool {
-    let end = session.trace.records[broken.position as usize].at;
     let mut runner = at(session, event);
     runner.cluster.keep_rules();
+    avoids(session, runner, &session.scenario, broken)
+}
 
+/// Plays a variant of the run up to the time of a violation, and returns true if that invariant still holds.
+fn avoids(session: &RunSession, mut runner: ScriptRunner, scenario: &Scenario, broken: &Violation) -> bool {
+    let end = session.trace.records[broken.position as usize].at;
     while runner.checker.holds(broken.promise)
-        && runner.advance(&session.scenario, end, usize::MAX, Recording::None) == Progress::Event
+        && runner.advance(scenario, end, usize::MAX, Recording::None) == Progress::Event
     {}
     runner.checker.holds(broken.promise)
 }

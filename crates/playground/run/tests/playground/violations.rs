@@ -108,6 +108,21 @@ fn the_fault_is_the_step_that_did_the_damage_and_not_a_later_one_that_exposed_it
 }
 
 #[test]
+fn the_fault_is_never_a_rule_that_made_no_difference() {
+    for (name, needless) in [
+        ("an-entry-of-an-older-term-is-committed-and-overwritten", "disk-before-send"),
+        ("a-server-that-forgets-what-its-disk-lost-votes-it-away", "vote-survives-crash"),
+        ("a-stale-entry-beyond-the-message-is-applied", "term-survives-crash"),
+    ] {
+        let path = root().join(format!("tests/counterexamples/raft/{name}.scenario"));
+        let text = std::fs::read_to_string(path).expect("a counterexample");
+        let without_both = text.replacen("\nwithout ", &format!("\nwithout {needless}\nwithout "), 1);
+        let fault = |text: &str| chain(played(text).as_ref()).into_iter().find(|step| step.rule.is_some());
+        assert_eq!(fault(&without_both), fault(&text), "{name}");
+    }
+}
+
+#[test]
 fn there_is_no_chain_while_all_invariants_hold() {
     let run = played("consensus 1\nprotocol raft\n\nrun 1s\n");
     assert_eq!(run.why("violation"), Err("no invariant has been violated so far".to_owned()));

@@ -10,14 +10,14 @@ use super::history::{Entry, History, Report};
 use super::{WhyStep, WhyView, arrived, step};
 use crate::explain::caption::cite;
 use crate::explain::event::{EventSummary, lane_name};
-use crate::explain::futures::{departure, departures, is_saved_from};
+use crate::explain::futures::{Departure, departures, is_saved_from, rules_to_blame};
 use crate::explain::impact::{SEEN_BY_CLIENTS, fill, in_order};
 use crate::explain::words::capitalise;
 use crate::play::session::RunSession;
 use crate::text::stopped;
 use crate::views::Error;
 use check::{Evidence, Violation};
-use protocol::{Fact, NodeId, ProtocolSpec, Quorums, RuleInfo, Term};
+use protocol::{Fact, ProtocolSpec, Quorums, RuleInfo, Term};
 use sim::{Fate, Kind, MarkKind, MessageRow};
 
 const MAX_SENTENCES: usize = 4;
@@ -281,9 +281,7 @@ impl<'a> Chain<'a> {
     fn add_fault(&mut self, root: Root<'a>) {
         let session = self.history.session;
         let end = root.violation.position;
-        let Some((event, (node, rule, sentence))) =
-            self.find_fault(root).and_then(|event| Some((event, departure(session, event)?)))
-        else {
+        let Some(Departure { event, node, rule, sentence }) = self.find_fault(root) else {
             let is_new = |event: &&u32| {
                 self.sentences.iter().all(|one| one.event != **event || one.part == Part::Outcome)
             };
@@ -366,20 +364,19 @@ impl<'a> Chain<'a> {
     /// the rules would have saved the run, but two kinds are tried first: those before things went wrong,
     /// because a later one can merely have exposed the damage, and unsaved state that a crash went on to
     /// destroy.
-    fn find_fault(&self, Root { violation, wrong_by }: Root<'a>) -> Option<u32> {
+    fn find_fault(&self, Root { violation, wrong_by }: Root<'a>) -> Option<Departure> {
         let session = self.history.session;
-        let is_undone = |node: NodeId, event: u32| {
-            self.history.mark(node, MarkKind::Crashed, event + 1, violation.position).is_some()
-        };
-        let matters = |event: &u32| {
-            departure(session, *event)
-                .is_some_and(|(node, rule, _)| is_about_disks(rule) && is_undone(node, *event))
+        let end = violation.position;
+        let is_undone = |one: &Departure| {
+            is_about_disks(one.rule)
+                && self.history.mark(one.node, MarkKind::Crashed, one.event + 1, end).is_some()
         };
 
-        let early = departures(session, wrong_by.min(violation.position));
-        let late = departures(session, violation.position).into_iter().filter(|event| *event > wrong_by);
-        let mut candidates = early.iter().copied().filter(matters).chain(early.iter().copied()).chain(late);
-        candidates.find(|event| is_saved_from(session, *event, violation))
+        let rules = rules_to_blame(session, violation);
+        let (undone, early): (Vec<_>, Vec<_>) =
+            departures(session, wrong_by.min(end), rules).into_iter().partition(is_undone);
+        let late = departures(session, end, rules).into_iter().filter(|one| one.event > wrong_by);
+        undone.into_iter().chain(early).chain(late).find(|one| is_saved_from(session, one.event, violation))
     }
 
     fn steps(mut self) -> Vec<WhyStep> {

@@ -4,7 +4,7 @@
 //! script's next lines, so its subject is one of the events that those lines cause.
 
 use super::{arrived, at};
-use crate::explain::futures::departure;
+use crate::explain::futures::departs;
 use crate::play::script::waits;
 use crate::play::session::RunSession;
 use protocol::Grade;
@@ -17,10 +17,9 @@ use std::ops::Range;
 pub(super) fn event(session: &RunSession) -> Option<u32> {
     let (line, position, _) = session.cursor.caption?;
     let events = announced(session, line, position);
-    let departs = |event: &u32| departure(session, *event).is_some();
     let is_turning = |event: &u32| session.trace.records[*event as usize].grade == Grade::Turning;
 
-    let found = events.clone().find(departs);
+    let found = events.clone().find(|event| departs(session, *event));
     let found = found.or_else(|| events.clone().find(|event| is_fault(session, *event)));
     found.or_else(|| events.rev().find(is_turning)).or(position.checked_sub(1))
 }

@@ -7,7 +7,7 @@
 
 use super::chain::{Chain, Part, Root};
 use super::history::{Entry, Report, has};
-use crate::explain::futures::departure;
+use crate::explain::futures::departs;
 use crate::play::journal::Count;
 use check::{Chosen, Violation};
 use protocol::{Fact, NodeId, NodeSet, Term};
@@ -234,8 +234,8 @@ impl<'a> Chain<'a> {
 
         let is_own = |report: &Report| report.node == node && matches!(report.fact, Fact::Appended { .. });
         let tail = history.last(event.saturating_sub(1), &is_own);
-        let is_by_the_rules = !holders.is_empty()
-            && holders.iter().all(|voter| departure(history.session, voted(voter)).is_none());
+        let is_by_the_rules =
+            !holders.is_empty() && holders.iter().all(|voter| !departs(history.session, voted(voter)));
 
         match tail.and_then(|tail| Some((tail.entry()?, tail.term()?))) {
             Some((last, term))
