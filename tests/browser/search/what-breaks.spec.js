@@ -86,7 +86,7 @@ test("a user can violate an invariant and compare move counts with the computer"
   ];
   for (const line of lines)
     await page.evaluate((text) => document.querySelector("consensus-app").act(["act", [text]]), line);
-  await expect(caption(page)).toContainText("n3 voted twice in term 1.");
+  await expect(caption(page)).toContainText("n3 has voted twice in term 1.");
   await playUntil(page, caption(page), /You did it in 4 moves, and the computer took \d+\./);
   await press(page, "Share both runs");
   const share = page.getByRole("dialog", { name: "Share", exact: true });

@@ -11,7 +11,7 @@
 mod inner;
 mod replies;
 
-pub(crate) use inner::fill;
+pub(crate) use inner::inner_sentences;
 
 use crate::explain::words::{
     capitalise, cell_content, client_name, content, name_of, saved, stored, stored_text,

@@ -1,81 +1,163 @@
 //! Explains violations that, so far, are only visible inside the servers.
 //!
-//! Each gets two sentences: what happened, and what it can lead to.
+//! The headline and *Why?* share these sentences.
 
 use super::Account;
 use crate::explain::words::{content, name_of};
 use check::Violation;
 use protocol::{ProtocolSpec, Quorums};
 
-const TOO_EARLY: [&str; 2] =
-    ["$a treated $x as committed too early.", "Another value could still replace it."];
-const FOREIGN: &str = "$a stored a value that nobody sent.";
-
-/// Sentence templates by invariant key. See [`fill`] for the placeholders.
-const SENTENCES: [(&str, [&str; 2]); 19] = [
-    ("learned-is-chosen", TOO_EARLY),
-    ("commit-on-", TOO_EARLY),
-    ("quorum-durability", ["$b lost $x, which was committed.", "It's no longer on enough disks."]),
+/// Three templates for each invariant: what the first witness had established, if that is worth a sentence,
+/// what has gone wrong, and why it matters. See [`inner_sentences`] for the placeholders.
+const SENTENCES: [(&str, [&str; 3]); 19] = [
+    (
+        "learned-is-chosen",
+        ["", "$a has applied $x before a $q stored it.", "Another value could still replace it."],
+    ),
+    (
+        "commit-on-",
+        ["", "$a has treated $x as committed too early.", "A server that lacks it could still be elected."],
+    ),
+    (
+        "quorum-durability",
+        [
+            "$a commits $x.",
+            "$b has lost $x, which was committed.",
+            "The next leader may be elected without it.",
+        ],
+    ),
     (
         "same-state",
-        ["$a and $b applied the same commands but have different data.", "They will give different answers."],
+        [
+            "",
+            "$a and $b have applied the same commands but have different data.",
+            "They may give different answers.",
+        ],
     ),
     (
         "commit-never-goes-back",
-        ["$a forgot how much of its log is committed.", "It may now overwrite committed entries."],
+        [
+            "$a learns how much of its log is committed.",
+            "$a has forgotten that some of its entries are committed.",
+            "It could now let them be overwritten.",
+        ],
     ),
-    ("validity", [FOREIGN, "The clients asked for other values."]),
-    ("integrity", [FOREIGN, "No leader had proposed it."]),
+    ("validity", ["", "$a has settled on a value that nobody sent.", "The clients asked for other values."]),
+    (
+        "integrity",
+        [
+            "",
+            "$a has applied a value that no leader proposed.",
+            "A server may only apply a leader's proposals.",
+        ],
+    ),
     (
         "log-matching",
-        ["The logs of $a and $b match at one entry but differ before it.", "Their histories have diverged."],
+        [
+            "$a stores $x in $t.",
+            "The logs of $a and $b match at one entry but differ before it.",
+            "Their histories have diverged.",
+        ],
     ),
-    ("log-terms-never-decrease", ["$b stored $y after a newer entry.", "Its log is now out of order."]),
+    (
+        "log-matching-alone",
+        [
+            "$a stores $x in $t.",
+            "$a has kept $x but not the entries before it.",
+            "Its log now mixes two histories.",
+        ],
+    ),
+    (
+        "log-terms-never-decrease",
+        [
+            "$a stores $x in $t.",
+            "$b has stored $y, from $u, after a newer entry.",
+            "Its log is now out of order.",
+        ],
+    ),
     (
         "global-primary-order",
-        ["$a accepted $y after a newer entry.", "It was still listening to a former leader."],
+        ["", "$b has applied $y, from $u, after an entry from $t.", "Its history is out of order."],
     ),
-    ("local-primary-order", ["$b accepted $y without the entry before it.", "Its history has a gap."]),
-    ("primary-integrity", ["$a started leading $t without $y.", "$b has applied it, and it comes from $u."]),
+    (
+        "local-primary-order",
+        [
+            "$a proposes $x.",
+            "$b has applied $y out of order.",
+            "It doesn't directly follow the proposal before it.",
+        ],
+    ),
+    (
+        "primary-integrity",
+        [
+            "$a starts proposing in $t without $y.",
+            "$b has applied $y, but $a started $t without it.",
+            "That entry is from $u, so $a's proposals were based on the wrong state.",
+        ],
+    ),
     (
         "leader-append-only",
-        ["$a deleted entries while it was the leader.", "A leader may only append to its log."],
+        [
+            "$a becomes the leader for $t.",
+            "$a has deleted entries from its own log while leading.",
+            "A leader may only append to its log.",
+        ],
     ),
-    ("safe-to-propose", ["$b proposed $y, although $x may be chosen.", "Both could end up being chosen."]),
+    (
+        "safe-to-propose",
+        [
+            "$a proposes $x in $t, which a $q has accepted or may still accept.",
+            "$b has proposed $y in $u, although $x may be chosen.",
+            "Both could end up being chosen.",
+        ],
+    ),
     (
         "one-value-a-",
-        ["$x and $y were proposed with the same number.", "There's no way to know which is newer."],
+        [
+            "$a proposes $x in $t.",
+            "Both $x and $y have been proposed in $t.",
+            "There's no way to know which one to adopt.",
+        ],
     ),
-    ("vote-once-a-", ["$a voted twice in $t.", "That could elect two leaders at once."]),
-    ("promise-never-goes-back", ["$a forgot what it had promised.", "It went back from $t to $u."]),
+    (
+        "vote-once-a-",
+        ["$a votes in $t.", "$a has voted twice in $t.", "That could elect two leaders at once."],
+    ),
+    (
+        "promise-never-goes-back",
+        [
+            "$a promises to ignore anything older than $t.",
+            "$a has gone back from $t to $u.",
+            "That breaks its promise to ignore older messages.",
+        ],
+    ),
     (
         "persist-before-send",
-        ["$a sent a message before saving its state to disk.", "A crash would make it forget what it said."],
+        [
+            "",
+            "$a has sent a message before saving its state to disk.",
+            "A crash would make it forget what it said.",
+        ],
     ),
-    ("log-matching-alone", ["$a kept $x but not the entries before it.", "Its log is now inconsistent."]),
 ];
 
 pub(super) fn account(violation: &Violation, spec: &ProtocolSpec, quorums: Quorums) -> Account {
-    let [impact, how] = fill(&SENTENCES, violation, spec, quorums)
-        .unwrap_or_else(|| [format!("{}.", violation.text), String::new()]);
+    let [_, impact, how] = inner_sentences(violation, spec, quorums);
     Account { impact, how, ..Account::default() }
 }
 
-/// Fills in the two templates that a table has for a violation's invariant, if it has any.
+/// Fills in the templates for a violation's invariant. If it has none, the checker says what has gone wrong.
 ///
 /// Some keys are given as prefixes, because they end in the protocol's own word for a term. $a and $b are
 /// replaced with the two witnesses' servers, $x and $y with their entries, $t and $u with their terms, and $q
 /// with the word for a quorum.
-pub(crate) fn fill(
-    table: &[(&str, [&str; 2])],
-    violation: &Violation,
-    spec: &ProtocolSpec,
-    quorums: Quorums,
-) -> Option<[String; 2]> {
+pub(crate) fn inner_sentences(violation: &Violation, spec: &ProtocolSpec, quorums: Quorums) -> [String; 3] {
     let [one, other] = &violation.witnesses;
     let is_alone = violation.promise == "log-matching" && one.place == other.place;
     let key = if is_alone { "log-matching-alone" } else { violation.promise };
-    let (_, sentences) = table.iter().rfind(|(start, _)| key.starts_with(start))?;
+    let Some((_, sentences)) = SENTENCES.iter().rfind(|(start, _)| key.starts_with(start)) else {
+        return [String::new(), format!("{}.", violation.text), String::new()];
+    };
 
     let term_text = |witness: &check::Witness| {
         witness.era.map(|term| format!("{} {term}", spec.term)).unwrap_or_default()
@@ -91,7 +173,7 @@ pub(crate) fn fill(
         ("$u", term_text(other)),
     ];
 
-    Some(sentences.map(|sentence| {
+    sentences.map(|sentence| {
         values.iter().fold(sentence.to_owned(), |text, (name, value)| text.replace(name, value))
-    }))
+    })
 }

@@ -11,7 +11,7 @@ use super::{WhyStep, WhyView, arrived, step};
 use crate::explain::caption::cite;
 use crate::explain::event::{EventSummary, lane_name};
 use crate::explain::futures::{Departure, departures, is_saved_from, rules_to_blame};
-use crate::explain::impact::{SEEN_BY_CLIENTS, fill, in_order};
+use crate::explain::impact::{SEEN_BY_CLIENTS, in_order, inner_sentences};
 use crate::explain::words::capitalise;
 use crate::play::session::RunSession;
 use crate::text::stopped;
@@ -21,81 +21,6 @@ use protocol::{Fact, ProtocolSpec, Quorums, RuleInfo, Term};
 use sim::{Fate, Kind, MarkKind, MessageRow};
 
 const MAX_SENTENCES: usize = 4;
-
-/// The accounts of violations that are only visible inside the servers: what the first witness shows, if that
-/// is worth a sentence, and the outcome. See [`fill`] for the placeholders.
-const INNER: [(&str, [&str; 2]); 19] = [
-    ("learned-is-chosen", ["", "$a applies $x before a $q has stored it, so another value could still win"]),
-    ("commit-on-", ["", "$a treats $x as committed while a server that lacks it could still be elected"]),
-    ("quorum-durability", ["$a commits $x", "$b loses $x, so the next leader may be elected without it"]),
-    ("same-state", ["", "$b ends up with different data, although it has applied the same entries as $a"]),
-    (
-        "commit-never-goes-back",
-        [
-            "$a learns how much of its log is committed",
-            "$a no longer treats all of those entries as committed, so it could let them be overwritten",
-        ],
-    ),
-    ("validity", ["", "The servers settle on a value that no client sent"]),
-    ("integrity", ["", "$a applies a value that no leader proposed"]),
-    (
-        "log-matching",
-        [
-            "$a stores $x in $t",
-            "$b has an entry from $t at the same index, but its log up to there is different",
-        ],
-    ),
-    (
-        "log-matching-alone",
-        [
-            "$a stores $x in $t",
-            "$a still has $x, but what comes before it has changed, so its log mixes two histories",
-        ],
-    ),
-    (
-        "log-terms-never-decrease",
-        ["$a stores $x in $t", "$b puts $y, from $u, after it, so its log is out of order"],
-    ),
-    ("global-primary-order", ["", "$b applies $y, from $u, after an entry from $t"]),
-    (
-        "local-primary-order",
-        ["$a proposes $x", "$b applies $y, but not directly after the proposal before it"],
-    ),
-    (
-        "primary-integrity",
-        [
-            "$a starts proposing in $t without $y",
-            "$b has applied $y, from $u, so $a's proposals were based on the wrong state",
-        ],
-    ),
-    (
-        "leader-append-only",
-        ["$a becomes the leader for $t", "$a overwrites entries in its own log while it's still the leader"],
-    ),
-    (
-        "safe-to-propose",
-        [
-            "$a proposes $x in $t, which a $q has accepted or may still accept",
-            "$b proposes $y in $u, so both values could be chosen",
-        ],
-    ),
-    (
-        "one-value-a-",
-        ["$a proposes $x in $t", "$b proposes $y in $t too, so there's no way to know which one to adopt"],
-    ),
-    (
-        "vote-once-a-",
-        ["$a votes in $t", "$a votes for a second candidate in $t, so both could reach a majority"],
-    ),
-    (
-        "promise-never-goes-back",
-        ["$a promises to ignore anything older than $t", "$a goes back to $u, which breaks that promise"],
-    ),
-    (
-        "persist-before-send",
-        ["", "$a has told another server something that isn't on its disk, and would forget it in a crash"],
-    ),
-];
 
 /// What a sentence contributes to the chain, most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -164,7 +89,7 @@ pub(super) fn explain(session: &RunSession, about: &str) -> Result<WhyView, Erro
 }
 
 impl<'a> Chain<'a> {
-    /// Adds a sentence, without its full stop.
+    /// Adds a sentence, which needn't have its full stop.
     pub(super) fn say(&mut self, event: u32, part: Part, text: String) {
         self.insert(Sentence { event, part, text, rule: None });
     }
@@ -249,8 +174,7 @@ impl<'a> Chain<'a> {
     /// Tells a violation from its two witnesses alone.
     fn inner(&mut self, violation: &'a Violation) -> Root<'a> {
         self.sentences.clear();
-        let [premise, outcome] = fill(&INNER, violation, self.spec, self.quorums)
-            .unwrap_or_else(|| [String::new(), violation.text.clone()]);
+        let [premise, outcome, danger] = inner_sentences(violation, self.spec, self.quorums);
         let [one, other] = &violation.witnesses;
         let premise = one.event.filter(|_| !premise.is_empty()).map(|(event, _)| (event, premise));
 
@@ -272,7 +196,7 @@ impl<'a> Chain<'a> {
         if let Some((event, text)) = premise {
             self.say(event, Part::Premise, text);
         }
-        self.say(violation.position, Part::Outcome, outcome);
+        self.say(violation.position, Part::Outcome, format!("{outcome} {danger}").trim_end().to_owned());
         Root { violation, wrong_by: violation.position }
     }
 
