@@ -809,7 +809,7 @@ export type OptionView = {
 
 /** The consequences of the user's actions so far, and a suggestion for what to try next. */
 export type Outcomes = {
-  /** The last action, addressed to the user: `you crashed n1`. */ did: string,
+  /** The user's last action: `n1 crashed`. */ did: string,
   /** The headline's title, or the rule that the action switched. */ watch: string,
   /** The last reply that a client received. */ answer: Consequence | null,
   /** The leader that can reach a majority. */ leader: Consequence | null,

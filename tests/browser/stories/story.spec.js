@@ -119,7 +119,7 @@ test("after an action, the run plays until there is a result, and Undo reverts i
   await begin(page, "two-majorities-always-meet/2");
   const words = await caption(page).textContent();
   await choose(page, server(page, "n1"), /^Crash/);
-  await expect(bar(page)).toContainText("you crashed n1");
+  await expect(bar(page)).toContainText("n1 crashed");
   await playUntil(page, caption(page), /n\d is the leader of term/);
   await expect(goOn(page)).toHaveText(/^Crash n\d too$/);
   await page.getByRole("button", { name: "Undo" }).click();

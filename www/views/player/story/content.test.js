@@ -118,7 +118,7 @@ test("a user-controlled run shows the headline, and a solved puzzle says so firs
     phase: "tells",
     text: "n2 was elected.",
     about: "n2.role",
-    did: "you crashed n1",
+    did: "n1 crashed",
   });
   const headline = /** @type {any} */ ({
     titleParts: [{ kind: "plain", text: "n2 is the leader of term 2." }],
@@ -126,7 +126,7 @@ test("a user-controlled run shows the headline, and a solved puzzle says so firs
   });
   expect(contentOf({ ...place, reaction, headline })).toMatchObject({
     heading: "Your own run",
-    lastAction: "you crashed n1",
+    lastAction: "n1 crashed",
     links: [{ kind: "return", words: "Back to the story" }],
     headline: headline.titleParts,
     detail: headline.body,

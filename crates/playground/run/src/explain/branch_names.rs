@@ -4,6 +4,7 @@
 //! branch is named after the first action that is unique to it.
 
 use crate::explain::words::instant;
+use crate::play::action_text::summary;
 use crate::play::session::RunSession;
 use crate::views::NamedBranchView;
 use protocol::{ProtocolSpec, Time};
@@ -45,10 +46,12 @@ fn name(all: &[Scenario], id: usize, spec: &ProtocolSpec) -> String {
     let own = actions(scenario);
     let shared =
         |other: &Scenario| own.iter().zip(actions(other)).take_while(|(one, other)| *one == other).count();
+    let describe =
+        |action: &Action| summary(action, spec, None).unwrap_or_else(|| print_action(action, spec));
     match own.get(others().map(shared).max().unwrap_or(0)) {
         None => "No further actions".to_owned(),
-        Some((action, None)) => describe(action, spec),
-        Some((action, Some(at))) => format!("{} at {}", describe(action, spec), instant(*at)),
+        Some((action, None)) => describe(action),
+        Some((action, Some(at))) => format!("{} at {}", describe(action), instant(*at)),
     }
 }
 
@@ -66,32 +69,4 @@ fn actions(scenario: &Scenario) -> Vec<TimedAction<'_>> {
         }
     }
     actions
-}
-
-/// Describes an action in the past tense: `n2 crashed`.
-fn describe(action: &Action, spec: &ProtocolSpec) -> String {
-    let text = print_action(action, spec);
-    let what = text.split_once(' ').map_or("", |(_, what)| what);
-    match action {
-        Action::Crash(node) => format!("{node} crashed"),
-        Action::Restart(node) => format!("{node} restarted"),
-        Action::Pause(node) => format!("{node} paused"),
-        Action::Resume(node) => format!("{node} resumed"),
-        Action::Wipe(node) => format!("{node}'s disk wiped"),
-        Action::Partition(groups) => match groups.iter().find(|group| group.len() == 1) {
-            Some(alone) => format!("{} cut off", alone[0]),
-            None => "network partitioned".to_owned(),
-        },
-        Action::Cut { from, to, both: true } => format!("link between {from} and {to} cut"),
-        Action::Cut { from, to, both: false } => format!("{to} cut off from {from}"),
-        Action::Heal => "all links restored".to_owned(),
-        Action::Submit { client, op, .. } => format!("{client} asked to {op}"),
-        Action::Drop(_) => format!("{what} lost"),
-        Action::Deliver(_) => format!("{what} delivered"),
-        Action::Fire { node, timer } => {
-            let timer = spec.timers.get(usize::from(timer.0)).map_or("", |timer| timer.key);
-            format!("{node}'s {timer} timer expired")
-        }
-        _ => text,
-    }
 }

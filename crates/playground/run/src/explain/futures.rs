@@ -229,14 +229,5 @@ pub(crate) fn event(session: &RunSession, event: u32) -> String {
 
 /// Describes a rescue, meaning an event after which far fewer futures fail.
 pub(crate) fn rescue(session: &RunSession, event: u32) -> String {
-    let done = session.past_actions.binary_search_by_key(&event, |done| done.position);
-    let line = done.map_or("", |index| &session.past_actions[index].text);
-    match line.split_once(' ').unwrap_or((line, "")) {
-        ("remove", node) => format!("Removing {node} reduced the risk."),
-        ("add", node) => format!("Adding {node} reduced the risk."),
-        ("restart", node) => format!("Restarting {node} reduced the risk."),
-        ("crash", node) => format!("{node}'s crash reduced the risk."),
-        ("heal", _) => "Healing the partition reduced the risk.".to_owned(),
-        _ => format!("{} That reduced the risk.", self::event(session, event)),
-    }
+    format!("{} That reduced the risk.", self::event(session, event))
 }

@@ -8,11 +8,11 @@ mod next;
 
 use crate::explain::feed::{HeadlineKind, HeadlineView, SentencePart, current_headline, event_text};
 use crate::frame::{Consequence, Frame, NodeFrame, OutcomeView};
-use crate::play::journal::{Happening, KeyEvent, UserAction};
+use crate::play::journal::{Happening, KeyEvent};
 use crate::play::session::RunSession;
 use health::ClusterHealth;
 use scenario::Line;
-use sim::{Action, Place, Target};
+use sim::Action;
 
 /// How many key events are searched for the one that answered a client.
 const MAX_EVENTS: usize = 100;
@@ -63,34 +63,16 @@ impl Outcome<'_> {
         actions(self.session).rev()
     }
 
-    /// Describes the last action to the user: `you crashed n1`.
+    /// Summarises the user's last action: `n1 crashed`.
     fn last_action_text(&self) -> String {
         if let Some((_, is_on)) = self.session.switched {
             return format!("you switched a rule {}", if is_on { "on" } else { "off" });
         }
-        let name = |target: &Target| {
-            self.session.cluster().node(*target).map_or(target.to_string(), |node| node.to_string())
-        };
-        match self.actions().find(|action| is_user_action(action)) {
-            Some(Action::Crash(node)) => format!("you crashed {}", name(node)),
-            Some(Action::Restart(node)) => format!("you restarted {}", name(node)),
-            Some(Action::Partition(groups)) => match &groups[..] {
-                [alone, _] if alone.len() == 1 => format!("you cut {} off", endpoint_name(alone[0], name)),
-                _ => "you partitioned the network".to_owned(),
-            },
-            Some(Action::Cut { .. }) => "you cut a link".to_owned(),
-            Some(Action::Heal) if self.has_healed_partition() => "you healed the partition".to_owned(),
-            Some(Action::Heal) => "you restored all links".to_owned(),
-            Some(Action::Submit { op, .. }) => format!("a client sent {op}"),
-            _ => String::new(),
-        }
-    }
 
-    /// Whether the latest heal ended a partition.
-    fn has_healed_partition(&self) -> bool {
-        let mut events = self.health.journal.events.iter().rev();
-        let heal = events.find(|event| event.what == Happening::Acted(UserAction::Heal));
-        heal.is_some_and(|heal| self.session.was_partitioned_before(heal.moment.position))
+        let all = &self.session.past_actions;
+        let past = &all[..all.partition_point(|past| past.position < self.session.position())];
+        let last = self.actions().position(is_user_action).and_then(|back| past.iter().nth_back(back));
+        last.and_then(|last| last.summary.clone()).unwrap_or_default()
     }
 
     /// Returns the rule that the user has just switched, or else the headline.
@@ -179,13 +161,6 @@ fn actions(session: &RunSession) -> impl DoubleEndedIterator<Item = &Action> {
 /// Returns false for the releases that the page adds to a user's action so that time can pass.
 fn is_user_action(action: &Action) -> bool {
     !matches!(action, Action::ReleaseTimers(_) | Action::ReleaseMessages(_))
-}
-
-fn endpoint_name(place: Place, name: impl Fn(&Target) -> String) -> String {
-    match place {
-        Place::Server(target) => name(&target),
-        Place::Client(client) => client.to_string(),
-    }
 }
 
 pub(crate) fn is_running(node: &NodeFrame) -> bool {

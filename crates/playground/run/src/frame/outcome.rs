@@ -7,7 +7,7 @@ use serde::Serialize;
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Outcomes"))]
 #[serde(rename_all = "camelCase")]
 pub struct OutcomeView {
-    /// The last action, addressed to the user: `you crashed n1`.
+    /// The user's last action: `n1 crashed`.
     pub did: String,
     /// The headline's title, or the rule that the action switched.
     pub watch: String,

@@ -122,6 +122,8 @@ pub(crate) struct ScriptRunner {
     pub(crate) refusal: String,
     /// The description of the last action.
     pub(crate) last_action: ActionText,
+    /// The summary of the last action.
+    pub(crate) last_summary: Option<String>,
     /// The most recent question's line, and its correct answers once the run has settled it.
     pub(crate) question: Option<(usize, Option<Vec<usize>>)>,
     /// The `look` lines since the last step of the story.
@@ -167,6 +169,7 @@ impl ScriptRunner {
             gave_up: false,
             refusal: String::new(),
             last_action: ActionText::default(),
+            last_summary: None,
             question: None,
             looks: Vec::new(),
             has_passed_looks: false,
@@ -392,6 +395,7 @@ impl ScriptRunner {
         self.effort.add_action(&*self.cluster, action);
         if matches!(recording, Recording::Trace(_)) {
             self.last_action = action_text::describe(&*self.cluster, action);
+            self.last_summary = action_text::summary(action, self.spec(), Some(&*self.cluster));
         }
 
         let (cluster, mut observers) = self.cluster_and_observers(recording);

@@ -67,7 +67,7 @@ fn a_lost_disk_stops_being_dangerous_once_the_server_is_removed() {
     assert_eq!(view.fault, None, "no rule is missing");
     assert!(view.told.starts_with("n4 crashes and loses its disk."), "{}", view.told);
     let (place, words) = view.rescues.first().expect("something saved it");
-    assert_eq!(words, "Removing n2 reduced the risk.");
+    assert_eq!(words, "n1 is asked to remove n2. That reduced the risk.");
     assert!(percent(&view.moments[place - 1]) >= 50 && percent(&view.moments[*place]) <= 20);
 }
 

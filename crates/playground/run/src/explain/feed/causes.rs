@@ -229,7 +229,7 @@ impl<'a> Why<'a> {
                 }
                 // A partition replaces all earlier cuts.
                 UserAction::Partition(_) => !std::mem::replace(&mut is_healed, true),
-                UserAction::Cut { from, to, .. } => !is_healed && !restored.contains(&(*from, *to)),
+                UserAction::Cut { from, to } => !is_healed && !restored.contains(&(*from, *to)),
                 UserAction::Restore(a, b) => {
                     restored.extend([(*a, *b), (*b, *a)]);
                     false

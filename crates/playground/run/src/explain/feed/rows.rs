@@ -3,9 +3,8 @@
 use super::Narrator;
 use super::sentence::{Chip, Sentence, op_label, say, shortened};
 use super::views::{EntryState, KeyEventKind, KeyEventView};
-use crate::explain::event::lane_name;
-use crate::explain::words::answer_text;
-use crate::play::action_text::{ActionText, timer_name};
+use crate::explain::words::{answer_text, capitalise};
+use crate::play::action_text::ActionText;
 use crate::play::journal::{
     Count, Discard, Entry, Happening, KeyEvent, Reach, Retry, Setting, Start, StepDown, Style, UserAction,
     server_of,
@@ -124,7 +123,8 @@ impl Narrator<'_> {
     }
 
     /// Describes an action without saying who performed it. A scenario doesn't record that, and the same feed
-    /// is shown to whoever opens its link.
+    /// is shown to whoever opens its link. Only requests and partitions are worded here, because the journal
+    /// knows how they turned out.
     fn action(&self, event: &KeyEvent, action: &UserAction) -> Sentence {
         match action {
             UserAction::Submit { client, op, is_queued: true, .. } => {
@@ -133,38 +133,18 @@ impl Narrator<'_> {
             UserAction::Submit { client, to: Some(to), op, .. } => {
                 say("{0} submitted {1} to {2}.", &[client, &op_label(op), to])
             }
-            UserAction::Crash(node) => say("{0} crashed.", &[node]),
-            UserAction::Wipe(node) => say("{0}'s disk was wiped.", &[node]),
-            UserAction::Restart(node) => say("{0} restarted.", &[node]),
-            UserAction::Pause(node) => say("{0} paused.", &[node]),
-            UserAction::PauseFor(node, length) => say("{0} paused for {1}.", &[node, length]),
-            UserAction::Resume(node) => say("{0} resumed.", &[node]),
             UserAction::Partition(Some(side)) if side.len() == 1 => say("{0} was isolated.", &[side]),
             UserAction::Partition(Some(side)) => {
                 say("{0} were partitioned from the rest.", &[&side.listed()])
             }
-            UserAction::Heal if self.session.was_partitioned_before(event.moment.position) => {
-                say("The partition healed.", &[])
-            }
-            UserAction::Heal => say("All links were restored.", &[]),
-            UserAction::Cut { from, to, both: true } => {
-                say("The link between {0} and {1} was cut.", &[from, to])
-            }
-            UserAction::Cut { from, to, .. } => say("The link from {0} to {1} was cut.", &[from, to]),
-            UserAction::Restore(a, b) => say("The link between {0} and {1} was restored.", &[a, b]),
-            UserAction::Fire(node, timer) => say("{0}'s {1} fired.", &[node, &timer_name(self.spec, *timer)]),
-            UserAction::Drop => match self.message(event) {
-                Some(row) => {
-                    let [from, to] = [row.from, row.to].map(|lane| lane_name(self.session, lane));
-                    say("The {0} from {1} to {2} was dropped.", &[&row.kind().name(self.spec), &from, &to])
-                }
-                None => say("A message was dropped.", &[]),
-            },
-            UserAction::Submit { .. } | UserAction::Partition(None) | UserAction::Other => {
+            _ => {
                 let actions = &self.session.past_actions;
                 let found = actions.binary_search_by_key(&event.moment.position, |past| past.position + 1);
-                match found.map(|index| &actions[index].description) {
-                    Ok(ActionText::Sentence(text)) => say("{0}", &[text]),
+                // A summary wouldn't list the sides of a partition.
+                let is_brief = !matches!(action, UserAction::Partition(_));
+                match found.map(|index| (&actions[index].summary, &actions[index].description)) {
+                    Ok((Some(summary), _)) if is_brief => say("{0}.", &[&capitalise(summary)]),
+                    Ok((_, ActionText::Sentence(text))) => say("{0}", &[text]),
                     _ => say("The cluster changed.", &[]),
                 }
             }
@@ -374,11 +354,11 @@ fn targets(action: &UserAction) -> NodeSet {
         | UserAction::Pause(node)
         | UserAction::PauseFor(node, _)
         | UserAction::Resume(node)
-        | UserAction::Fire(node, _) => NodeSet::of([*node]),
+        | UserAction::Fire(node) => NodeSet::of([*node]),
         UserAction::Partition(side) => side.unwrap_or_default(),
-        UserAction::Cut { from, to, .. } | UserAction::Restore(from, to) => {
+        UserAction::Cut { from, to } | UserAction::Restore(from, to) => {
             NodeSet::of([*from, *to].into_iter().filter_map(server_of))
         }
-        UserAction::Heal | UserAction::Drop | UserAction::Other => NodeSet::default(),
+        UserAction::Heal | UserAction::Other => NodeSet::default(),
     }
 }

@@ -41,10 +41,9 @@ fn resolved(cx: &Context<'_>, action: &Action) -> Option<UserAction> {
         Action::Resume(_) => UserAction::Resume(cx.node()?),
         Action::Partition(_) => UserAction::Partition(smaller_side(cx.cluster)),
         Action::Heal => UserAction::Heal,
-        Action::Cut { from, to, both } => UserAction::Cut { from: addr(from)?, to: addr(to)?, both: *both },
+        Action::Cut { from, to, .. } => UserAction::Cut { from: addr(from)?, to: addr(to)? },
         Action::Mend { a, b } => UserAction::Restore(addr(a)?, addr(b)?),
-        Action::Fire { timer, .. } => UserAction::Fire(cx.node()?, *timer),
-        Action::Drop(_) => UserAction::Drop,
+        Action::Fire { .. } => UserAction::Fire(cx.node()?),
         _ => return None,
     })
 }

@@ -2,7 +2,7 @@
 
 use super::log::Entry;
 use protocol::{
-    ClientId, Command, Denial, Firing, Index, Members, NodeId, NodeSet, Op, RuleId, Span, Term, Time, TimerId,
+    ClientId, Command, Denial, Firing, Index, Members, NodeId, NodeSet, Op, RuleId, Span, Term, Time,
 };
 use sim::{Addr, Outcome};
 
@@ -173,12 +173,10 @@ pub(crate) enum UserAction {
     Cut {
         from: Addr,
         to: Addr,
-        both: bool,
     },
     Restore(Addr, Addr),
-    Fire(NodeId, TimerId),
-    Drop,
-    /// Any other action. The session has a sentence for it.
+    Fire(NodeId),
+    /// Any other action.
     Other,
 }
 
