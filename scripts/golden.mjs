@@ -1,7 +1,7 @@
 // `npm run golden`: rewrites every golden file from the current code. Review the diff before you commit it.
 
 import { prepare } from "./prepare.mjs";
-import { CARGO_TEST, CARGO_TEST_TYPES, VITEST } from "./test/runners.mjs";
+import { CARGO_TEST_BOTH_TIERS, CARGO_TEST_TYPES, VITEST } from "./test/runners.mjs";
 import { runSteps } from "./test/steps.mjs";
 import { runTests } from "./test/tally.mjs";
 import { main } from "./tools.mjs";
@@ -11,7 +11,7 @@ const UPDATE = { UPDATE_GOLDEN: "1" };
 await main(async () => {
   await prepare();
   const steps = {
-    rust: () => runTests(CARGO_TEST, UPDATE),
+    rust: () => runTests(CARGO_TEST_BOTH_TIERS, UPDATE),
     "rust-types": () => runTests(CARGO_TEST_TYPES, UPDATE),
     unit: () => runTests(VITEST, UPDATE),
   };

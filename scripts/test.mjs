@@ -8,7 +8,7 @@ import { checkNode, installPackages, prepareRust } from "./prepare.mjs";
 import { provideChromium, provideFirefox, provideWebKit } from "./test/browsers.mjs";
 import { fuzz } from "./test/fuzz.mjs";
 import {
-  CARGO_TEST_EVERYDAY,
+  CARGO_TEST,
   CARGO_TEST_SLOW,
   CARGO_TEST_TYPES,
   IS_BUILT,
@@ -66,7 +66,7 @@ function allChecks(needsAllEngines) {
     // The other engines are built after this, so that CI notices if an everyday test needs one.
     unit: () => mainEngine().then(() => unitTests("everyday")),
     page: () => page().then(() => NONE),
-    rust: () => runTests(CARGO_TEST_EVERYDAY),
+    rust: () => runTests(CARGO_TEST),
     browser: () => browserTests("everyday"),
     fmt: () => runTests(["cargo", "fmt", "--all", "--check"]),
     clippy: () =>
@@ -100,7 +100,7 @@ await main(async (args) => {
   delete process.env.GITHUB_ACTIONS;
   await prepareRust();
   // Installing packages and linking the engine leave cores idle, so the Rust tests compile and run meanwhile.
-  if (names.includes("build") && names.includes("rust")) checks.rust = startTests(CARGO_TEST_EVERYDAY);
+  if (names.includes("build") && names.includes("rust")) checks.rust = startTests(CARGO_TEST);
   await installPackages();
   // Look for the browser before the build, so that nobody waits for minutes to hear that it's missing.
   if (names.some((name) => name.startsWith("browser"))) await provideChromium();

@@ -4,40 +4,12 @@ import { local, locked } from "../tools.mjs";
 
 export const CARGO_TEST = ["cargo", "test", ...locked, "--no-fail-fast"];
 
-/** The Rust tests that replay every recording, search for long, run into a limit or use real timers, by parts of their names. */
-const SLOW_RUST_TESTS = [
-  "bad_input::a_run_stops_at_a_million_events",
-  "bad_input::expensive_conditions",
-  "bad_input::thousands_of_actions",
-  "consensus::an_inconclusive_check",
-  "cross_platform::",
-  "differences::a_run_is_unchanged",
-  "frozen::every_frozen_link_plays",
-  "frozen::the_frozen_links_cover",
-  "golden::a_link_plays_the_same_run",
-  "inputs::only_recognised_lines_count",
-  "lessons::every_lesson_fits_a_link",
-  "link::a_short_link_that_decodes_to_too_much",
-  "logs::a_correct_run_shows_no_violation",
-  "logs::a_parsed_trace_gives_the_same_frames",
-  "panel::a_rule_only_offers_to_jump",
-  "properties::any_calls::",
-  "properties::random_runs_exercise_the_rules",
-  "search::multi_paxos_counterexamples",
-  "search::only_local_reads",
-  "search::zab_counterexamples",
-  "three_servers_on_threads",
-  "validation::",
-  "variants::each_variant_is_solved",
-];
+/** The long campaigns are ignored tests too, but only `npm run verify:full` runs them. */
+const WITHOUT_CAMPAIGNS = ["--skip", "campaigns::"];
 
-/** Both tiers use the same executables, so CI only compiles them once. */
-export const CARGO_TEST_EVERYDAY = [
-  ...CARGO_TEST,
-  "--",
-  ...SLOW_RUST_TESTS.flatMap((name) => ["--skip", name]),
-];
-export const CARGO_TEST_SLOW = [...CARGO_TEST, "--tests", "--", ...SLOW_RUST_TESTS];
+/** A slow test is marked `#[ignore = "slow"]`. Both tiers use the same executables, so CI only compiles them once. */
+export const CARGO_TEST_SLOW = [...CARGO_TEST, "--tests", "--", "--ignored", ...WITHOUT_CAMPAIGNS];
+export const CARGO_TEST_BOTH_TIERS = [...CARGO_TEST, "--", "--include-ignored", ...WITHOUT_CAMPAIGNS];
 
 /**
  * Checks the generated TypeScript declarations. That switches on a feature at the root of the crate graph and so

@@ -165,6 +165,7 @@ fn only_failure(run: &dyn Run) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_stops_at_a_million_events_and_can_still_be_inspected() {
     let text = with(
         "servers 5\noption heartbeat-interval 1ms\nuntil leader within 5s\nrun 3600s\nexpect leaders == 9",
@@ -199,6 +200,7 @@ fn a_run_with_too_many_messages_in_flight_ends() {
 
 /// Hitting the work limit takes seconds, so the second case only runs in a full campaign.
 #[test]
+#[ignore = "slow"]
 fn expensive_conditions_end_the_run() {
     let condition =
         (0..95).map(|n| format!("n{}.voted_for == x{n}", 1 + n % 5)).collect::<Vec<_>>().join(" or ");
@@ -211,6 +213,7 @@ fn expensive_conditions_end_the_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn thousands_of_actions_on_individual_messages_terminate() {
     let copies = format!("fire n1 election\n{}", "duplicate RequestVote n1->n2\n".repeat(2_000));
     for lines in
@@ -222,6 +225,7 @@ fn thousands_of_actions_on_individual_messages_terminate() {
 
 /// A FIFO channel can't drop the pings to the crashed follower, so each delivery has to skip them.
 #[test]
+#[ignore = "slow"]
 fn thousands_of_actions_that_leave_messages_stuck_do_not_hang_deliver_all() {
     let pings = "fire leader ping\n".repeat(2_000);
     let run = ended(&format!(

@@ -4,7 +4,7 @@
 //!
 //! The recording keeps its generated scenarios as links, so a line only changes if that run plays differently. A new
 //! rule adds a line in which it is off. Update the recording with
-//! `UPDATE_GOLDEN=1 cargo test --test rust cross_platform`.
+//! `UPDATE_GOLDEN=1 cargo test --test rust cross_platform -- --ignored`.
 
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngAlgorithm, RngSeed, TestRng, TestRunner};
@@ -61,6 +61,7 @@ fn text_of(scenario: &Scenario) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn generated_scenarios_cover_every_action_and_rule_and_match_their_recording() {
     let scenarios = scenarios();
     assert!(scenarios.len() >= 240, "scenarios are never removed from the recording");
@@ -121,6 +122,7 @@ fn wanted() -> BTreeSet<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_generated_scenarios_round_trip_through_text() {
     for scenario in recorded() {
         assert_eq!(parse(&text_of(&scenario), &PROTOCOLS), Ok(scenario));

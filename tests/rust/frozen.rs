@@ -5,7 +5,7 @@
 //! of them:
 //!
 //! ```text
-//! FREEZE=www/lessons cargo test --test rust frozen
+//! FREEZE=www/lessons cargo test --test rust frozen -- --ignored
 //! ```
 //!
 //! Scenarios that already have an entry are skipped. `FREEZE_AS=text` adds them as `#text=` links, and
@@ -126,6 +126,7 @@ fn freeze(folder: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_frozen_link_plays_what_it_always_played() {
     if let Some(folder) = std::env::var_os("FREEZE") {
         freeze(&folder.to_string_lossy());
@@ -157,6 +158,7 @@ fn words(text: &str) -> BTreeSet<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_frozen_links_cover_the_whole_scenario_language() {
     const SETTINGS: &str = "title protocol beside raft paxos servers clients seed option without network link latency jitter \
                             loss duplicate reorder disk explicit client-timeout client-retries";

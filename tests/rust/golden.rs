@@ -76,6 +76,7 @@ fn every_trace_belongs_to_a_scenario() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_link_plays_the_same_run() {
     for case in cases(FOLDER) {
         let mut here = case.open();

@@ -33,6 +33,7 @@ fn raft_scenarios(folder: &str) -> Vec<(String, Scenario)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_correct_run_shows_no_violation() {
     let folders = ["tests/golden/raft", "tests/counterexamples/raft", "www/lessons"];
     let mut tested = [false; logs::rules::RULES.len()];
@@ -100,6 +101,7 @@ fn describe_servers(frame: Frame, with_logs: bool) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_parsed_trace_gives_the_same_frames_as_the_run() {
     let spec = PROTOCOLS.spec("raft").expect("it is there");
     let kinds: Vec<&str> = spec.kinds.iter().map(|kind| kind.name).collect();

@@ -22,6 +22,7 @@ fn at_positions(run: &mut dyn Run, mut look: impl FnMut(&mut dyn Run)) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_rule_only_offers_to_jump_to_events_where_it_applied() {
     let mut offered = [0; 2];
     for (name, mut run) in runs() {

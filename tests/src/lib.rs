@@ -154,7 +154,7 @@ pub fn hold_to_record(file: &str, found: &str, test: &str) {
     let wanted = std::fs::read_to_string(&path).unwrap_or_default();
     let difference = difference(&wanted, found).unwrap_or_default();
     let advice = format!(
-        "if the new output is correct, record it with: UPDATE_GOLDEN=1 cargo test --test rust {test}"
+        "if the new output is correct, record it with: UPDATE_GOLDEN=1 cargo test --test rust {test} -- --include-ignored"
     );
     assert!(difference.is_empty(), "{file}, {difference}{advice}");
 }

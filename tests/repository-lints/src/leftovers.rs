@@ -33,12 +33,16 @@ fn no_debugging_aid_is_left_behind() {
 }
 
 #[test]
-fn only_campaign_tests_are_ignored() {
-    let outside = |path: &str| is_in(path, "", &[".rs"]) && is_text(path) && !path.contains("campaign");
-    none(
-        &hits(outside, r"#\[ignore"),
-        "fix or remove the test; a long-running test belongs in its crate's campaigns.rs",
-    );
+fn only_slow_tests_and_campaigns_are_ignored() {
+    const SLOW: &str = r#"#[ignore = "slow"]"#;
+    let is_campaign = |path: &str| path.ends_with("/campaigns.rs");
+    let is_other = |path: &str| is_in(path, "", &[".rs"]) && is_text(path) && !is_campaign(path);
+
+    let mut disabled = hits(is_other, r"#\[ignore.*");
+    disabled.retain(|hit| !hit.contains(SLOW));
+    none(&disabled, &format!("fix or remove the test, or mark it `{SLOW}` if it belongs in the slow tier"));
+
+    none(&hits(is_campaign, &regex::escape(SLOW)), "move the test, because the slow tier skips campaigns.rs");
 }
 
 #[test]

@@ -182,6 +182,7 @@ fn every_lesson_is_the_same_after_printing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_lesson_fits_a_link_that_plays_the_same() {
     for case in cases(FOLDER) {
         let mut here = case.open();

@@ -167,6 +167,7 @@ proptest! {
     #![proptest_config(config(300))]
 
     #[test]
+    #[ignore = "slow"]
     fn a_run_can_be_saved_and_replayed_after_any_calls(
         which: Index,
         calls in proptest::collection::vec(calls(), 1..12),
@@ -185,6 +186,7 @@ fn open(lines: &str) -> Box<dyn Run> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_immediately_healed_partition_replays_identically() {
     let mut run = open("protocol zab\nservers 5");
     run.act("partition n1 | n2").expect("a valid partition");
@@ -199,6 +201,7 @@ fn an_immediately_healed_partition_replays_identically() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn leaving_during_deliver_all_keeps_the_deliveries_so_far() {
     let mut run = open("protocol raft\nfire n1 election\ndeliver all");
     run.seek(4);
@@ -211,6 +214,7 @@ fn leaving_during_deliver_all_keeps_the_deliveries_so_far() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn queries_about_unknown_targets_fail_gracefully() {
     let mut run = open("protocol raft");
     for odd in ["é", "n", "n99", "c9", "m", "m99", "-", "n1-", "x\u{0}y"] {
@@ -221,6 +225,7 @@ fn queries_about_unknown_targets_fail_gracefully() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_that_reaches_its_limit_ends_and_explains_why() {
     let mut run = open("protocol raft\nservers 12\ndisk 1s\noption heartbeat-interval 1ms");
     run.run(Time(600_000_000));
@@ -237,6 +242,7 @@ fn a_run_that_reaches_its_limit_ends_and_explains_why() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_lasts_up_to_a_day_and_can_be_shared_at_its_end() {
     let mut run = open("protocol paxos\nclients 0");
     run.run(Time(u64::MAX));
@@ -246,6 +252,7 @@ fn a_run_lasts_up_to_a_day_and_can_be_shared_at_its_end() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn positions_past_the_end_are_handled() {
     let mut run = open("protocol raft\nservers 1\nclients 0\ncrash n1");
     assert_eq!(run.explain(4).err().as_deref(), Some("there is no event 4 in this run"));
@@ -259,6 +266,7 @@ fn positions_past_the_end_are_handled() {
 /// Tries lessons and first stories with each rule whose removal violates an invariant in them. Every eighth
 /// scenario is sampled, except in a full campaign.
 #[test]
+#[ignore = "slow"]
 fn a_user_action_keeps_its_time_when_a_rule_is_switched_back_on() {
     let crash = |run: &dyn Run| run.text().lines().any(|line| line.ends_with("crash n2"));
     let mut tried = 0;

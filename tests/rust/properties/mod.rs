@@ -158,6 +158,7 @@ const RARE: [&str; 11] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_exercise_the_rules_and_violate_no_invariant() {
     let rules = PROTOCOLS.specs().into_iter().flat_map(|spec| spec.rules);
     let all = rules.filter(|rule| !rule.is_extra()).map(|rule| rule.key);

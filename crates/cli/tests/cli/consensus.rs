@@ -378,6 +378,7 @@ fn history_finds_the_bad_response_among_many_concurrent_operations() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_inconclusive_check_is_reported_separately_and_fails_expectations() {
     let open: String = (3..13).map(|client| format!("submit c{client} -> n1 append x {client}\n")).collect();
     let text = format!(

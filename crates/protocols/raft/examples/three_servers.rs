@@ -106,6 +106,7 @@ fn main() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn three_servers_on_threads_survive_leader_restarts() {
     main();
 }

@@ -24,6 +24,7 @@ fn solves(variant: &Variant, moves: Vec<Line>) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_variant_is_solved_by_its_own_solution_only() {
     let class: Vec<String> =
         (1..=if is_campaign() { 200 } else { 8 }).map(|n| format!("Student {n}")).collect();

@@ -285,6 +285,7 @@ fn an_unknown_format_is_rejected_with_a_hint() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_recognised_lines_count_towards_the_limit() {
     let mut logs = logs::Logs::new(None);
     logs.begin("log");

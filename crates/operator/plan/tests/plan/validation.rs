@@ -12,6 +12,7 @@ fn is_within(percent: u64, found: u64, expected: u64) -> bool {
 /// The real figures are the median and p95 in milliseconds, from `tests/benches/servers`. Those for five
 /// Consul servers are from 60 crashes of hashicorp/raft itself.
 #[test]
+#[ignore = "slow"]
 fn failover_takes_as_long_as_in_the_real_systems() {
     for (plan, real) in [
         ("etcd/virginia=3", [1_250, 1_640]),
@@ -31,6 +32,7 @@ fn failover_takes_as_long_as_in_the_real_systems() {
 
 /// The real figures are percentages of 24 stalls for etcd, 50 for openraft and 16 for the others.
 #[test]
+#[ignore = "slow"]
 fn stalls_depose_as_many_leaders_as_in_the_real_systems() {
     for (plan, real) in [
         ("etcd/virginia=3/pause=1.2s", 54),
@@ -50,6 +52,7 @@ fn stalls_depose_as_many_leaders_as_in_the_real_systems() {
 
 /// From <https://github.com/etcd-io/etcd/issues/656>: servers in Canada and China, 500 ms apart.
 #[test]
+#[ignore = "slow"]
 fn a_timeout_below_the_round_trip_elects_no_leader() {
     let heading = |timeout| study(&format!("etcd/canada=2,china=1/rtt=500/{timeout}"), 100).answer().heading;
     let too_short = heading("timeout=0.2s");
@@ -63,6 +66,7 @@ fn a_timeout_below_the_round_trip_elects_no_leader() {
 /// From <https://github.com/etcd-io/etcd/issues/846>: two coasts 90 ms apart, without pre-vote.
 /// Retransmitting a lost packet blocks a connection for a round trip plus 200 ms.
 #[test]
+#[ignore = "slow"]
 fn one_lost_packet_deposes_the_leader_if_the_timeout_is_short() {
     let deposed = |election: i64, heartbeat: i64| {
         (1..=60_u64).filter(|seed| is_deposed_by_lost_packet(election, heartbeat, *seed)).count()

@@ -3,5 +3,5 @@
 //! They search `AnyNode`, so that they reuse the generic code that is compiled in `protocols`. Compiling it again would
 //! take twenty times as long as the tests.
 
-mod campaign;
+mod campaigns;
 mod search;

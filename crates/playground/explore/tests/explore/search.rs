@@ -75,6 +75,7 @@ fn paxos_counterexamples_are_quick_and_short() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn multi_paxos_counterexamples_are_quick_and_short() {
     quick::<MultiPaxos>(&[
         ("one-value-a-slot", 300, 12),
@@ -86,6 +87,7 @@ fn multi_paxos_counterexamples_are_quick_and_short() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn zab_counterexamples_are_quick_and_short() {
     quick::<Zab>(&[
         ("report-what-is-logged", 600, 16),
@@ -195,6 +197,7 @@ fn the_first_leader_of_a_shrunk_run_is_n1() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_local_reads_can_be_stale() {
     let reads = Raft::SPEC.option_named("reads").expect("an option of Raft");
     for (mode, is_old) in [("log", false), ("read-index", false), ("lease", false), ("local", true)] {

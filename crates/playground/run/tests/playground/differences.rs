@@ -19,6 +19,7 @@ fn trace(run: &mut dyn Run, count: u32) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_is_unchanged_until_the_feed_reports_the_rule_that_is_off() {
     let mut unreported = Vec::new();
     for spec in PROTOCOLS.specs() {

@@ -131,6 +131,7 @@ fn sealed(format: &str, engine: &str, data: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_short_link_that_decodes_to_too_much_data_is_rejected() {
     let mut scenario = parse("consensus 1\nprotocol raft\n", &specs).expect("the scenario is valid");
     let mut actual = |lines: Vec<Line>| {
