@@ -125,15 +125,16 @@ pub(crate) fn read_chunks(
 ) -> Result<(), String> {
     let name = name_of(file);
     let describe = |error: std::io::Error| match error.kind() {
-        std::io::ErrorKind::IsADirectory => {
-            format!("{name}: this is a directory; pass the files in it instead")
-        }
         std::io::ErrorKind::NotFound => no_such_file(name),
         _ => format!("{name}: {error}"),
     };
 
     let mut source: Box<dyn Read> = match file {
         "-" => Box::new(std::io::stdin()),
+        // Windows reports a directory as "access denied", so the error's kind can't identify one.
+        _ if std::path::Path::new(file).is_dir() => {
+            return Err(format!("{name}: this is a directory; pass the files in it instead"));
+        }
         _ => Box::new(std::fs::File::open(file).map_err(describe)?),
     };
 
