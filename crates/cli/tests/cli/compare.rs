@@ -1,19 +1,6 @@
 //! End-to-end tests for `consensus compare`.
 
-use std::io::Write as _;
-use std::process::{Command, Stdio};
-
-/// Runs the CLI and returns its exit code, standard output and standard error.
-fn run(arguments: &[&str], input: &str) -> (i32, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_consensus"));
-    command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().expect("the process starts");
-    // The process may exit before it has read all of its input.
-    let _ = child.stdin.take().expect("stdin is piped").write_all(input.as_bytes());
-    let output = child.wait_with_output().expect("the process exits");
-    let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).expect("the output is UTF-8");
-    (output.status.code().expect("the process wasn't killed"), text(&output.stdout), text(&output.stderr))
-}
+use crate::consensus::run_on as run;
 
 const TEXT: &str =
     "consensus 1\nprotocol raft\ncompare zab\n\nuntil leader within 5s\ncrash leader\nrun 1s\n";

@@ -10,9 +10,13 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-fn consensus(arguments: &[&str]) -> Command {
+/// Returns the CLI's command, without the environment variables that would change its output.
+pub(crate) fn consensus(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_consensus"));
-    command.args(arguments).current_dir(root()).env_remove("RUST_BACKTRACE");
+    command.args(arguments).current_dir(root());
+    for variable in ["CLICOLOR_FORCE", "COLUMNS", "GITHUB_ACTIONS", "RUST_BACKTRACE"] {
+        command.env_remove(variable);
+    }
     command
 }
 
@@ -573,14 +577,34 @@ fn a_protocol_name_takes_precedence_over_a_directory() {
     );
 }
 
-/// Uses `script` to run the CLI in a pseudo-terminal.
+/// Runs the CLI in a pseudo-terminal, and returns its standard output.
+#[cfg(target_os = "linux")]
+fn run_in_terminal(arguments: &[&str], columns: u16) -> std::io::Result<String> {
+    use rustix::fs::{Mode, OFlags, open};
+    use rustix::pty::{OpenptFlags, openpt, ptsname, unlockpt};
+    use rustix::termios::{Winsize, tcsetwinsize};
+    use std::io::Read as _;
+
+    let screen = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY | OpenptFlags::CLOEXEC)?;
+    unlockpt(&screen)?;
+    let terminal =
+        open(ptsname(&screen, [])?, OFlags::RDWR | OFlags::NOCTTY | OFlags::CLOEXEC, Mode::empty())?;
+    tcsetwinsize(&terminal, Winsize { ws_row: 24, ws_col: columns, ws_xpixel: 0, ws_ypixel: 0 })?;
+
+    let mut child = consensus(arguments).stdin(Stdio::null()).stdout(terminal).spawn()?;
+    let mut shown = Vec::new();
+    // Linux reports the end of a terminal's output as an error.
+    let _ = std::fs::File::from(screen).read_to_end(&mut shown);
+    child.wait()?;
+
+    Ok(String::from_utf8_lossy(&shown).replace('\r', ""))
+}
+
 #[cfg(target_os = "linux")]
 #[test]
 fn prose_is_wrapped_on_a_terminal_but_not_in_a_pipe() {
     let rule = ["rules", "raft", "up-to-date-log"];
-    let call = format!("stty rows 24 cols 50; {} {}", env!("CARGO_BIN_EXE_consensus"), rule.join(" "));
-    let output = Command::new("script").args(["-qec", &call, "/dev/null"]).stdin(Stdio::null()).output();
-    let shown = captured(&output.expect("the process starts")).1.replace('\r', "");
+    let shown = run_in_terminal(&rule, 50).expect("the process starts in a terminal");
     let plain = run(&rule).1;
     assert!(plain.lines().any(|line| line.len() > 80), "{plain}");
     assert!(

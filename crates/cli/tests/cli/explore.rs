@@ -1,22 +1,6 @@
 //! End-to-end tests for `consensus rules`, `options` and `explore`.
 
-use std::io::Write as _;
-use std::process::{Command, Output, Stdio};
-
-fn captured(output: &Output) -> (i32, String, String) {
-    let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).expect("the output is UTF-8");
-    (output.status.code().expect("the process wasn't killed"), text(&output.stdout), text(&output.stderr))
-}
-
-/// Runs the CLI and returns its exit code, standard output and standard error.
-fn run(arguments: &[&str], input: &str) -> (i32, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_consensus"));
-    command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().expect("the process starts");
-    // The process may exit before it has read all of its input.
-    let _ = child.stdin.take().expect("stdin is piped").write_all(input.as_bytes());
-    captured(&child.wait_with_output().expect("the process exits"))
-}
+use crate::consensus::run_on as run;
 
 fn json(line: &str) -> serde_json::Value {
     serde_json::from_str(line).unwrap_or_else(|error| panic!("{error}: {line}"))
@@ -111,22 +95,34 @@ fn the_json_result_does_not_depend_on_the_thread_count() {
 #[cfg(unix)]
 #[test]
 fn an_interrupted_search_reports_its_progress() {
-    use std::io::{BufRead as _, BufReader};
+    use rustix::process::{Pid, Signal, kill_process};
+    use std::io::{BufRead as _, BufReader, read_to_string};
     use std::os::unix::process::ExitStatusExt as _;
-    let mut command = Command::new(env!("CARGO_BIN_EXE_consensus"));
-    command.args(["explore", "raft", "--runs", "100000000", "--json"]);
-    let mut child =
-        command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the process starts");
+    use std::process::{Child, Stdio};
+
+    /// Ends the search if the test fails, because it would otherwise run for hours.
+    struct KillOnDrop(Child);
+
+    impl Drop for KillOnDrop {
+        fn drop(&mut self) {
+            let _ = self.0.kill();
+            let _ = self.0.wait();
+        }
+    }
+
+    let mut command = crate::consensus::consensus(&["explore", "raft", "--runs", "100000000", "--json"]);
+    command.stdout(Stdio::piped()).stderr(Stdio::piped());
+    let KillOnDrop(child) = &mut KillOnDrop(command.spawn().expect("the process starts"));
+
     // The first line of output shows that the search has started.
     let mut lines = BufReader::new(child.stdout.take().expect("stdout is piped")).lines();
     assert!(lines.next().is_some());
-    let kill = Command::new("kill").args(["-INT", &child.id().to_string()]).status();
-    assert!(kill.expect("the kill command exists").success());
+    kill_process(Pid::from_child(child), Signal::INT).expect("the process is running");
     lines.for_each(drop);
-    let output = child.wait_with_output().expect("the process exits");
+
     // The process must die from the signal, so that a shell loop around it stops too.
-    assert_eq!(output.status.signal(), Some(2));
-    let err = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(child.wait().expect("the process exits").signal(), Some(2));
+    let err = read_to_string(child.stderr.take().expect("stderr is piped")).expect("the output is UTF-8");
     assert!(err.starts_with("stopped after ") && err.contains(" of 100000000, "), "{err}");
 }
 
