@@ -27,7 +27,7 @@ import { local, locked, main } from "./tools.mjs";
  */
 const TIERS = {
   everyday: ["build", "types", "lint", "unit", "page", "rust", "browser"],
-  slow: ["fmt", "clippy", "rust-slow", "rust-types", "unit-slow", "browser-slow", "webkit"],
+  slow: ["fmt", "clippy", "repository", "rust-slow", "rust-types", "unit-slow", "browser-slow", "webkit"],
 };
 
 /** These checks need the page as it is published. Without them, it only gets the main engine, as `npm start` builds it. */
@@ -71,6 +71,7 @@ function allChecks(needsAllEngines) {
     fmt: () => runTests(["cargo", "fmt", "--all", "--check"]),
     clippy: () =>
       runTests(["cargo", "clippy", ...locked, "--workspace", "--all-targets", "--", "-D", "warnings"]),
+    repository: () => runTests([...CARGO_TEST, "--package", "repository-lints"]),
     "rust-slow": () => runTests(CARGO_TEST_SLOW),
     "rust-types": () => runTests(CARGO_TEST_TYPES),
     "unit-slow": () => allEngines().then(() => unitTests("slow")),

@@ -20,7 +20,7 @@ jobs:
         include:
           - { checks: build types lint unit page browser, cache: main-engine, chromium: true }
           - { checks: rust rust-slow, cache: rust-tests }
-          - { checks: fmt clippy rust-types, cache: rust-lints }
+          - { checks: fmt clippy repository rust-types, cache: rust-lints }
           - { checks: unit-slow webkit, cache: all-engines, webkit: true }
           - { checks: browser-slow, cache: all-engines, chromium: true }
     steps:
