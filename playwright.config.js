@@ -5,6 +5,12 @@ import { CHROMIUM, FIREFOX, findBrowser } from "./scripts/test/browsers.mjs";
 process.env.PLAYGROUND_PORT ??= String(20000 + (process.pid % 20000));
 const baseURL = `http://127.0.0.1:${process.env.PLAYGROUND_PORT}/`;
 
+// A proxy can't reach this machine's server. Some programs read the variable in lower case, and others in upper case.
+const unproxied = [process.env.no_proxy ?? process.env.NO_PROXY, "127.0.0.1", "localhost"]
+  .filter(Boolean)
+  .join(",");
+Object.assign(process.env, { no_proxy: unproxied, NO_PROXY: unproxied });
+
 // The tests are plain JavaScript. Without this, Playwright spends a tenth of its time looking up source maps.
 process.env.PW_DISABLE_TS_ESM = "1";
 Error.prepareStackTrace = undefined;

@@ -23,6 +23,8 @@ const SLOW = [
   "tests/unit/story-draft.test.js",
   "www/playground/games/network/network.test.js",
   "www/views/stage/messages.test.js",
+  // This needs a POSIX shell.
+  "tests/unit/toolchain.test.js",
   // This compiles the package's declarations several times.
   "tests/unit/package/published-types.test.js",
 ];

@@ -15,8 +15,9 @@ import { loadavg } from "node:os";
 import path from "node:path";
 import { Worker } from "node:worker_threads";
 import { buildEngines } from "./build/engine.mjs";
+import { cargoOutput } from "./cargo.mjs";
 import { NONE } from "./test/tally.mjs";
-import { at, locked, main, output, readText, run, say, target } from "./tools.mjs";
+import { at, locked, main, output, readText, run, say } from "./tools.mjs";
 
 /** @typedef {{ protocol: string, name: string }} Rule */
 /** @typedef {{ instead: string, run: number, before: number, after: number }} Found */
@@ -203,7 +204,7 @@ async function explored(args = []) {
   const named = args.filter((word) => !word.startsWith("--"));
   const page = args.includes("--page");
   await run(["cargo", "build", "--release", "--quiet", ...locked, "-p", "cli"]);
-  const program = path.join(target, "release", "consensus");
+  const program = cargoOutput("release", "consensus");
   if (page) await buildEngines(["engine"]);
   const search = page ? inPage : (rule, seed) => onCommandLine(program, rule, seed);
   const rules = JSON.parse(output([program, "rules", "--json"]) ?? "[]").filter(

@@ -6,23 +6,33 @@
 
 import path from "node:path";
 import { checkNode, installPackages } from "./prepare.mjs";
-import { main, say, target } from "./tools.mjs";
+import { serveOptions } from "./serve/options.mjs";
+import { main, say, target, UserError } from "./tools.mjs";
 
 await main(async (args) => {
   checkNode();
+  const { isDev, address } = serveOptions(args);
   await installPackages();
+
   // These need the packages that were just installed.
   const { build, createServer, preview } = await import("vite");
   const { enginesPlugin, substitutes } = await import("./serve/engines-plugin.mjs");
   const config = { plugins: [substitutes(), enginesPlugin()], worker: { plugins: () => [substitutes()] } };
 
   let server;
-  if (args.includes("--dev")) {
-    server = await (await createServer(config)).listen();
+  if (isDev) {
+    server = await (await createServer({ ...config, server: address })).listen().catch(cantListen);
   } else {
     const output = { outDir: path.join(target, "start"), emptyOutDir: true };
     await build({ ...config, build: output, logLevel: "warn" });
-    server = await preview({ ...config, build: output });
+    server = await preview({ ...config, build: output, preview: address }).catch(cantListen);
   }
-  say(`Consensus Playground is at ${server.resolvedUrls?.local[0]} (press Ctrl+C to stop)`);
+
+  const { local = [], network = [] } = server.resolvedUrls ?? {};
+  say(`Consensus Playground is at ${[...local, ...network].join(" and ")} (press Ctrl+C to stop)`);
 });
+
+/** @param {Error} error */
+function cantListen({ message }) {
+  throw new UserError(`The server can't start: ${message}. Choose another --port or --host.`);
+}

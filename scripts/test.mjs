@@ -4,7 +4,7 @@
 import { OTHER_LIBRARIES } from "./bench/other-libraries.mjs";
 import { buildEngines } from "./build/engine.mjs";
 import { bundle } from "./build.mjs";
-import { checkNode, installPackages, prepareRust } from "./prepare.mjs";
+import { checkNode, installPackages } from "./prepare.mjs";
 import { provideChromium, provideFirefox, provideWebKit } from "./test/browsers.mjs";
 import { fuzz } from "./test/fuzz.mjs";
 import {
@@ -17,6 +17,7 @@ import {
 } from "./test/runners.mjs";
 import { checkNames, currentName, runSteps } from "./test/steps.mjs";
 import { NONE, runTests, startTests } from "./test/tally.mjs";
+import { prepareRust } from "./toolchain.mjs";
 import { local, locked, main } from "./tools.mjs";
 
 /** @import { Step } from "./test/steps.mjs" */

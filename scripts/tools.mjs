@@ -8,9 +8,11 @@ import { homedir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { inspect } from "node:util";
 import { UserError } from "../www/package/cli/user-error.js";
+import { clearProgress, keepOutputClean, print, progressStream, say, showProgress } from "./progress.mjs";
 
-export { UserError };
+export { keepOutputClean, say, UserError };
 
 /**
  * @typedef {object} RunOptions
@@ -36,32 +38,19 @@ export const at = (...parts) => path.join(root, ...parts);
  */
 export const urlPath = (folder, file) => path.relative(folder, file).replaceAll(path.sep, "/");
 
-/** Cargo's output folder. */
+/** The scripts' output folder. Cargo may be configured to use another, which `cargoOutput` finds. */
 export const target = path.resolve(root, process.env.CARGO_TARGET_DIR ?? "target");
 
 /** Cargo arguments that make CI fail if the lock file is out of date. */
 export const locked = process.env.CI ? ["--locked"] : [];
 
-/** The file descriptor that receives progress messages and the output of child processes. */
-let progressFd = 1;
-
-/** Sends progress to standard error from now on, for scripts that write their result to standard output. */
-export function keepOutputClean() {
-  progressFd = 2;
-}
-
-/**
- * Prints a progress message.
- * @param {string} line
- */
-export function say(line) {
-  (progressFd === 1 ? console.log : console.error)(`\n· ${line}`);
-}
+/** The folder of Cargo's downloads and rustup's commands. */
+export const cargoHome = process.env.CARGO_HOME ?? path.join(homedir(), ".cargo");
 
 /** Adds rustup's folder to the path, in case Rust was installed after this shell started. */
 const environment = () => ({
   ...process.env,
-  PATH: [process.env.PATH, path.join(homedir(), ".cargo", "bin")].join(path.delimiter),
+  PATH: [process.env.PATH, path.join(cargoHome, "bin")].join(path.delimiter),
 });
 
 /**
@@ -92,10 +81,11 @@ const children = new Set();
  * @returns {Promise<number>}
  */
 export function exitCode([program, ...args], { env = {}, cwd = root, onStdout, onStderr } = {}) {
+  clearProgress();
   const child = spawn(program, args, {
     cwd,
     env: { ...environment(), ...env },
-    stdio: ["ignore", onStdout ? "pipe" : progressFd, onStderr ? "pipe" : "inherit"],
+    stdio: ["ignore", onStdout ? "pipe" : progressStream.fd, onStderr ? "pipe" : "inherit"],
   });
   children.add(child);
   child.on("exit", () => children.delete(child));
@@ -118,6 +108,24 @@ export async function run(command, options) {
 }
 
 /**
+ * Runs a command, showing its latest line as progress. If it fails, the error contains its whole output.
+ * @param {string[]} command
+ */
+export async function runQuietly(command) {
+  /** @type {string[]} */
+  const lines = [];
+  const onLine = (/** @type {string} */ line) => {
+    lines.push(line);
+    if (line.trim()) showProgress(line.trim());
+  };
+
+  await run(command, { onStdout: onLine, onStderr: onLine }).catch((error) => {
+    throw new UserError([error.message, ...lines].join("\n"));
+  });
+  clearProgress();
+}
+
+/**
  * Shortens an argument to what a person would type.
  * @param {string} argument
  */
@@ -130,9 +138,14 @@ function shorten(argument) {
  * Returns a command's output, or undefined if the program is missing or fails.
  * @param {string[]} command
  */
-export function output([program, ...args], { cwd = root } = {}) {
+export function output([program, ...args], { cwd = root, env = {} } = {}) {
   const maxBuffer = Number.POSITIVE_INFINITY;
-  const result = spawnSync(program, args, { cwd, env: environment(), encoding: "utf8", maxBuffer });
+  const result = spawnSync(program, args, {
+    cwd,
+    env: { ...environment(), ...env },
+    encoding: "utf8",
+    maxBuffer,
+  });
   return result.status === 0 ? result.stdout.trim() : undefined;
 }
 
@@ -152,6 +165,20 @@ export async function retry(attempts, step) {
       await new Promise((resolve) => setTimeout(resolve, 2000 * attempt));
     }
   }
+}
+
+/**
+ * Returns a function that does some work when it is first called, and shares the result with later callers.
+ * @template T
+ * @param {() => T} work
+ */
+export function once(work) {
+  /** @type {T | undefined} */
+  let result;
+  return () => {
+    result ??= work();
+    return result;
+  };
 }
 
 /** @param {(string | Uint8Array)[]} chunks */
@@ -191,16 +218,29 @@ export function readOr(file, fallback) {
 }
 
 /**
- * Runs a script's main function with the command-line arguments. An error ends its child processes, and
- * then the script, with exit code 1.
+ * Formats an error for the user. Only a bug in the scripts gets a stack trace.
+ * @param {unknown} error
+ */
+export const errorText = (error) => (error instanceof UserError ? `✗ ${error.message}` : inspect(error));
+
+/**
+ * Reports an error, and ends the child processes and the script.
+ * @param {unknown} error
+ */
+export function exitWith(error) {
+  print(`\n${errorText(error)}`, process.stderr);
+  for (const child of children) child.kill();
+  process.exit(1);
+}
+
+/**
+ * Runs a script's main function with the command-line arguments.
  * @param {(args: string[]) => Promise<unknown>} body
  */
 export async function main(body) {
   try {
     await body(process.argv.slice(2));
   } catch (error) {
-    console.error(error instanceof UserError ? `\n✗ ${error.message}` : error);
-    for (const child of children) child.kill();
-    process.exit(1);
+    exitWith(error);
   }
 }

@@ -2,10 +2,10 @@
 // the same module (tests/benches/load).
 
 import { readFileSync } from "node:fs";
-import path from "node:path";
 import { WASM_OPT_PASSES } from "../build/engine.mjs";
-import { WASM_TARGET } from "../prepare.mjs";
-import { local, locked, run, say, target } from "../tools.mjs";
+import { cargoOutput } from "../cargo.mjs";
+import { WASM_TARGET } from "../toolchain.mjs";
+import { local, locked, run, say } from "../tools.mjs";
 import { atLeast, atMost, bestOf, TURNS } from "./measure.mjs";
 
 /** @import { Table } from "./measure.mjs" */
@@ -24,8 +24,8 @@ const MAX_RATIO = 1.5;
 export async function buildLoad() {
   say("compiling the benchmark workloads to WebAssembly");
   await run(["cargo", "build", ...locked, "-p", "load", "--profile", "wasm", "--target", WASM_TARGET]);
-  const compiled = path.join(target, WASM_TARGET, "wasm", "load.wasm");
-  const optimised = path.join(target, "load.wasm");
+  const compiled = cargoOutput(WASM_TARGET, "wasm", "load.wasm");
+  const optimised = cargoOutput("load.wasm");
   await run([...local("binaryen", "bin", "wasm-opt"), ...WASM_OPT_PASSES, compiled, "-o", optimised]);
   return optimised;
 }

@@ -4,7 +4,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { locked, output, run, target } from "../tools.mjs";
+import { cargoOutput } from "../cargo.mjs";
+import { locked, output, run } from "../tools.mjs";
 import { atMost, bestOf } from "./measure.mjs";
 
 const PARTS = 8;
@@ -14,7 +15,7 @@ const TURNS = 5;
 /** @param {import("./measure.mjs").Table} table */
 export async function measureShards(table) {
   await run(["cargo", "build", "--release", "--quiet", ...locked, "-p", "cli"]);
-  const program = path.join(target, "release", "consensus");
+  const program = cargoOutput("release", "consensus");
   const folder = mkdtempSync(path.join(tmpdir(), "shards-"));
   const part = (_, n) => {
     const file = path.join(folder, `${n + 1}.json`);

@@ -1,12 +1,14 @@
 // Builds the WebAssembly engines into www/wasm: Cargo compiles them, xtask generates their bindings, and wasm-opt shrinks
 // them. Each step is skipped when its input hasn't changed, so callers can simply build before every use.
 
-import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { homedir } from "node:os";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { prepare, WASM_TARGET } from "../prepare.mjs";
-import { at, hashOf, local, locked, readOr, run, say, target } from "../tools.mjs";
+import { cargoOutput, cargoStatus, WITH_PROGRESS } from "../cargo.mjs";
+import { prepare } from "../prepare.mjs";
+import { clearProgress, print, showProgress } from "../progress.mjs";
+import { WASM_TARGET } from "../toolchain.mjs";
+import { at, cargoHome, hashOf, local, locked, readOr, run, runQuietly, say } from "../tools.mjs";
 
 /** @typedef {keyof typeof CRATES} EngineName */
 
@@ -79,7 +81,11 @@ export async function buildEngines(names = ENGINE_NAMES, options = {}) {
   const { profile = "wasm", optimise = true, onProgress } = options;
   await prepare();
   say(`building ${names.map((name) => CRATES[name]).join(", ")}`);
-  await Promise.all([compileXtask(), compile(names, profile, onProgress)]);
+  // Both builds must end before a failure is reported, and a cause that they share is only reported once.
+  const builds = await Promise.allSettled([compile(names, profile, onProgress), compileXtask()]);
+  clearProgress();
+  for (const build of builds) if (build.status === "rejected") throw build.reason;
+
   const completion = await bundleCompletion();
   mkdirSync(OUT, { recursive: true });
   await Promise.all(names.map((name) => install(name, profile, optimise, completion)));
@@ -104,7 +110,7 @@ export async function loadEngine(name = "engine") {
 }
 
 function compileXtask() {
-  return run(["cargo", "build", ...locked, "--quiet", "--package", "xtask", "--profile", "tools"]);
+  return runQuietly(["cargo", "build", ...locked, "--quiet", "--package", "xtask", "--profile", "tools"]);
 }
 
 /**
@@ -115,22 +121,25 @@ function compileXtask() {
 function compile(names, profile, onProgress) {
   const packages = names.flatMap((name) => ["--package", CRATES[name]]);
   const command = ["cargo", "build", ...locked, ...packages, "--profile", profile, "--target", WASM_TARGET];
-  const env = { CARGO_ENCODED_RUSTFLAGS: compilerFlags() };
-  if (!onProgress) return run(command, { env });
+
   return run(command, {
-    env: { ...env, CARGO_TERM_PROGRESS_WHEN: "always", CARGO_TERM_PROGRESS_WIDTH: "80" },
+    env: { CARGO_ENCODED_RUSTFLAGS: compilerFlags(), ...WITH_PROGRESS },
     onStderr(line) {
-      const [, done, total] = /Building \[[=> ]*\] (\d+)\/(\d+)/.exec(line) ?? [];
-      if (total) onProgress(Number(done), Number(total));
-      else if (line.trim()) console.error(line);
+      const status = cargoStatus(line);
+      if (!status && line) print(line, process.stderr);
+      if (!status?.text) return;
+
+      const { text, done, total } = status;
+      showProgress(total && done === total - 1 ? "optimising and linking, the longest step" : text);
+      if (total) onProgress?.(done, total);
     },
   });
 }
 
 /** Panic messages contain source paths. Removing Cargo's home folder from them makes the build reproducible. */
 function compilerFlags() {
-  const { CARGO_HOME = path.join(homedir(), ".cargo"), RUSTFLAGS = "" } = process.env;
-  const remap = `--remap-path-prefix=${path.join(CARGO_HOME, "registry", "src")}=crates`;
+  const { RUSTFLAGS = "" } = process.env;
+  const remap = `--remap-path-prefix=${path.join(cargoHome, "registry", "src")}=crates`;
   return [...RUSTFLAGS.split(" ").filter(Boolean), remap].join("\x1f");
 }
 
@@ -162,18 +171,12 @@ async function bundleCompletion() {
  * @param {string} completion
  */
 async function install(name, profile, optimise, completion) {
-  const folder = path.join(target, WASM_TARGET, profile);
+  const folder = cargoOutput(WASM_TARGET, profile);
   const compiled = path.join(folder, `${CRATES[name].replaceAll("-", "_")}.wasm`);
   const bound = path.join(folder, "bound", `${name}_bg.wasm`);
   const optimised = path.join(folder, "bound", `${name}_opt.wasm`);
   const hash = hashOf(readFileSync(compiled), readFileSync(at("package-lock.json")), ...WASM_OPT_PASSES);
-  await make(bound, hash, [
-    path.join(target, "tools", "xtask"),
-    "bindgen",
-    compiled,
-    path.dirname(bound),
-    name,
-  ]);
+  await make(bound, hash, [cargoOutput("tools", "xtask"), "bindgen", compiled, path.dirname(bound), name]);
   if (optimise) {
     await make(optimised, hash, [
       ...local("binaryen", "bin", "wasm-opt"),
@@ -190,7 +193,7 @@ async function install(name, profile, optimise, completion) {
     `${name}.js`,
     Buffer.from(`${bindings}\n${completion}completeBindings({ ${classes.join(", ")} });\n`),
   );
-  copyFileSync(path.join(folder, "bound", `${name}.d.ts`), path.join(OUT, `${name}.d.ts`));
+  publish(`${name}.d.ts`, readFileSync(path.join(folder, "bound", `${name}.d.ts`)));
 }
 
 /**

@@ -1,8 +1,9 @@
 // Builds the engines in the background for a running server, one at a time, and tracks each one's progress.
 
 import { buildEngines, ENGINE_NAMES, isBuilt } from "../build/engine.mjs";
-import { prepareRust } from "../prepare.mjs";
-import { say } from "../tools.mjs";
+import { print } from "../progress.mjs";
+import { prepareWasm } from "../toolchain.mjs";
+import { errorText, exitWith, once, say } from "../tools.mjs";
 
 /** @import { BuildOptions, EngineName } from "../build/engine.mjs" */
 
@@ -14,6 +15,20 @@ import { say } from "../tools.mjs";
  * @property {number} [total]
  * @property {string} [error] why the engine can't be built
  */
+
+/** Resolves to false if there is no usable Rust. Engines from an earlier build are still good for working on the page. */
+const canBuild = once(async () => {
+  try {
+    await prepareWasm();
+    return true;
+  } catch (error) {
+    if (!isBuilt("engine")) exitWith(error);
+
+    print(`\n${errorText(error)}\n`, process.stderr);
+    say("serving the engines from an earlier build");
+    return false;
+  }
+});
 
 export class Builds {
   /** @type {Map<EngineName, BuildState>} */
@@ -41,8 +56,12 @@ export class Builds {
     return state;
   }
 
-  /** Builds all engines, starting with the main one. */
+  /** Builds all engines, starting with the main one. Without that one, there is nothing to serve. */
   async buildAll() {
+    const main = this.request("engine");
+    await this.#queue;
+    if (!main.isBuilt) process.exit(1);
+
     const states = ENGINE_NAMES.map((name) => this.request(name));
     await this.#queue;
     if (states.every((state) => state.isBuilt)) say("all engines are built");
@@ -60,26 +79,21 @@ export class Builds {
    * @param {BuildState} state
    */
   async #build(name, state) {
-    try {
-      await prepareRust();
-    } catch (error) {
-      // Without Rust, engines from an earlier build are still good for working on the page.
-      console.error(`\n✗ ${error.message}`);
-      Object.assign(state, isBuilt(name) ? { isBuilt: true } : { error: error.message });
+    const failed = { error: "The engine failed to build. The terminal shows why." };
+    if (!(await canBuild())) {
+      Object.assign(state, isBuilt(name) ? { isBuilt: true } : failed);
       return;
     }
+
     try {
-      const onProgress = (/** @type {number} */ done, /** @type {number} */ total) => {
-        if (done !== state.done && done === total - 1)
-          console.error("   Optimising and linking, the longest step");
-        Object.assign(state, { done, total });
-      };
+      /** @type {BuildOptions["onProgress"]} */
+      const onProgress = (done, total) => Object.assign(state, { done, total });
       await buildEngines([name], { profile: this.profile, optimise: false, onProgress });
       state.isBuilt = true;
       if (name === "engine") say("the engine is ready, and the page is playable");
     } catch (error) {
-      console.error(`\n✗ ${error.message}`);
-      state.error = "The engine failed to build. The terminal shows why.";
+      print(`\n${errorText(error)}`, process.stderr);
+      Object.assign(state, failed);
     }
   }
 }

@@ -6,7 +6,8 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
-import { at, main, output, run, say, target } from "../tools.mjs";
+import { cargoOutput } from "../cargo.mjs";
+import { at, main, output, run, say } from "../tools.mjs";
 import { CARGO_CAMPAIGN } from "./runners.mjs";
 import { formatTally, NONE } from "./tally.mjs";
 
@@ -24,7 +25,7 @@ export async function games() {
   say("rerunning the games' exhaustive searches");
   // The Rust campaigns build the CLI too. Sharing their build saves a release build, which takes minutes.
   await run([...CARGO_CAMPAIGN, "--no-run", "--quiet"]);
-  const program = path.join(target, "campaign", "consensus");
+  const program = cargoOutput("campaign", "consensus");
   const tally = { ...NONE };
   for (const game of GAMES) {
     const cwd = at("www", "playground", "games", game);

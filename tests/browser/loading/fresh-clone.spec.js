@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect } from "@playwright/test";
-import { target } from "../../../scripts/tools.mjs";
+import { cargoOutput } from "../../../scripts/cargo.mjs";
 import { server, servers } from "../support/cluster.js";
 import { freshTest as test } from "../support/kept-page.js";
 
@@ -29,8 +29,8 @@ function cloneInto(clone) {
   }
   mkdirSync(path.join(clone, "target"));
   for (const folder of ["tools", "wasm", "wasm32-unknown-unknown"]) {
-    mkdirSync(path.join(target, folder), { recursive: true });
-    symlinkSync(path.join(target, folder), path.join(clone, "target", folder));
+    mkdirSync(cargoOutput(folder), { recursive: true });
+    symlinkSync(cargoOutput(folder), path.join(clone, "target", folder));
   }
 }
 

@@ -1,0 +1,56 @@
+// Runs the choice of toolchain against stand-ins for rustup and rustc, whose downloads always fail.
+
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+
+const MODULE = new URL("../../scripts/toolchain.mjs", import.meta.url);
+const RUSTUP = `case "$1 $2" in
+  "toolchain list") echo "stable (default)" ;;
+  "run stable") exec "$HOME/stable/bin/rustc" "$4" ;;
+  *) echo "error: the server is down" >&2; exit 1 ;;
+esac`;
+
+const OLD = { version: "1.63.0", hasWasm: true };
+const NEW = { version: "1.200.0", hasWasm: true };
+const NATIVE = { version: "1.200.0", hasWasm: false };
+
+function writeScript(file, text) {
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+}
+
+/** Returns the name of the chosen toolchain, or the error. `system` is on the PATH, and `stable` is rustup's. */
+function choice(prepare, toolchains) {
+  const home = mkdtempSync(path.join(tmpdir(), "tool chains-"));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+
+  if (toolchains.stable) writeScript(path.join(home, ".cargo/bin/rustup"), RUSTUP);
+  for (const [name, { version, hasWasm }] of Object.entries(toolchains)) {
+    const rustc = `[ "$1" = --version ] && echo "rustc ${version}" || echo "$HOME/${name}"`;
+    writeScript(path.join(home, name, "bin/rustc"), rustc);
+    if (hasWasm)
+      mkdirSync(path.join(home, name, "lib/rustlib/wasm32-unknown-unknown/lib"), { recursive: true });
+  }
+
+  const script = `import("${MODULE}").then((module) => module.${prepare}())
+    .then(() => path.basename(String(child_process.execFileSync("rustc"))), (error) => error.message)
+    .then(console.error)`;
+  const env = { HOME: home, PATH: path.join(home, "system/bin") };
+  return spawnSync(process.execPath, ["-e", script], { env, encoding: "utf8" }).stderr.trim();
+}
+
+test.each([
+  ["a suitable Rust on the PATH is used", "prepareWasm", { system: NEW, stable: NEW }, /^system$/],
+  ["stable stands in for the pinned version", "prepareWasm", { stable: NEW }, /^stable$/],
+  ["an old Rust on the PATH is skipped", "prepareRust", { system: OLD, stable: NEW }, /^stable$/],
+  ["so is one without the target", "prepareWasm", { system: NATIVE, stable: NEW }, /^stable$/],
+  ["the Rust tests don't need the target", "prepareRust", { stable: NATIVE }, /^stable$/],
+  ["the engine does", "prepareWasm", { stable: NATIVE }, /target.*the server is down.*RUSTUP_DIST_SERVER/s],
+  ["an old stable is refused", "prepareRust", { stable: OLD }, /or later.*the server is down/s],
+  ["without Rust, the remedy is rustup", "prepareRust", {}, /install Rust with rustup/],
+])("%s", (_, prepare, toolchains, expected) => {
+  expect(choice(prepare, toolchains)).toMatch(expected);
+});
