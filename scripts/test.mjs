@@ -18,7 +18,7 @@ import {
 import { checkNames, currentName, runSteps } from "./test/steps.mjs";
 import { NONE, runTests, startTests } from "./test/tally.mjs";
 import { prepareRust } from "./toolchain.mjs";
-import { local, locked, main } from "./tools.mjs";
+import { local, locked, main, once, output, say } from "./tools.mjs";
 
 /** @import { Step } from "./test/steps.mjs" */
 
@@ -34,19 +34,16 @@ const TIERS = {
 /** These checks need the page as it is published. Without them, it only gets the main engine, as `npm start` builds it. */
 const NEED_ALL_ENGINES = ["browser-slow", "webkit"];
 
-/**
- * Returns a function that does some work when it is first called, and shares the result with later callers.
- * @template T
- * @param {() => Promise<T>} work
- */
-function once(work) {
-  /** @type {Promise<T> | undefined} */
-  let result;
-  return () => {
-    result ??= work();
-    return result;
-  };
-}
+/** Without a browser, the everyday browser tests are skipped. CI sets this variable, so that they fail instead. */
+const isBrowserRequired = Boolean(process.env.REQUIRE_BROWSER);
+
+/** Resolves to the reason why no browser starts, or to null if one does. */
+const browserProblem = once(() =>
+  provideChromium().then(
+    () => null,
+    (/** @type {Error} */ error) => error,
+  ),
+);
 
 /**
  * Returns every check by name. They share one build.
@@ -58,17 +55,17 @@ function allChecks(needsAllEngines) {
   const allEngines = once(buildEngines);
   const page = once(() => (needsAllEngines ? allEngines() : mainEngine()).then(bundle));
   const unitTests = (/** @type {string} */ project) => runTests([...VITEST, "--project", project], IS_BUILT);
-  const browserTests = (/** @type {string[]} */ ...projects) =>
-    page().then(() => runTests([...PLAYWRIGHT, ...projects.map((name) => `--project=${name}`)], IS_BUILT));
+
   return {
     build: () => mainEngine().then(() => NONE),
-    types: () => runTests(local("typescript", "bin", "tsc")),
+    // The page's types include the declarations that are generated with the engine.
+    types: () => mainEngine().then(() => runTests(local("typescript", "bin", "tsc"))),
     lint: () => runTests([...local("@biomejs", "biome", "bin", "biome"), "ci"]),
     // The other engines are built after this, so that CI notices if an everyday test needs one.
     unit: () => mainEngine().then(() => unitTests("everyday")),
     page: () => page().then(() => NONE),
     rust: () => runTests(CARGO_TEST),
-    browser: () => browserTests("everyday"),
+    browser: () => page().then(everydayBrowserTests),
     fmt: () => runTests(["cargo", "fmt", "--all", "--check"]),
     clippy: () =>
       runTests(["cargo", "clippy", ...locked, "--workspace", "--all-targets", "--", "-D", "warnings"]),
@@ -76,19 +73,38 @@ function allChecks(needsAllEngines) {
     "rust-slow": () => runTests(CARGO_TEST_SLOW),
     "rust-types": () => runTests(CARGO_TEST_TYPES),
     "unit-slow": () => allEngines().then(() => unitTests("slow")),
-    "browser-slow": () => provideFirefox().then(() => browserTests("slow", "firefox")),
+    "browser-slow": () =>
+      provideFirefox()
+        .then(page)
+        .then(() => browserTests("slow", "firefox")),
     webkit: () => page().then(webkitTests),
     "other-libraries": () => runTests(["cargo", "check", "--locked", "--quiet", ...OTHER_LIBRARIES]),
     fuzz: () => fuzz(10),
   };
 }
 
+/** @param {string[]} projects */
+async function browserTests(...projects) {
+  const problem = await browserProblem();
+  if (problem) throw problem;
+
+  return runTests([...PLAYWRIGHT, ...projects.map((name) => `--project=${name}`)], IS_BUILT);
+}
+
+async function everydayBrowserTests() {
+  const problem = await browserProblem();
+  if (!problem || isBrowserRequired) return browserTests("everyday");
+
+  const list = output([...PLAYWRIGHT, "--project=everyday", "--list"]);
+  const [, count = 1] = /^Total: (\d+)/m.exec(list ?? "") ?? [];
+  return { ...NONE, skipped: Number(count), report: problem.message };
+}
+
 /** Playwright can't drive the system's WebKit, so this smoke test uses WebDriver. WebKitGTK only exists on Linux. */
 async function webkitTests() {
-  if (process.platform !== "linux") {
-    console.log("NOT TESTED: WebKit's smoke test needs Linux");
-    return NONE;
-  }
+  if (process.platform !== "linux")
+    return { ...NONE, skipped: 1, report: "WebKit's smoke test needs Linux." };
+
   const command = [process.execPath, "--test", "--test-reporter=spec", "tests/browser/webkit/smoke.test.js"];
   return runTests(command, { WEBKIT_DRIVER: await provideWebKit() });
 }
@@ -98,13 +114,18 @@ await main(async (args) => {
   const checks = allChecks(names.some((name) => NEED_ALL_ENGINES.includes(name)));
   checkNames(checks, names);
   checkNode();
-  // In GitHub Actions, both CLIs add annotations to the output that the tests compare.
+
+  // In GitHub Actions, the package's CLI adds annotations to the output that the tests compare.
   delete process.env.GITHUB_ACTIONS;
   await prepareRust();
+
   // Installing packages and linking the engine leave cores idle, so the Rust tests compile and run meanwhile.
   if (names.includes("build") && names.includes("rust")) checks.rust = startTests(CARGO_TEST);
   await installPackages();
+
   // Look for the browser before the build, so that nobody waits for minutes to hear that it's missing.
-  if (names.some((name) => name.startsWith("browser"))) await provideChromium();
+  if (names.some((name) => name.startsWith("browser")) && (await browserProblem()))
+    say("no browser starts, so only the other tests will run; the summary says how to get one");
+
   await runSteps(checks, names);
 });

@@ -8,6 +8,7 @@ permissions:
 env:
   CARGO_TERM_COLOR: never
   NO_COLOR: "1"
+  REQUIRE_BROWSER: "1"
 jobs:
   checks:
     name: ${{ matrix.checks }}
@@ -16,10 +17,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The checks in a job share a build. Their order matters: `types` reads the declarations that `build` generates.
+        # The checks in a job share a build.
         include:
-          - { checks: build types lint unit page browser, cache: main-engine, chromium: true }
-          - { checks: rust rust-slow, cache: rust-tests }
+          - { checks: everyday, cache: everyday, chromium: true, archive: true }
+          - { checks: rust-slow, cache: rust-tests }
           - { checks: fmt clippy repository rust-types, cache: rust-lints }
           - { checks: unit-slow webkit, cache: all-engines, webkit: true }
           - { checks: browser-slow, cache: all-engines, chromium: true }
@@ -38,7 +39,16 @@ jobs:
       - name: Allow the user namespaces that WebKit's sandbox needs
         if: matrix.webkit
         run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npm test -- ${{ matrix.checks }}
+      - if: ${{ !matrix.archive }}
+        run: npm test -- ${{ matrix.checks }}
+      - name: Test an archive, without a .git folder and in a path with a space
+        if: matrix.archive
+        env:
+          CARGO_BUILD_TARGET_DIR: ${{ github.workspace }}/target # where the cache is
+        run: |
+          git archive --prefix "My Projects/" HEAD | tar -x -C "$RUNNER_TEMP"
+          cd "$RUNNER_TEMP/My Projects"
+          npm test -- ${{ matrix.checks }}
 
   # The tests run on Linux. This job shows that a default clone also builds on the other systems.
   build:

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { exitCode, local, output, retry, run, say, UserError } from "../tools.mjs";
+import { local, output, retry, runQuietly, say, UserError } from "../tools.mjs";
 
 /**
  * @typedef {object} Browser
@@ -102,7 +102,7 @@ export async function provideChromium() {
   const fromApt = findBrowser(CHROMIUM);
   if (!fromApt) {
     say("downloading Chromium with Playwright");
-    await exitCode([...local("@playwright", "test", "cli.js"), ...DOWNLOAD]);
+    await runQuietly([...local("@playwright", "test", "cli.js"), ...DOWNLOAD]).catch(() => {}); // reported below
   }
   return checkChromium(fromApt);
 }
@@ -192,7 +192,7 @@ async function aptInstall(browser, prefix) {
     "DPkg::Lock::Timeout=300",
   ];
   await retry(3, async () => {
-    await run([...apt, "update"]);
-    await run([...apt, "install", "-y", "--no-install-recommends", ...aptPackages(browser)]);
+    await runQuietly([...apt, "update"]);
+    await runQuietly([...apt, "install", "-y", "--no-install-recommends", ...aptPackages(browser)]);
   });
 }

@@ -20,7 +20,8 @@ export const CARGO_TEST_TYPES = ["cargo", "test", ...locked, "--package", "types
 /** The Cargo command of the long campaigns. Stages that use the same one share a build. */
 export const CARGO_CAMPAIGN = ["cargo", "test", "--profile", "campaign", "--features", "tests/stateright"];
 
-export const VITEST = [...local("vitest", "vitest.mjs"), "run"];
+/** The reporter prints a line for each test, from which the progress is counted. */
+export const VITEST = [...local("vitest", "vitest.mjs"), "run", "--reporter=verbose"];
 
 export const PLAYWRIGHT = [...local("@playwright", "test", "cli.js"), "test"];
 

@@ -1,12 +1,13 @@
-// Runs named steps one after another, then prints a line for each and the total.
+// Runs named steps one after another, then prints any failures, a line for each step and the total.
 
-import { say, UserError } from "../tools.mjs";
+import { print } from "../progress.mjs";
+import { errorText, say, UserError } from "../tools.mjs";
 import { add, formatTally, NONE } from "./tally.mjs";
 
-/** @typedef {() => Promise<import("./tally.mjs").Tally>} Step */
+/** @import { Tally } from "./tally.mjs" */
 
-/** Runners end with their failures, so this many lines are repeated after the later steps have buried them. */
-const REPEATED_LINES = 80;
+/** @typedef {() => Promise<Tally>} Step */
+/** @typedef {Tally & { name: string, seconds: number }} Result */
 
 /** The summary's first column fits the longest step name, `other-libraries`. */
 const NAME_WIDTH = 15;
@@ -39,30 +40,48 @@ export function checkNames(steps, names) {
  * @param {string[]} names
  */
 export async function runSteps(steps, names) {
-  const rows = [];
-  const repeated = [];
-  let total = NONE;
-  for (const name of names) {
-    say(name);
+  /** @type {Result[]} */
+  const results = [];
+  for (const [index, name] of names.entries()) {
+    say(`[${index + 1}/${names.length}] ${name}`);
     const startedAt = performance.now();
-    /** @type {import("./tally.mjs").Tally} */
-    const tally = await steps[name]().catch((error) => {
-      console.error(error instanceof UserError ? `✗ ${error.message}` : error);
-      return { passed: 0, failed: 1 };
-    });
-    const seconds = secondsSince(startedAt);
-    const result =
-      tally.failed > 0 ? `✗ ${tally.failed} failed` : `✓ ${tally.passed > 0 ? `${tally.passed} tests` : ""}`;
-    rows.push(rowOf(name, seconds, result));
-    total = add(total, tally);
-    if (tally.failed > 0 && tally.output && name !== names.at(-1)) {
-      repeated.push(`\nThe end of the output of \`${name}\`:`, ...tally.output.slice(-REPEATED_LINES));
-    }
+    const tally = await steps[name]().catch((error) => ({ passed: 0, failed: 1, report: errorText(error) }));
+    results.push({ ...tally, name, seconds: secondsSince(startedAt) });
   }
-  rows.push(rowOf("total", secondsSince(0), "")); // including the installation
-  for (const line of repeated) console.log(line);
-  console.log(`\n${rows.join("\n")}\n\n${formatTally(total)}`);
-  process.exitCode = total.failed > 0 ? 1 : 0;
+
+  print(`\n${summaryOf(results, secondsSince(0))}`);
+  process.exitCode = results.some(({ failed }) => failed > 0) ? 1 : 0;
+}
+
+/**
+ * Returns the failures, a row for each step, what wasn't tested, and the total.
+ * @param {Result[]} results
+ * @param {number} totalSeconds includes the installation
+ */
+export function summaryOf(results, totalSeconds) {
+  const failures = results.filter(({ failed, report }) => failed > 0 && report);
+  const untested = results.filter(({ failed, report }) => failed === 0 && report);
+
+  // Steps that need the same build fail with the same error, which is only shown once.
+  const reports = [...new Set(failures.map(({ report }) => report))].map((report) => {
+    const names = failures.filter((failure) => failure.report === report).map(({ name }) => name);
+    return `FAILED: ${names.join(", ")}\n\n${report}`;
+  });
+  const rows = results.map((result) => rowOf(result.name, result.seconds, outcomeOf(result)));
+
+  return [
+    ...reports,
+    [...rows, rowOf("total", totalSeconds, "")].join("\n"),
+    ...untested.map(({ name, report }) => `NOT TESTED: ${name}. ${report}`),
+    formatTally(results.reduce(add, NONE)),
+  ].join("\n\n");
+}
+
+/** @param {Tally} tally */
+function outcomeOf({ passed, failed, skipped }) {
+  if (failed > 0) return `✗ ${failed} failed`;
+  if (skipped) return `– ${skipped} skipped`;
+  return passed > 0 ? `✓ ${passed} tests` : "✓";
 }
 
 /** @param {number} startedAt milliseconds since this process started */

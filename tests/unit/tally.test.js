@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { tallyOf } from "../../scripts/test/tally.mjs";
+import { summaryOf } from "../../scripts/test/steps.mjs";
+import { failuresIn, tallyOf } from "../../scripts/test/tally.mjs";
 
 test.each([
   [
@@ -16,4 +17,27 @@ test.each([
 test("a run that fails without a failed test counts as one failure", () => {
   expect(tallyOf(["test result: ok. 2 passed; 0 failed"], 101)).toEqual({ passed: 2, failed: 1 });
   expect(tallyOf([], 0)).toEqual({ passed: 0, failed: 0 });
+});
+
+test("a failure is reported in full, without the tests that passed", () => {
+  const passing = ["running 2 tests", "test a ... ok", "test b ... ignored, slow", " ✓ a.test.js > works"];
+  const failure = ["test c ... FAILED", ...Array.from({ length: 500 }, (_, n) => `line ${n}`)];
+  expect(failuresIn([...passing, ...failure])).toBe(failure.join("\n"));
+});
+
+test("the summary shows a shared error once, and never counts skipped tests as passed", () => {
+  const results = [
+    { name: "build", failed: 1, report: "No engine." },
+    { name: "unit", failed: 1, report: "No engine." },
+    { name: "rust", passed: 7 },
+    { name: "browser", skipped: 3, report: "Install one." },
+  ].map((result) => ({ passed: 0, failed: 0, seconds: 1, ...result }));
+
+  expect(summaryOf(results, 5).split("\n\n")).toEqual([
+    "FAILED: build, unit",
+    "No engine.",
+    expect.stringMatching(/^browser +1 s +– 3 skipped$/m),
+    "NOT TESTED: browser. Install one.",
+    "7 passed, 2 failed, 3 skipped",
+  ]);
 });
