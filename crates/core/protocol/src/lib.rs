@@ -203,7 +203,16 @@ pub trait Durable: Clone + Debug + Default + PartialEq + Hash {
         *self = Self::default();
     }
     /// Replaces the disk's contents with a preset's. Only called if the protocol sets [`ProtocolSpec::presets`].
-    fn load(&mut self, _preset: &Preset, _log: Log) {}
+    fn load(&mut self, preset: &Preset, log: Log) {
+        #[expect(deprecated, reason = "a protocol may only implement the older method")]
+        let disk = Self::preset(preset, log);
+        *self = disk;
+    }
+    /// Builds the disk that a preset describes, for a protocol that doesn't implement [`Durable::load`].
+    #[deprecated(note = "implement `load` instead")]
+    fn preset(_preset: &Preset, _log: Log) -> Self {
+        Self::default()
+    }
 }
 
 /// What a cluster needs to know about its protocol before any node has booted.
