@@ -39,7 +39,7 @@ const RESCUE: u32 = 50;
 const FLAT: u32 = 10;
 /// The number of random runs from the start, used to estimate how rare the violation is.
 const RUNS: u32 = 60;
-/// The number of futures between progress reports, which let the page draw the curve as it grows.
+/// The number of futures between progress reports, which let a caller draw the curve as it grows.
 const BATCH: usize = 48;
 
 /// The state of the run just after an event, from which futures are played.
