@@ -58,7 +58,7 @@ test("ending chaos mode while a fault is being injected clears the player's dead
     clients: [],
     cuts: [],
   };
-  const player = { setSpeed() {}, setDeadline, play() {}, moving: true, at: 0, frame, changeRun: async () => {} };
+  const player = { setSpeed() {}, setDeadline, moving: true, at: 0, frame, changeRun: async () => {} };
   const chaos = new Chaos(player, 1);
   player.at = player.deadline;
   const fault = chaos.follow();
