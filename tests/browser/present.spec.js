@@ -38,7 +38,7 @@ test("after a question, the keys reveal the outcome before advancing, and can go
     await press(page, on);
     await playToStop(page);
     await expect(caption(page), on).toContainText("Nobody wins");
-    await expect(outcome(page), on).toHaveText("✓ Nobody");
+    await expect(outcome(page), on).toHaveText("✓ Nobody: two votes are too few");
     await expect(step(page), on).toHaveText(/^Step 5 /);
     await press(page, back);
     await expect(step(page), back).toHaveText(/^Step 4 /);
@@ -46,7 +46,7 @@ test("after a question, the keys reveal the outcome before advancing, and can go
   }
   await press(page, "PageDown");
   await playToStop(page);
-  await expect(outcome(page)).toHaveText("✓ Nobody");
+  await expect(outcome(page)).toHaveText("✓ Nobody: two votes are too few");
   await press(page, "PageDown");
   await playToStop(page);
   await expect(caption(page)).toContainText("it tries again in term 2");

@@ -117,7 +117,7 @@ test("the global installation in docs/install.md provides the command", () => {
     npm_config_prefix: prefix,
     npm_config_offline: "true",
   };
-  expect(run("sh", ["-ec", `cd "${root}"\n${commands.replace("./target", target)}`], env)).toEqual({
+  expect(run("sh", ["-ec", `cd "${root}"\n${commands.replace("./target", `"${target}"`)}`], env)).toEqual({
     code: 0,
     printed: expect.stringMatching(/^ok +www\/content\/starts\/raft\.scenario/m),
   });
