@@ -235,6 +235,40 @@ export type Declined = {
   /** Why this protocol doesn't guarantee it, in one or two sentences. */ why: string,
 };
 
+/** What one event sent, delivered and changed. */
+export type DiagramEvent = {
+  /** The position after the event. */ position: number,
+  /** The server or client at which it happened, if there is a single one. */ place: string | null,
+  /** The action that was performed, as a scenario line. */ action: string | null,
+  /** True if a server's timer fired. */ isTimeout: boolean,
+  /** The messages that were sent, as they looked then. */ sent: Array<MessageFrame>,
+  /** The IDs of the messages that arrived. */ delivered: Array<number>,
+  /** The IDs of the messages that were lost. */ lost: Array<number>,
+  /** The servers that changed. */ servers: Array<DiagramServer>,
+  /** The links that are cut and the sides of the partition that they form, if they changed. */ network: [Array<CutView>, Array<Array<string>>] | null,
+  /** True if the client at `place` stopped waiting for a reply. */ givesUp: boolean,
+  /** If a step of the story follows, the IDs of the messages that it looks at. */ step: Array<number> | null,
+};
+
+/** Consecutive events of a run. */
+export type DiagramEvents = {
+  /** The events, oldest first. One that leaves no mark on a diagram may be missing. */ events: Array<DiagramEvent>,
+  /** True if the events follow on from those that the caller has. Otherwise, the first one stands for everything up to its position: it lists every server, and has sent whatever is in flight. */ isContinuation: boolean,
+  /** Identifies the run up to the last event, so that the next request can continue from there. */ token: string,
+  /** Each client that sends a request, with the number of the first server that it asks. */ clients: Array<[string, number]>,
+};
+
+/** A server after an event. */
+export type DiagramServer = {
+  /** The server's name, such as `n1`. */ name: string,
+  /** Whether the server is running. It is `unknown` where a real server's log doesn't say. */ state: "up" | "paused" | "down" | "unknown",
+  /** The role's display name. */ role: string,
+  /** The protocol-independent kind of role. */ kind: NodeFrame["kind"],
+  /** The server's term, once it has one. */ term: string | null,
+  /** The chips of the last few commands that the event committed, unless the server merely caught up. */ committed: Array<string>,
+  /** The chips of the last few commands that the event removed from the log. */ discarded: Array<string>,
+};
+
 /** The point at which two runs diverge. */
 export type DifferenceView = {
   /** When the runs diverge, in microseconds. */ at: number,

@@ -44,6 +44,7 @@ fn the_typescript_declarations_are_up_to_date() {
     let mut types = Declarations { config: Config::new().with_large_int("number"), texts: BTreeMap::new() };
     macro_rules! visit { ($($answer:ty),*) => { $(types.visit::<$answer>();)* } }
     visit!(playground::StepCard, playground::ServerLog, playground::RunEventView);
+    visit!(playground::frame::DiagramEvents);
     visit!(playground::SheetView, playground::AppliedRule);
     visit!(Frame, Info, Inside, RuleView, OptionView, Declined, LinkView, ActionView, BranchView);
     visit!(MomentView, NamedBranchView, Explanation, WhyView, LastMessageView, Shared, PastActionView);

@@ -41,6 +41,7 @@ const VALID_ARGS = {
     proceed: [1],
     seekLine: [3],
     window: [0, 1_000_000, 640.5, "time"],
+    diagramEvents: [3, 400, ""],
     heard: ["n1"],
     explain: [3],
     why: ["n1.term"],

@@ -30,7 +30,15 @@ test("the docs, the element, the engine in Node and their types have the same me
   expect(members.map(({ name }) => name).sort()).toEqual(documented);
 
   const { Run } = await loadEngine();
-  const internal = ["constructor", "__destroy_into_raw", "free", "frameDelta", "cutAt", ...ALIASES];
+  const internal = [
+    "constructor",
+    "__destroy_into_raw",
+    "free",
+    "frameDelta",
+    "cutAt",
+    "diagramEvents",
+    ...ALIASES,
+  ];
   const inNode = Object.getOwnPropertyNames(Run.prototype).filter((name) => !internal.includes(name));
   expect([...inNode, ...elementOnly].sort()).toEqual(documented);
 

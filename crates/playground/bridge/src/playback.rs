@@ -67,6 +67,11 @@ macro_rules! bind_playback {
                 $crate::views::rows(self.playback(), from, to, &timeline)
             }
 
+            #[wasm_bindgen(js_name = diagramEvents)]
+            pub fn diagram_events(&mut self, to: u32, limit: u32, token: &str) -> Fallible<JsValue> {
+                js_sys::JSON::parse(&self.run.diagram_events(to, limit, token).to_json().map_err(fault)?)
+            }
+
             pub fn heard(&self, place: &str) -> Fallible<JsValue> {
                 to_js(&self.run.heard(place))
             }

@@ -4,11 +4,13 @@
 //! code. Times are in microseconds. A position is the number of events that have happened.
 
 mod content;
+mod diagram;
 mod outcome;
 mod verdict;
 
 pub(crate) use content::chip;
 pub use content::{ContentKind, MessageEntry, ReplyKind};
+pub use diagram::{DiagramEvent, DiagramEvents, DiagramServer};
 pub use outcome::{Consequence, NextAct, OutcomeView};
 pub use verdict::{
     Checks, Fault, ImpactView, InvariantView, MeterView, OpName, SinceView, StallView, StuckView,

@@ -13,7 +13,7 @@ use crate::explain::feed::{self, CausesView, FeedView};
 use crate::explain::heard::LastMessageView;
 use crate::explain::rules::RuleView;
 use crate::explain::why::WhyView;
-use crate::frame::{Caption, ClientFrame, Frame, FrameLimits, OpView, ViolationView};
+use crate::frame::{Caption, ClientFrame, DiagramEvents, Frame, FrameLimits, OpView, ViolationView};
 use crate::play::script::Failure;
 use crate::play::session::{Moments, RunSession};
 use crate::play::shared::{cut_at, for_sharing};
@@ -67,6 +67,11 @@ pub trait Playback {
     fn why(&self, about: &str) -> Result<WhyView, Error>;
     /// Returns up to 500 moments between two positions.
     fn moments(&self, from: u32, to: u32) -> Vec<MomentView>;
+    /// Returns the computed events that lead to position `to`, for a sequence diagram. About `limit` of them aren't
+    /// heartbeats. If `token` is from a recent result that still holds, only the events since then are returned.
+    fn diagram_events(&mut self, _to: u32, _limit: u32, _token: &str) -> DiagramEvents {
+        DiagramEvents::default()
+    }
     /// Returns the sides of the partition that the servers were in after the action that leads to `position`.
     /// The result is empty if there was no partition.
     fn partition_after(&self, _position: u32) -> Vec<Vec<String>> {
@@ -341,6 +346,10 @@ impl Playback for RunSession {
         }
 
         Timeline { window, known, actions: actions.collect(), ops }
+    }
+
+    fn diagram_events(&mut self, to: u32, limit: u32, token: &str) -> DiagramEvents {
+        crate::display::diagram::events(self, to, limit, token)
     }
 
     fn partition_after(&self, position: u32) -> Vec<Vec<String>> {

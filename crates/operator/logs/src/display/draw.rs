@@ -159,38 +159,41 @@ fn cells(server: &Server, log: LogSpan) -> Vec<CellView> {
 }
 
 fn messages(recording: &Recording) -> Vec<MessageFrame> {
-    let Recording { arrows, position, observed, spec, .. } = recording;
+    let Recording { arrows, position, .. } = recording;
     let sent = arrows.partition_point(|arrow| arrow.from_line < *position);
     let recent = arrows[..sent].iter().enumerate().rev();
     let near = recent.take_while(|(_, arrow)| arrow.from_line + MAX_IN_FLIGHT >= *position);
+    near.filter(|(_, arrow)| arrow.to_line >= *position)
+        .map(|(id, arrow)| message(recording, id, arrow))
+        .collect()
+}
 
-    let view = |(id, arrow @ Arrow { message, .. }): (usize, &Arrow)| {
-        let kind = spec.kinds[message.kind as usize];
-        MessageFrame {
-            id: u32::try_from(id).unwrap_or(u32::MAX),
-            kind: kind.name,
-            family: kind.family.name(),
-            reply: kind.reply,
-            from: message.from.to_string(),
-            to: message.to.to_string(),
-            sent_at: observed.times[arrow.from_line],
-            due_at: observed.times[arrow.to_line],
-            lost: false,
-            waiting: false,
-            term: TermView(message.term.map(term)),
-            hue: hue(message.term),
-            label: arrow.label.clone(),
-            detail: arrow.detail.clone(),
-            entries: Vec::new(),
-            says: message.term.map_or(String::new(), |term| format!("term {term}")),
-            routine: arrow.is_routine,
-            refusal: message.granted == Some(false),
-            verdict: message.granted.map(|is_granted| if is_granted { "yes" } else { "no" }),
-            is_past: false,
-        }
-    };
-
-    near.filter(|(_, arrow)| arrow.to_line >= *position).map(view).collect()
+pub(super) fn message(recording: &Recording, id: usize, arrow: &Arrow) -> MessageFrame {
+    let Recording { observed, spec, .. } = recording;
+    let message = &arrow.message;
+    let kind = spec.kinds[message.kind as usize];
+    MessageFrame {
+        id: u32::try_from(id).unwrap_or(u32::MAX),
+        kind: kind.name,
+        family: kind.family.name(),
+        reply: kind.reply,
+        from: message.from.to_string(),
+        to: message.to.to_string(),
+        sent_at: observed.times[arrow.from_line],
+        due_at: observed.times[arrow.to_line],
+        lost: false,
+        waiting: false,
+        term: TermView(message.term.map(term)),
+        hue: hue(message.term),
+        label: arrow.label.clone(),
+        detail: arrow.detail.clone(),
+        entries: Vec::new(),
+        says: message.term.map_or(String::new(), |term| format!("term {term}")),
+        routine: arrow.is_routine,
+        refusal: message.granted == Some(false),
+        verdict: message.granted.map(|is_granted| if is_granted { "yes" } else { "no" }),
+        is_past: false,
+    }
 }
 
 /// Returns the state of each invariant at the cursor.

@@ -2,6 +2,7 @@
 
 mod arrows;
 mod captions;
+mod diagram;
 mod draw;
 mod timeline;
 pub mod views;
@@ -11,7 +12,7 @@ use crate::cluster::{Change, Server};
 use crate::line::{Join, Lifecycle, Role};
 use arrows::Arrow;
 use captions::NotableLine;
-use playground::frame::{Frame, grade_name};
+use playground::frame::{DiagramEvents, Frame, grade_name};
 use playground::{
     Explanation, FrameLimits, Info, LastMessageView, MomentView, Playback, Scale, Timeline, WhyStep, WhyView,
     recorded_info,
@@ -207,6 +208,10 @@ impl Playback for Recording {
 
     fn window(&mut self, from: u64, to: u64, pixels: u32, scale: Scale) -> Timeline {
         timeline::window(self, from, to, pixels, scale)
+    }
+
+    fn diagram_events(&mut self, to: u32, limit: u32, _token: &str) -> DiagramEvents {
+        diagram::events(self, to, limit)
     }
 
     fn heard(&self, place: &str) -> Vec<LastMessageView> {

@@ -2,7 +2,7 @@
 //!
 //! The worker sends a frame to the page after every event, so size and parsing time matter.
 
-use crate::frame::{Frame, InvariantView, MessageFrame, NodeFrame};
+use crate::frame::{DiagramEvents, Frame, InvariantView, MessageFrame, NodeFrame};
 use serde::Serialize;
 use std::fmt::Write as _;
 use std::mem::take;
@@ -10,6 +10,13 @@ use std::mem::take;
 impl Frame {
     /// Serializes the frame as JSON using only Latin-1 characters. Browsers store such strings in half the
     /// memory and parse them twice as fast.
+    pub fn to_json(&self) -> Result<String, String> {
+        to_latin1(self)
+    }
+}
+
+impl DiagramEvents {
+    /// Serializes the events in the same way as a frame.
     pub fn to_json(&self) -> Result<String, String> {
         to_latin1(self)
     }

@@ -49,7 +49,7 @@ impl RunSession {
     }
 
     /// Whether an event only sends, delivers or loses keep-alive traffic, without any visible effect.
-    fn is_heartbeat(&self, event: u32) -> bool {
+    pub(crate) fn is_heartbeat(&self, event: u32) -> bool {
         let messages = &self.trace.messages;
         let record = self.trace.records[event as usize];
         let is_routine = match record.what {

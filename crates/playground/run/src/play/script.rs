@@ -287,7 +287,7 @@ impl ScriptRunner {
     }
 
     /// Like [`Self::settle`], but only for the lines before `end`.
-    fn settle_to(&mut self, scenario: &Scenario, limit: Time, waits_from: usize, end: usize) {
+    pub(crate) fn settle_to(&mut self, scenario: &Scenario, limit: Time, waits_from: usize, end: usize) {
         if self.cluster.position() == 0 {
             return;
         }

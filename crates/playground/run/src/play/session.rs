@@ -67,6 +67,8 @@ pub(crate) struct RunSession {
     pub(crate) checkpoints: Vec<ScriptRunner>,
     pub(super) spacing: u32,
     pub(crate) cursor: ScriptRunner,
+    /// The runner that the sequence diagram last replayed with, so that its next event needs no checkpoint.
+    pub(crate) diagram_replay: Option<Box<ScriptRunner>>,
     /// The playback time, which is never before the cursor's last event.
     pub(crate) at: Time,
     /// The user has continued past every waiting line (such as `stop`) before this one.
@@ -93,6 +95,7 @@ impl RunSession {
             trace: Trace::new(spec, scenario.config.servers),
             head: start.clone(),
             cursor: start.clone(),
+            diagram_replay: None,
             checkpoints: vec![start],
             spacing: FIRST_SPACING,
             past_actions: Vec::new(),
@@ -482,6 +485,7 @@ impl RunSession {
     /// Replaces the script. The new lines must match the old ones up to the cursor.
     pub(crate) fn replace_script(&mut self, lines: Vec<Line>) {
         self.scenario.lines = lines;
+        self.diagram_replay = None;
 
         let position = self.position();
         let progress = std::mem::take(&mut self.cursor.progress);
