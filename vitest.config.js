@@ -17,6 +17,7 @@ const SLOW = [
   // These replay every recording, play every lesson or search for long.
   "tests/unit/clock.test.js",
   "tests/unit/cross-platform.test.js",
+  "tests/unit/diagram/sweep.test.js",
   "tests/unit/labels.test.js",
   "tests/unit/methods/any-calls.test.js",
   "tests/unit/quiz.test.js",

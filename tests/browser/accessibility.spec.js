@@ -166,8 +166,8 @@ test("choosing a server's point of view by key or from the menu dims the others"
   await page.keyboard.press("2");
   await expect(seen).toHaveText([/n2/]);
 
-  for (const names of [["Message diagram"], ["See as…", "n1"], ["Message diagram"]])
-    await chooseOption(page, ...names);
+  await inspect(page, "Diagram");
+  await chooseOption(page, "See as…", "n1");
   await expect(seen).toHaveText([/n1/]);
   expect(await violations(page)).toEqual([]);
 });

@@ -1,8 +1,8 @@
 // Opens every screen of the main page on a laptop and a phone, and checks that its main controls can be pressed.
 
 import { SCREENS } from "../../www/playground/app/screens.js";
-import { bar, chooseOption, goOn, key, line, open, openFree, playhead, server } from "./support/cluster.js";
-import { playFor, settled } from "./support/playback.js";
+import { bar, chooseOption, goOn, key, line, open, playhead, server } from "./support/cluster.js";
+import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
 const LAPTOP = { width: 1366, height: 650 };
@@ -124,31 +124,15 @@ async function expectUnchangedByDiagram(page, parts) {
   const before = await look();
 
   await chooseOption(page, "Message diagram");
-  await expect(page.locator("playground-rows canvas")).toBeVisible();
+  await expect(page.locator("playground-diagram")).toBeVisible();
   expect(await look()).toEqual(before);
 
   await chooseOption(page, "Message diagram");
-  await expect(page.locator("playground-rows")).toHaveCount(0);
+  await expect(page.locator("playground-diagram")).toHaveCount(0);
   expect(await look()).toEqual(before);
 }
 
 test("the message diagram leaves a lesson's captions and steps alone", async ({ page }) => {
   await open(page, LESSON);
   await expectUnchangedByDiagram(page, [bar(page), steps(page)]);
-});
-
-test("the message diagram leaves the logs and the whole track in the sandbox and the editor", async ({
-  page,
-}) => {
-  const track = page.locator("playground-track");
-  const parts = [page.locator("playground-log-grid"), track, track.locator(".leadership rect").first()];
-
-  for (const start of [() => openFree(page), () => open(page, "write.html")]) {
-    await start();
-    await expect(track).toBeVisible();
-    await playFor(page, 20_000); // longer than the diagram's range
-    await key(page, "Pause").click();
-    await settled(page);
-    await expectUnchangedByDiagram(page, parts);
-  }
 });

@@ -2,10 +2,10 @@
 // crate.
 
 /** The number of columns in each array. */
-export const WIDTHS = { lanes: 8, messages: 8, marks: 4, comb: 3 };
+export const WIDTHS = { lanes: 8, messages: 8, marks: 4 };
 
 /** Message flags. */
-export const MESSAGE = { reply: 1, lost: 2, routine: 4, inFlight: 8, refusal: 16 };
+export const MESSAGE = { reply: 1, lost: 2, routine: 4, inFlight: 8 };
 
 /**
  * The kinds of client messages. A protocol's own message kinds are numbered from 0.
@@ -13,16 +13,5 @@ export const MESSAGE = { reply: 1, lost: 2, routine: 4, inFlight: 8, refusal: 16
  */
 export const CLIENT_KINDS = { 253: "ClientRequest", 254: "ClientReply", 255: "ClientRequest" };
 
-/** The kinds of marks. */
-export const MARK = {
-  committed: 0,
-  applied: 1,
-  appended: 2,
-  crashed: 3,
-  restarted: 4,
-  paused: 5,
-  resumed: 6,
-  leads: 7,
-  truncated: 8,
-  compacted: 9,
-};
+/** The kinds of marks that the page uses. */
+export const MARK = { committed: 0, crashed: 3, restarted: 4, paused: 5, resumed: 6, leads: 7 };

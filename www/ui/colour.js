@@ -90,69 +90,6 @@ function rulesOf(values) {
 }
 
 /**
- * Returns the index of a term's colour: 0 before the first term, otherwise 1 to `HUES`.
- * @param {number} number the term's number
- */
-export function hueOf(number) {
-  return number <= 0 ? 0 : 1 + ((number - 1) % HUES);
-}
-
-/**
- * Returns the palette name of a term's colour.
- * @param {number} number
- */
-export function hueName(number) {
-  return HUE_NAMES[hueOf(number)];
-}
-
-/** Precomputed, because every stroke needs a name. */
-const HUE_NAMES = Array.from({ length: HUES + 1 }, (_, hue) => `t${hue}`);
-
-/**
- * @typedef {{ term: string, hue: number, kind: string, up: boolean }} InTerm the fields of a server that
- *   affect term colours
- */
-
-/**
- * Returns the colours that replace t0 to t8 in a run. The newest term is blue, and so is the newest leader's
- * term until another leader is elected. Older terms are grey and are distinguished by their numbers.
- * @param {InTerm[]} nodes
- * @returns {[name: string, colour: "now" | "past"][]}
- */
-export function termColoursOf(nodes) {
-  /** @param {InTerm[]} servers */
-  const newestOf = ([first, ...others]) =>
-    others.reduce((a, b) => (b.term.localeCompare(a.term, "en", { numeric: true }) > 0 ? b : a), first);
-  const leaders = nodes.filter(({ up, kind }) => up && kind === "leading");
-  const hues = [newestOf(nodes), newestOf(leaders)].map((node) => hueOf(node?.hue ?? 0));
-
-  return HUE_NAMES.map((name, hue) => [name, hue > 0 && hues.includes(hue) ? "now" : "past"]);
-}
-
-/**
- * Returns the palette for a canvas that shows a run.
- * @param {Record<string, string>} palette
- * @param {InTerm[]} [nodes]
- * @returns {Record<string, string>}
- */
-export function coloursOfRun(palette, nodes = []) {
-  const terms = termColoursOf(nodes).map(([name, colour]) => [name, palette[colour]]);
-  return { ...palette, ...Object.fromEntries(terms) };
-}
-
-/**
- * Sets a run's term colours on an element.
- * @param {HTMLElement} element
- * @param {InTerm[]} nodes
- */
-export function colourTerms({ style }, nodes) {
-  for (const [name, colour] of termColoursOf(nodes)) {
-    const value = `var(--${colour})`;
-    if (style.getPropertyValue(`--${name}`) !== value) style.setProperty(`--${name}`, value);
-  }
-}
-
-/**
  * Mixes two colours written as #rrggbb.
  * @param {string} colour
  * @param {string} ground

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { contrast, HUES, hueOf, mix, PALETTE, termColoursOf } from "./colour.js";
+import { contrast, HUES, mix, PALETTE } from "./colour.js";
 
 test.each(["light", "dark"])(
   "in the %s theme, text and term colours contrast with their backgrounds",
@@ -31,17 +31,3 @@ test.each(["light", "dark"])(
       expect(contrast(colours[name], colours.ground), name).toBeGreaterThanOrEqual(3);
   },
 );
-
-test("term colours repeat, and term 0 has none", () => {
-  expect([0, 1, HUES, HUES + 1].map(hueOf)).toEqual([0, 1, HUES, 1]);
-});
-
-test("the newest term is blue, and so is a leader until another is elected", () => {
-  const server = (term, kind = "idle", up = true) => ({ term, hue: Number.parseInt(term, 10), kind, up });
-  const blue = (...nodes) => termColoursOf(nodes).flatMap(([name, colour]) => (colour === "now" ? name : []));
-  expect(blue(server("0"))).toEqual([]);
-  expect(blue(server("1", "leading"), server("2", "seeking"))).toEqual(["t1", "t2"]);
-  expect(blue(server("1", "leading", false), server("2", "seeking"))).toEqual(["t2"]);
-  expect(blue(server("1", "leading"), server("2", "leading"), server("2"))).toEqual(["t2"]);
-  expect(blue(server("9.9"), server("10.1")), "numbers, not letters").toEqual(["t2"]); // the colours repeat after eight
-});

@@ -1,7 +1,7 @@
 // Manages the light or dark theme, which follows the system until the user changes it. Also sets the font
 // sizes for the window's width.
 
-import { colourRules, PALETTE, pageSizeRules } from "./colour.js";
+import { colourRules, pageSizeRules } from "./colour.js";
 import { storedText, storeText } from "./storage.js";
 
 /** @import { Theme } from "./colour.js" */
@@ -20,11 +20,6 @@ export function theme() {
   return chosen ?? (system.matches ? "dark" : "light");
 }
 
-/** Returns the colours of the current theme. */
-export function palette() {
-  return PALETTE[theme()];
-}
-
 /** Switches the theme and remembers the choice. */
 export function switchTheme() {
   const other = theme() === "dark" ? "light" : "dark";
@@ -39,7 +34,6 @@ export function switchTheme() {
  */
 export function onTheme(listener) {
   listeners.add(listener);
-  return () => listeners.delete(listener);
 }
 
 function apply() {

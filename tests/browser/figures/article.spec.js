@@ -20,7 +20,7 @@ test("the example article's figures play to their ends, and its prose points at 
   }
 
   await expect(page.locator("#write td.value")).toHaveText(["x=1", "x=1", "x=1"]);
-  await expect(page.locator("#paxos playground-sequence")).toContainText("Promise");
+  await expect(page.locator("#paxos playground-diagram")).toContainText("P2 to P3: Promise 1.3 1.1: x=A");
   await expect(page.locator("#election .figure")).toHaveCSS("background-color", "rgb(255, 252, 242)");
   await expect(page.locator("#election .figure")).toHaveCSS("color", "rgb(43, 33, 24)");
   expect(await violations(page)).toEqual([]);

@@ -299,16 +299,6 @@ test("a phone reaches the folded actions through the time bar's menu", async ({ 
   await expect(page.getByRole("tabpanel").getByRole("textbox")).toBeFocused();
 });
 
-test("the message diagram takes the ring's place", async ({ page }) => {
-  await writeOnBothSides(page);
-  const cell = await page.locator(".sandbox .cluster").boundingBox();
-  await chooseOption(page, "Message diagram");
-  await expect(page.locator("playground-rows")).toBeInViewport({ ratio: 0.99 });
-  expect(await page.locator(".sandbox .cluster").boundingBox()).toEqual(cell);
-  await chooseOption(page, "Message diagram");
-  await expect(server(page, "n1")).toBeVisible();
-});
-
 test("at 200 % zoom, the cluster, the logs and the main buttons are all on screen", async ({ page }) => {
   await page.setViewportSize({ width: 640, height: 360 });
   await openLed(page);

@@ -54,13 +54,13 @@ test("names typed in the dialog reach the figure and its exports, but not the st
     const svg = await savedPicture(page, dialog);
     expect(svg).toContain("node2 leads.");
     expect(svg).not.toMatch(NUMBERED);
-    expect(svg.includes(">RequestVote</text>") && !svg.includes(">follower")).toBe(picture === "Messages");
+    expect(svg.includes(">RequestVote</tspan>") && !svg.includes(">follower")).toBe(picture === "Messages");
 
     await page.keyboard.press("Escape");
     await settled(page);
     expect(await numberedIn(dialog)).toEqual([]);
   }
-  await expect(dialog.locator("playground-sequence")).toContainText("node3");
+  await expect(dialog.locator("playground-diagram")).toContainText("node3");
 
   await dialog.getByRole("button", { name: "More", exact: true }).click();
   await expect(dialog.getByLabel("Scenario text")).toHaveValue(

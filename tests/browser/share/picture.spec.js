@@ -36,7 +36,7 @@ test("Share still offers the link if the picture can't be drawn", async ({ page 
     const { engine } = document.querySelector("consensus-app");
     const { all } = engine;
     engine.all = (calls) =>
-      calls[0]?.[0] === "window" ? Promise.reject(new Error("no messages")) : all.call(engine, calls);
+      calls[0]?.[0] === "diagramEvents" ? Promise.reject(new Error("no messages")) : all.call(engine, calls);
   });
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByLabel("Opens at this moment", { exact: true })).toHaveValue(

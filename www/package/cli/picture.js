@@ -7,6 +7,7 @@ import { isManualText } from "../../engine/manual-mode.js";
 import { seatsFor } from "../../engine/seats.js";
 import { storyGif } from "../../playground/share/animation.js";
 import { Draft } from "../../playground/share/story/draft.js";
+import { wholeDiagram } from "../../views/pictures/diagram.js";
 import { pictureFile } from "../../views/pictures/markup.js";
 import { momentPicture } from "../../views/pictures/moment.js";
 import { stepPicture } from "../../views/pictures/story.js";
@@ -29,14 +30,19 @@ const WIDTHS = [320, 1600];
 
 /** The arguments of the `picture` command, for usage messages. */
 export const PICTURE_USAGE =
-  "RUN [FILE.svg|FILE.png|FILE.gif] [--at STEP|TIME] [--colours light|dark|auto] [--width N]";
+  "RUN [FILE.svg|FILE.png|FILE.gif] [--at STEP|TIME] [--colours light|dark|auto] [--width N] [--diagram]";
 
 /**
  * Parses and validates the arguments of the `picture` command.
  * @param {string[]} args
  */
 export function readPicture(args) {
-  const options = { at: { type: "string" }, colours: { type: "string" }, width: { type: "string" } };
+  const options = {
+    at: { type: "string" },
+    colours: { type: "string" },
+    width: { type: "string" },
+    diagram: { type: "boolean" },
+  };
   const { values, positionals } = parsed({ args, options, allowPositionals: true });
   const { colours = "auto", width = "640" } = values;
   const [run, file = ""] = positionals;
@@ -54,7 +60,8 @@ export function readPicture(args) {
   if (values.colours === "auto" && /\.(png|gif)$/.test(file))
     console.error("warning: --colours auto has no effect on a PNG or GIF, which gets the light colours");
 
-  return { run, file, where: values.at, appearance: { colours, width: Math.round(Number(width)) } };
+  const appearance = { colours, width: Math.round(Number(width)), messages: values.diagram };
+  return { run, file, where: values.at, appearance };
 }
 
 /**
@@ -132,17 +139,20 @@ function toEnd(run) {
 }
 
 /**
- * Returns the SVG file that the Share dialog would save for a step of the story, or for any other moment.
+ * Returns the SVG file that the Share dialog would save for a step of the story, for any other moment, or for the
+ * whole message diagram up to either.
  * @param {RunConstructor} maker
  * @param {Run} run
  * @param {string | undefined} where as for `momentOf`
  * @param {import("../../views/pictures/story.js").Appearance} appearance
  */
 export async function pictureOf(maker, run, where, appearance) {
+  const engine = new DirectEngine(maker, run);
+  if (appearance.messages) return pictureFile(await wholeDiagram(engine, momentOf(run, where), appearance));
   if (!STEP.test(where ?? "")) return pictureFile(momentPicture(momentOf(run, where), appearance));
 
   goTo(run, where); // rejects a step that the story doesn't have
-  const steps = await storyMoments(new DirectEngine(maker, run));
+  const steps = await storyMoments(engine);
   return pictureFile(stepPicture(steps, Number(where) - 1, appearance));
 }
 

@@ -141,7 +141,11 @@ export class App extends RunElement {
         isNarrated: (hasSteps && !story.isFree) || Boolean(player.frame?.attempt),
       },
       mode: { screens: modes.screens, isProjected: modes.isProjected },
-      choices: { sandbox: sandbox.isChosen, diagram: diagram.isChosen, isNew: !firstVisit.isOver },
+      choices: {
+        sandbox: sandbox.isChosen,
+        diagram: diagram.appliesTo(page.lessonPicture.survey),
+        isNew: !firstVisit.isOver,
+      },
       size: windowSize(),
     };
   }
@@ -402,7 +406,7 @@ export class App extends RunElement {
    */
   get clocks() {
     return this.renderRoot.querySelectorAll(
-      ":is(playground-track, playground-rows, playground-overview, playground-lanes, playground-lane-track):defined",
+      ":is(playground-track, playground-overview, playground-lanes, playground-lane-track):defined",
     );
   }
 

@@ -74,7 +74,8 @@ function renderLinks(app, { name, offersDiagram, hasDiagram }) {
 
   const { player, page, diagram } = app;
   const toSandbox = () => app.reportErrors(page.sandbox.reveal("events"));
-  const toggleDiagram = () => app.reportErrors(diagram.toggle().then(() => app.redraw()));
+  const toggleDiagram = () =>
+    app.reportErrors(diagram.toggle(page.lessonPicture.survey).then(() => app.redraw()));
   const link = player.isFixed
     ? html`<button class="plain" @click=${toggleDiagram}>${hasDiagram ? "Hide the diagram" : "Message diagram"}</button>`
     : html`<button class="plain to-sandbox" aria-label="Open in Sandbox"
@@ -89,7 +90,7 @@ function renderLinks(app, { name, offersDiagram, hasDiagram }) {
       ...(player.isFixed ? [] : [menuItem("Open in Sandbox", toSandbox)]),
       submenu("Speed", speeds),
       ...section([checkboxItem("Message diagram", hasDiagram, toggleDiagram)]),
-      ...(app.renderRoot.querySelector("playground-rows")?.menuItems() ?? []),
+      ...(app.renderRoot.querySelector("playground-diagram")?.menuItems() ?? []),
     ];
     return app.openMenu("Options", items, event);
   };

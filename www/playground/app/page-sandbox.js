@@ -4,7 +4,6 @@
 import { track } from "../../ui/pending.js";
 import { storedText, storeText } from "../../ui/storage.js";
 import { Sandbox } from "../sandbox/sandbox.js";
-import { loadDiagram } from "./diagram-choice.js";
 import { screenOf } from "./screens.js";
 import { renderStory } from "./template.js";
 
@@ -23,7 +22,6 @@ export class PageSandbox extends Sandbox {
       isWanted: () => app.screen.picture === "sandbox",
       renderStory: () =>
         app.hasStoryBar ? renderStory(app) : (app.screen.hasSheet && app.page.modes.wants.head?.()) || null,
-      loadDiagram,
       open: () => app.screen.name === "sandbox" || this.setChosen(true),
       exit: () => (this.canClose ? () => this.close() : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),

@@ -16,7 +16,10 @@ const anySize = css`
   :host([screen="game"]) playground-story {
     --said-height: 24em;
   }
-  main > playground-rows {
+  .picture > playground-diagram {
+    margin-bottom: 8px;
+  }
+  main > playground-diagram {
     margin: 0 34px 0 8px;
   }
 

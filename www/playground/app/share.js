@@ -8,12 +8,12 @@ import { shareHost } from "../../engine/shared-host.js";
 import { html } from "../../ui/element.js";
 import { track } from "../../ui/pending.js";
 import { courseAt, playgroundAt } from "../../ui/urls.js";
+import { wholeDiagram, withDiagram } from "../../views/pictures/diagram.js";
 import { pictureFile } from "../../views/pictures/markup.js";
 import { momentPicture } from "../../views/pictures/moment.js";
 import { detailsOf } from "../../views/player/headline.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
-import { sequenceOf } from "../../views/timeline/sequence.js";
 import { Draft } from "../share/story/draft.js";
 import { isPlainStory, renamed } from "../share/story/script.js";
 import { titleOf } from "../share/story/title.js";
@@ -210,10 +210,14 @@ async function singleRun(page, address, whole, title, sentence = "", labels = pa
   const finding = headline ? `${headline.title} ${detailsOf(headline)}` : given;
   const words = { address, whole, title, labels, finding: finding.trim() };
   const caption = given || ownWords(page);
+  const { frame, info } = /** @type {{ frame: Frame, info: Info }} */ (page.player);
 
   return {
     /** @param {Appearance} appearance */
     picture: (appearance) => pictureOf(page, labels, caption, headline, appearance).catch(() => ""),
+    /** @param {Appearance} appearance */
+    diagram: (appearance) =>
+      wholeDiagram(page.engine, { frame, info: { ...info, title, labels } }, appearance),
     write: (/** @type {string} */ form) => transcript((calls) => page.engine.all(calls), form, words),
     forms: Object.keys(FORMS),
   };
@@ -243,9 +247,7 @@ async function pictureOf({ player, engine, stage }, labels, sentence, headline, 
   const losses = player.losses.recent(frame, player.window?.actions);
   const moment = { frame, info: { ...info, labels }, headline, losses };
 
-  const stop = { position: frame.position, caption: sentence };
-  const sequence = appearance.messages ? await sequenceOf(engine, [stop]) : null;
-  const complete = { ...appearance, preset: stage()?.preset, sequence, restoredSequence: sequence };
+  const complete = await withDiagram({ ...appearance, preset: stage()?.preset }, engine, [{ moment }]);
   return pictureFile(momentPicture(moment, complete, sentence));
 }
 

@@ -86,8 +86,11 @@ function renderColumns(app, screen) {
  * @param {Screen} screen
  */
 function renderPicture(app, { picture, hasDiagram }) {
-  const { page, player, why } = app;
-  const diagram = hasDiagram ? app.renderDiagram() : null;
+  const { page, player, why, renderKey } = app;
+  const diagram = hasDiagram
+    ? html`<playground-diagram .player=${player} .renderKey=${renderKey}
+        .subject=${why?.step?.position}></playground-diagram>`
+    : null;
   if (picture === "mode") return page.modes.wants.picture?.() ?? nothing;
   if (picture === "lesson") return page.lessonPicture.render(diagram);
 

@@ -23,10 +23,10 @@ export class FigurePicture {
   looks = null;
   logNeeds = { logsWidth: 0, stateWidth: 0, rows: 0 };
   /**
-   * The messages of the whole story, once the message diagram has been asked for.
-   * @type {import("../../views/timeline/sequence.js").Sequence | null}
+   * Draws the message diagram for a printout, once the figure has asked for that diagram.
+   * @type {import("../../views/pictures/story.js").Appearance["diagram"]}
    */
-  sequence = null;
+  diagram = undefined;
   /**
    * The frame that was last prepared for the stage, and what it was made from.
    * @type {{ from: unknown[], frame: Frame } | null}
@@ -43,7 +43,7 @@ export class FigurePicture {
   async onRunOpened() {
     const { survey, player } = this.figure;
     this.looks = null;
-    this.sequence = null;
+    this.diagram = undefined;
     if (player.info) this.logNeeds = logNeedsOf(survey, player.info);
     await this.loadViews();
   }
@@ -61,12 +61,12 @@ export class FigurePicture {
   /** Loads the message diagram if the figure shows it. */
   async loadDiagram() {
     const { figure } = this;
-    if (this.sequence || !figure.shown.parts.has("messages")) return;
+    if (this.diagram || !figure.shown.parts.has("messages")) return;
 
-    const { storySequence } = await track(import("./diagram.js"));
+    const { printedDiagram } = await track(import("./diagram.js"));
     const { survey } = figure;
-    const sequence = await track(storySequence(figure));
-    if (survey === figure.survey) this.sequence = sequence; // another run may have opened meanwhile
+    const diagram = await track(printedDiagram(figure));
+    if (survey === figure.survey) this.diagram = diagram; // another run may have opened meanwhile
   }
 
   /**
@@ -78,10 +78,7 @@ export class FigurePicture {
     if (!player.info || !hasPicture(shown.parts)) return {};
 
     const { servers, logs } = this.needsOf(shown.parts, player.info);
-    /** @type {import("./diagram.js").SequenceDiagram | null} */
-    const diagram = this.figure.renderRoot.querySelector("playground-sequence");
-    const sequence = (player.frame?.onStory && this.sequence) || diagram?.recent?.sequence;
-    return { servers, logs, messages: shown.parts.has("messages"), sequence };
+    return { servers, logs, messages: shown.parts.has("messages"), diagram: this.diagram };
   }
 
   /** True if the picture is resting at a step, where it leaves out what the step isn't about. */
@@ -158,7 +155,7 @@ export class FigurePicture {
       <playground-stage .preset=${preset} ?inert=${isInert} ?quiet=${this.isQuiet}
         ?dims=${looks !== null}></playground-stage>`;
     const diagram = html`
-      <playground-sequence .player=${player} .renderKey=${renderKey} .story=${this.sequence}></playground-sequence>`;
+      <playground-diagram .player=${player} .renderKey=${renderKey} ?passive=${isInert}></playground-diagram>`;
     const grid = html`
       <playground-log-grid .player=${player} .renderKey=${renderKey} .survey=${survey}
         .caption=${survey ? caption : ""} .looks=${looks} titleless ?compact=${!hasLegend}

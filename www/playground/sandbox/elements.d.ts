@@ -2,7 +2,7 @@
 
 declare global {
   interface HTMLElementTagNameMap {
-    "playground-rows": import("../../views/timeline/timeline.js").Timeline;
+    "playground-diagram": import("../../views/diagram/diagram.js").Diagram;
     "playground-feed": import("./feed.js").PlaygroundFeed;
     "playground-log-grid": import("../../views/log-grid/grid.js").LogGrid;
     "playground-toolbar": import("./toolbar.js").Toolbar;

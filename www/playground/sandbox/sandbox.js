@@ -35,7 +35,6 @@ import { Stepper } from "./stepper.js";
  * @property {() => (() => void) | null} [exit] returns the way back to the story, if there is one
  * @property {() => Promise<Item[]>} [tools] returns the items of the Tools menu
  * @property {() => Item[]} [options] returns more items for the time bar's menu
- * @property {() => Promise<unknown>} [loadDiagram] loads the message diagram, if the host offers it
  * @property {() => unknown} [renderTask] renders a tab that comes before the others
  * @property {() => Flag[] | undefined} [flags] returns the moments to point out on the track
  * @property {(position: number) => StepCard["changes"]} [changesAt] returns the variables that a program
@@ -74,8 +73,6 @@ export class Sandbox {
   rule = "";
   /** @type {{ client: string } | null} */
   focusRequest = null;
-  /** True if the message diagram takes the ring's place. */
-  hasDiagram = false;
   /** The optional parts of the log grid. The legend is only optional where the grid is small. */
   logs = { showsLegend: false, showsProgress: false };
   /**
@@ -231,13 +228,6 @@ export class Sandbox {
   followStepping(isStepping) {
     const [from, to] = isStepping ? ["events", "step"] : ["step", "events"];
     if (this.tab === from) this.select({ tab: to });
-  }
-
-  /** @param {boolean} isShown */
-  async showDiagram(isShown) {
-    if (isShown) await this.host.loadDiagram?.();
-    this.hasDiagram = isShown;
-    this.owner.redraw();
   }
 
   /** @param {Partial<Sandbox["logs"]>} parts */

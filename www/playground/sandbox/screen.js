@@ -66,7 +66,7 @@ export function renderSandbox(sandbox) {
 
   return html`
     <div class="sandbox-room" ${sandbox.room.target}>
-      <div class="sandbox" data-size=${size} .style=${`--servers: ${sandbox.logRows}`}
+      <div class="sandbox" data-size=${size} data-tab=${sandbox.tab} .style=${`--servers: ${sandbox.logRows}`}
         @pointerdown=${() => (sandbox.usesPointer = true)}>
         ${renderPlayback((move) => sandbox.move(move), { isPlaying })}
         ${size === "sheet" ? nothing : renderTools(sandbox, frame)}
@@ -116,15 +116,9 @@ function renderCluster(sandbox, { synthetic }) {
   const note = sandbox.owner.story.steps.length > 0 ? "" : synthetic;
   return html`
     <div class="cluster">
-      ${renderPicture(sandbox)}
+      <playground-stage .preset=${SANDBOX}></playground-stage>
       ${note ? html`<p class="mark">${note}</p>` : nothing}
     </div>`;
-}
-
-/** @param {Sandbox} sandbox */
-function renderPicture({ owner, hasDiagram }) {
-  if (hasDiagram) return owner.renderDiagram();
-  return html`<playground-stage .preset=${SANDBOX}></playground-stage>`;
 }
 
 /** @param {Sandbox} sandbox */

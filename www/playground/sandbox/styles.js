@@ -192,6 +192,13 @@ export const sandboxStyles = css`
     border-width: 1px 0 0;
     border-radius: 0;
   }
+  /* The one exception to holding still: a phone's panel only has room for two of the diagram's rows. */
+  .sandbox[data-size="stack"][data-tab="diagram"] > .tabs {
+    grid-row: logs / panel;
+  }
+  .sandbox[data-size="stack"][data-tab="diagram"] > playground-log-grid {
+    display: none;
+  }
 
   /* A notice floats over the end of the panel, so that it covers neither the cluster nor the logs. */
   .sandbox-room .sandbox > .notice {

@@ -13,6 +13,7 @@ import { radioItem, section, submenu } from "../../ui/menu-item.js";
 export function renderTabs(sandbox) {
   const { owner, host } = sandbox;
   const { player, renderKey } = owner;
+  const feedKey = sandbox.tab === "diagram" ? null : renderKey; // the hidden feed needn't keep up
 
   /** @type {(handler: (detail: any) => unknown) => (event: CustomEvent) => unknown} */
   const handle = (handler) => (event) => owner.reportErrors(Promise.resolve(handler(event.detail)));
@@ -38,10 +39,17 @@ export function renderTabs(sandbox) {
         @server=${handle((server) => sandbox.select({ server, focusRequest: null }))}
         @jump=${handle((position) => player.seek(position))}>
         ${host.renderTask ? html`<div slot="task">${host.renderTask()}</div>` : nothing}
-        <playground-feed slot="events" .player=${player} .renderKey=${renderKey}></playground-feed>
-        ${renderCard(sandbox)} ${owner.renderWhy()}
+        <playground-feed slot="events" .player=${player} .renderKey=${feedKey}></playground-feed>
+        ${renderDiagram(sandbox)} ${renderCard(sandbox)} ${owner.renderWhy()}
       </playground-panel>
     </section>`;
+}
+
+/** @param {Sandbox} sandbox */
+function renderDiagram({ tab, stepper, owner: { player, renderKey } }) {
+  if (tab !== "diagram") return nothing;
+  return html`<playground-diagram slot="diagram" .player=${player} .renderKey=${renderKey}
+    .subject=${stepper.isStepping ? player.frame?.position : undefined}></playground-diagram>`;
 }
 
 /** @param {Sandbox} sandbox */

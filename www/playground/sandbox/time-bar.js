@@ -60,7 +60,8 @@ function speedItems({ owner: { player }, isInExperiment }) {
  */
 function optionItems(sandbox) {
   const playback = playbackItems(sandbox);
-  const views = section([...diagramItems(sandbox), ...logItems(sandbox)]);
+  const diagram = sandbox.owner.renderRoot.querySelector("playground-diagram");
+  const views = section([...(diagram?.menuItems?.() ?? []), ...logItems(sandbox)]);
   const others = sandbox.host.options?.() ?? [];
   if (!isCompact(sandbox.size)) return [...playback, ...others, ...views];
 
@@ -113,20 +114,6 @@ function playbackItems(sandbox) {
     ...(player.frame && isManual(player.frame) ? [] : [skip]),
     ...(sandbox.hasExperiment ? [] : [menuItem("Replay", () => owner.reportErrors(replay()), whyNoReplay)]),
     ...(size === "short" ? [submenu("Speed", speedItems(sandbox))] : []),
-  ];
-}
-
-/**
- * @param {Sandbox} sandbox
- * @returns {Item[]}
- */
-function diagramItems(sandbox) {
-  const { owner, host, hasDiagram } = sandbox;
-  if (!host.loadDiagram) return [];
-
-  return [
-    checkboxItem("Message diagram", hasDiagram, (isOn) => owner.reportErrors(sandbox.showDiagram(isOn))),
-    ...(owner.renderRoot.querySelector("playground-rows")?.menuItems() ?? []),
   ];
 }
 

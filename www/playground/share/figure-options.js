@@ -8,6 +8,7 @@ import { chosen } from "../../ui/lists.js";
  * @property {boolean} servers
  * @property {boolean} logs
  * @property {boolean} messages the message diagram, which takes the place of the servers
+ * @property {number} [diagramHeight] the height of that whole diagram, in pixels
  * @property {boolean} autoplay
  * @property {"auto" | "light" | "dark"} theme
  * @property {number} size an index of `SIZES`
@@ -32,12 +33,24 @@ const SIZES = [
   { width: 1100, height: 800, sandbox: true },
   { width: 400, height: 800, sandbox: true },
 ];
+/** The room for the caption below a message diagram, and the tallest figure that a laptop shows whole. In pixels. */
+const CAPTION_HEIGHT = 130;
+const MAX_HEIGHT = 640;
 /** @type {[theme: FigureOptions["theme"], label: string][]} */
 const THEMES = [
   ["auto", "Match the page"],
   ["light", "Light"],
   ["dark", "Dark"],
 ];
+
+/**
+ * Returns the sizes to choose from. A figure grows to fit its message diagram.
+ * @param {FigureOptions} options
+ */
+function sizesFor({ messages, diagramHeight = 0 }) {
+  const wanted = messages ? Math.min(MAX_HEIGHT, Math.ceil((diagramHeight + CAPTION_HEIGHT) / 20) * 20) : 0;
+  return SIZES.map((size) => ({ ...size, height: Math.max(size.height, wanted) }));
+}
 
 /**
  * Returns the element's attributes for some options.
@@ -47,7 +60,7 @@ const THEMES = [
 export function attributesOf(options) {
   const { autoplay, theme, size } = options;
   const picture = PICTURES.filter((part) => options[part]).join(" ");
-  return { ...SIZES[size], autoplay, theme, ...(!SIZES[size].sandbox && { picture }) };
+  return { ...sizesFor(options)[size], autoplay, theme, ...(!SIZES[size].sandbox && { picture }) };
 }
 
 /**
@@ -92,7 +105,7 @@ export function renderOptions(options, change) {
   const themes = THEMES.map(
     ([theme, label], n) => html`<option value=${n} .selected=${theme === options.theme}>${label}</option>`,
   );
-  const sizes = SIZES.map(({ width, height, sandbox }, n) => {
+  const sizes = sizesFor(options).map(({ width, height, sandbox }, n) => {
     const label = `${sandbox ? "Sandbox, " : ""}${width} × ${height}`;
     return html`<option value=${n} .selected=${n === options.size}>${label}</option>`;
   });

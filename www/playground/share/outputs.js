@@ -6,6 +6,7 @@ import "./transcript-box.js";
 import { copyText } from "../../ui/copy.js";
 import { html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
+import { pictureFile } from "../../views/pictures/markup.js";
 import { download } from "./download.js";
 import { appearanceOf } from "./figure-options.js";
 import { linkNote, renderLinkField } from "./link-field.js";
@@ -28,7 +29,8 @@ export class Outputs {
   sheet = null;
   /** The SVG file on the picture's sheet, or null while it's being drawn. */
   picture = /** @type {string | null} */ (null);
-  showsAllSteps = false;
+  /** @type {"one" | "all" | "diagram"} what that picture shows */
+  subject = "one";
   /**
    * The animation that is being made.
    * @type {{ share: number, stop: AbortController } | null}
@@ -96,24 +98,28 @@ export class Outputs {
   }
 
   renderPicture() {
-    const { sharing, showsAllSteps, picture } = this;
+    const { sharing, subject, picture } = this;
     const one = sharing.scope === "steps" ? "this step" : "this moment";
-    /** @param {boolean} isAll */
-    const choose = (isAll) => () => {
-      this.showsAllSteps = isAll;
-      this.open("picture");
+    /** @type {(choice: Outputs["subject"], label: string) => unknown} */
+    const button = (choice, label) => {
+      const choose = () => {
+        this.subject = choice;
+        this.open("picture");
+      };
+      return html`<button aria-pressed=${choice === subject} @click=${choose}>${label}</button>`;
     };
 
-    const choice = html`
-      <span class="switch">
-        <button aria-pressed=${!showsAllSteps} @click=${choose(false)}>Just ${one}</button>
-        <button aria-pressed=${showsAllSteps} @click=${choose(true)}>All steps</button>
-      </span>`;
+    const others = [
+      sharing.story && button("all", "All steps"),
+      sharing.run?.diagram && button("diagram", "Whole diagram"),
+    ].filter(Boolean);
+    const choice = html`<span class="switch">${button("one", `Just ${one}`)}${others}</span>`;
+    const shown = { one, all: "all steps", diagram: "the whole message diagram" }[subject];
     const box = html`<playground-picture .svg=${picture} .name=${sharing.title}
-      .alt=${`A picture of ${showsAllSteps ? "all steps" : one}`}></playground-picture>`;
+      .alt=${`A picture of ${shown}`}></playground-picture>`;
     const placeholder = html`<p class="dim">Drawing…</p>`;
 
-    return html`${sharing.story ? choice : nothing}${picture === null ? placeholder : box}`;
+    return html`${others.length > 0 ? choice : nothing}${picture === null ? placeholder : box}`;
   }
 
   /** @param {SharedRun} run */
@@ -151,16 +157,22 @@ export class Outputs {
     if (sheet === "picture") await this.drawPicture();
   }
 
+  /** Returns the SVG file of the chosen subject. */
+  async pictureFile() {
+    const { sharing, subject, dialog } = this;
+    const { story, scope, options, moment, run } = sharing;
+    const appearance = appearanceOf(options);
+
+    if (subject === "diagram" && run?.diagram) return pictureFile(await run.diagram(appearance));
+    if (!story || (scope === "moment" && subject === "one")) return moment.picture(appearance);
+    return story.picture(subject === "all" ? "all" : await dialog.previewedStep(), appearance);
+  }
+
   async drawPicture() {
-    const { sharing, showsAllSteps, dialog } = this;
-    const { story, scope, options, moment } = sharing;
+    const { subject, dialog } = this;
     try {
-      const step = showsAllSteps ? "all" : await dialog.previewedStep();
-      const isMoment = !story || (scope === "moment" && !showsAllSteps);
-      const picture = await (isMoment
-        ? moment.picture(appearanceOf(options))
-        : story.picture(step, appearanceOf(options)));
-      if (showsAllSteps === this.showsAllSteps) this.picture = picture;
+      const picture = await this.pictureFile();
+      if (subject === this.subject) this.picture = picture;
       dialog.requestUpdate();
     } catch (error) {
       this.fail(error);

@@ -18,6 +18,7 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {string} text the scenario
  * @property {(appearance: import("../../views/pictures/story.js").Appearance) => Promise<string>} picture returns an SVG file
  *   of the moment, or an empty string
+ * @property {SharedStory["diagram"]} [diagram] returns the whole message diagram, unless the run is a comparison
  * @property {import("./transcript-box.js").Write | null} write
  * @property {string[]} forms the transcript's formats
  * @property {{ code: import("./qr-code.js").QrCode | null, message: string } | null} phone if there's no QR
@@ -132,7 +133,8 @@ export class Sharing {
   /** @param {Partial<import("./figure-options.js").FigureOptions>} change */
   setOptions(change) {
     this.options = { ...this.options, ...change };
-    this.changed();
+    if (this.options.messages) this.update();
+    else this.changed();
   }
 
   /** @param {string} title */
@@ -204,6 +206,7 @@ export class Sharing {
       this.updating.then(async () => {
         try {
           await (scope === "steps" ? this.writeStory() : this.writeMoment());
+          await this.measureDiagram();
           this.error = "";
         } catch (error) {
           this.error = errorMessage(error);
@@ -212,6 +215,14 @@ export class Sharing {
       }),
     );
     this.changed();
+  }
+
+  /** Finds the height of the message diagram, so that the figure can make room for it. */
+  async measureDiagram() {
+    if (!this.options.messages) return;
+    const { width } = attributesOf(this.options);
+    const diagram = await this.run?.diagram?.({ width }).catch(() => null); // the usual height will do
+    this.options = { ...this.options, diagramHeight: Number(diagram?.attrs.height ?? 0) };
   }
 
   async writeMoment() {
@@ -229,7 +240,18 @@ export class Sharing {
     /** @param {string} form */
     const write = (form) => story.transcript(form, here);
     const picture = async () => ""; // a story has a picture for each step instead
-    this.steps = { here, whole: here, fragment, text, picture, write, forms: Object.keys(FORMS), phone };
+    const diagram = story.diagram.bind(story);
+    this.steps = {
+      here,
+      whole: here,
+      fragment,
+      text,
+      picture,
+      diagram,
+      write,
+      forms: Object.keys(FORMS),
+      phone,
+    };
   }
 
   changed() {

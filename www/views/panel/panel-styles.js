@@ -20,7 +20,10 @@ export const panelStyles = css`
   .tabs {
     display: flex;
     flex: 1;
-    gap: 0 clamp(5px, 10cqw - 16px, 20px);
+    justify-content: space-between;
+    gap: 0 4px;
+    max-width: 21.5em;
+    margin-right: auto;
   }
   .bar button,
   .bar button:hover:enabled {
@@ -66,7 +69,16 @@ export const panelStyles = css`
     stroke-linecap: round;
     stroke-linejoin: round;
   }
-  @container (width < 340px) {
+  /* The button has room for any tab's name, so that the tabs before it stay where they are. */
+  @container (width >= 385px) {
+    .more {
+      width: 6.8em;
+    }
+  }
+  @container (width < 385px) {
+    .bar {
+      padding: 0 8px 0 12px;
+    }
     .more span {
       display: none;
     }
@@ -97,7 +109,7 @@ export const panelStyles = css`
   .body[data-tab="text"] {
     overflow: hidden;
   }
-  .body[data-tab="events"] {
+  .body:is([data-tab="events"], [data-tab="diagram"]) {
     display: flex;
     flex-direction: column;
     padding: 0;
@@ -107,11 +119,14 @@ export const panelStyles = css`
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     padding: 0;
   }
-  .body:not([data-tab="text"], [data-tab="rules"]) {
+  .body:not([data-tab="text"], [data-tab="rules"], [data-tab="diagram"]) {
     mask: linear-gradient(0deg, #0000, #000 14px);
   }
-  ::slotted(playground-feed) {
+  ::slotted(:is(playground-feed, playground-diagram)) {
     flex: 1 1 0;
+  }
+  ::slotted(playground-diagram) {
+    --ground: var(--raised);
   }
   .choices {
     min-height: 45%;

@@ -1,12 +1,11 @@
-// The sandbox's tab bar and body. The Task, Events and Step tabs show slotted elements. Every other tab is a template
-// function, loaded on demand. The less common tabs are in a menu, whose button takes the name of the open one.
+// The sandbox's tab bar and body. The Task, Events, Diagram and Step tabs show slotted elements. Every other tab is a
+// template function, loaded on demand. The less common tabs are in a menu, whose button takes the open one's name.
 
-import { colourTerms } from "../../ui/colour.js";
 import { addStyles, BaseElement, define, html, nothing } from "../../ui/element.js";
 import { FocusKeeper } from "../../ui/keep-focus.js";
 import { named } from "../../ui/names.js";
 import { track } from "../../ui/pending.js";
-import { base, controls, hues } from "../../ui/styles.js";
+import { base, controls } from "../../ui/styles.js";
 import { panelStyles } from "./panel-styles.js";
 import { renderSwitchMarks } from "./switch-marks.js";
 
@@ -56,6 +55,7 @@ import { renderSwitchMarks } from "./switch-marks.js";
 const NAMES = {
   task: "Task",
   events: "Events",
+  diagram: "Diagram",
   step: "Step",
   server: "Inspect",
   rules: "Rules",
@@ -66,7 +66,10 @@ const NAMES = {
 };
 
 const IN_MENU = ["hand", "network", "text", "checks"];
-const SLOTTED = ["task", "events", "step"];
+/** A panel that is narrower than this has the diagram in the menu too, in pixels. */
+const NARROW = 284;
+/** The tabs that need no code of their own to be loaded. */
+const PRELOADED = ["task", "events", "step"];
 
 export class Panel extends BaseElement {
   static properties = {
@@ -74,9 +77,10 @@ export class Panel extends BaseElement {
     tab: { attribute: false },
     bodies: { attribute: false },
     isCovered: { attribute: false },
+    isNarrow: { state: true },
   };
 
-  static styles = [base, controls, hues, panelStyles];
+  static styles = [base, controls, panelStyles];
 
   /** The last tab rendered, so that a newly opened tab can be scrolled to the top. */
   opened = "";
@@ -86,6 +90,7 @@ export class Panel extends BaseElement {
    */
   loading = {};
   focused = new FocusKeeper();
+  measured = /** @type {Element} */ (this);
 
   constructor() {
     super();
@@ -94,11 +99,16 @@ export class Panel extends BaseElement {
     this.tab = "events";
     /** True while a slotted “Why?” box covers the open tab. */
     this.isCovered = false;
+    this.isNarrow = false;
     /**
      * The tabs that have loaded.
      * @type {Record<string, Tab>}
      */
     this.bodies = {};
+  }
+
+  measure() {
+    this.isNarrow = this.clientWidth < NARROW;
   }
 
   /** The tabs that this run has. */
@@ -109,7 +119,7 @@ export class Panel extends BaseElement {
   }
 
   get tabsInBar() {
-    return this.tabs.filter((tab) => !IN_MENU.includes(tab));
+    return this.tabs.filter((tab) => !IN_MENU.includes(tab) && !(this.isNarrow && tab === "diagram"));
   }
 
   /** The tab that is open. */
@@ -120,7 +130,7 @@ export class Panel extends BaseElement {
   render() {
     if (!this.view) return nothing;
     const { shown, isCovered } = this;
-    const isFromMenu = IN_MENU.includes(shown);
+    const isFromMenu = !this.tabsInBar.includes(shown);
 
     return html`
       <div class="bar">
@@ -154,7 +164,7 @@ export class Panel extends BaseElement {
    * @param {string} tab
    */
   renderBody(view, tab) {
-    if (tab === "task") return html`<slot name="task"></slot>`;
+    if (tab === "task" || tab === "diagram") return html`<slot name=${tab}></slot>`;
     if (tab === "events") return html`${renderSwitchMarks(view, this.sender)}<slot name="events"></slot>`;
     if (tab === "step") return html`<slot name="card"></slot>`;
 
@@ -165,15 +175,20 @@ export class Panel extends BaseElement {
 
   /** @param {Event} event */
   askForMenu({ currentTarget: button }) {
-    const keys = this.tabs.filter((tab) => IN_MENU.includes(tab));
+    const keys = this.tabs.filter((tab) => !this.tabsInBar.includes(tab));
     this.bubble("more", { button, tabs: keys.map((key) => ({ key, name: NAMES[key] })) });
   }
 
   /**
-   * Loads either the editor, which is by far the largest tab, or all the other tabs.
+   * Loads the editor or the diagram, which are the largest tabs, or else all the other tabs.
    * @param {string} part
    */
   async load(part) {
+    if (part === "diagram") {
+      await track(import("../diagram/diagram.js"));
+      return;
+    }
+
     if (part === "text") {
       const text = await this.view?.loadEditor?.();
       if (text) this.bodies = { ...this.bodies, text };
@@ -190,11 +205,10 @@ export class Panel extends BaseElement {
   }
 
   updated() {
-    if (this.view) colourTerms(this, this.view.frame.nodes);
     this.focused.restore();
 
-    const part = this.shown === "text" ? "text" : "others";
-    const isLoaded = SLOTTED.includes(this.shown) || this.bodies[this.shown];
+    const part = ["text", "diagram"].includes(this.shown) ? this.shown : "others";
+    const isLoaded = PRELOADED.includes(this.shown) || this.bodies[this.shown];
     if (this.view && !isLoaded) this.loading[part] ??= this.load(part);
 
     const body = this.renderRoot.querySelector(".body");

@@ -1,7 +1,7 @@
 // A server's part of the Inspect tab: its durable state, what a crash would lose, its timers and its clock.
 
 import { html, nothing } from "lit/html.js";
-import { hueOf } from "../../ui/colour.js";
+import { termsOf } from "../../engine/terms.js";
 import { counted, formatTime } from "../../ui/format.js";
 
 /** @import { FactInside, Inside, NodeFrame } from "../../engine/types" */
@@ -26,13 +26,14 @@ export function serverState({ frame, info, server, inside }, send) {
   const volatile = facts.filter((fact) => !fact.durable);
 
   const status = [node.up ? node.role : "Down", `${info.protocol.term} ${node.term}`, node.note];
+  const tone = termsOf(frame).current.has(node.term) ? "now" : "past";
   const memory = node.up
     ? factsTemplate(volatile, node.name, send)
     : html`<p class="hint">The server is down, so its memory is gone.</p>`;
   const changeHint = html`<p class="hint"><span class="new">Highlighted</span> values have just changed.</p>`;
 
   return html`
-    <p><span class="swatch h${hueOf(node.hue)}"></span>${status.filter(Boolean).join(", ")}</p>
+    <p><span class="swatch" .style=${`--hue: var(--${tone})`}></span>${status.filter(Boolean).join(", ")}</p>
     <section class="kept" aria-labelledby="kept">
       <h2 id="kept">On disk</h2>
       ${factsTemplate(durable, node.name, send)}

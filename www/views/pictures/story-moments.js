@@ -6,7 +6,6 @@ import { withNames } from "../../ui/names.js";
 import { Losses } from "../player/losses.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
 import { isRestored } from "../player/story/struck.js";
-import { sequenceOf } from "../timeline/sequence.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -61,35 +60,6 @@ export async function storyMoments(engine, approachFrames = 0) {
     steps.push({ caption: captionOf(step, frame, info), moment: momentOf(frame, before), approach });
   }
   return steps;
-}
-
-/**
- * Adds the story's sequence to an appearance that shows the message diagram.
- * @param {import("./story.js").Appearance} appearance
- * @param {{ all: (calls: Call[]) => Promise<unknown[]> }} engine
- * @param {StepMoments[]} steps
- */
-export async function withSequence(appearance, engine, steps) {
-  if (!appearance.messages) return appearance;
-
-  /** @param {StepMoments[]} some the steps of one run */
-  const sequenceFor = async (some) => {
-    const last = some.at(-1)?.moment.frame;
-    // A restored ending is another run, so the engine has to be in the right half of the story.
-    if (last?.pause && steps[0].moment.info.struck) await engine.all([["seekLine", [last.pause.line]]]);
-    return sequenceOf(
-      engine,
-      some.map(({ moment, caption }) => ({ position: moment.frame.position, caption })),
-    );
-  };
-
-  const ending = steps.filter(({ moment }) => isRestored(moment.info, moment.frame));
-  const restoredSequence = ending.length > 0 ? await sequenceFor(ending) : null;
-  return {
-    ...appearance,
-    sequence: await sequenceFor(steps.filter((step) => !ending.includes(step))),
-    restoredSequence,
-  };
 }
 
 /**

@@ -8,11 +8,9 @@ import { logNeedsOf, pictureLayout } from "../log-grid/picture-layout.js";
 import { reserveFor } from "../log-grid/reserve.js";
 import { surveyOf } from "../log-grid/survey.js";
 import { readingTime } from "../player/captions.js";
-import { isRestored } from "../player/story/struck.js";
 import { withoutRoutine } from "../stage/quiet.js";
 import { BAND_PADDING, bandShapes } from "./band.js";
 import { logShapes } from "./logs.js";
-import { sequenceShapes } from "./sequence.js";
 import { stageShapes } from "./stage.js";
 import { EDGE, placed, sheet } from "./still.js";
 import { note, paragraph, SMALL, STRONG } from "./words.js";
@@ -20,7 +18,6 @@ import { note, paragraph, SMALL, STRONG } from "./words.js";
 /** @import { Box } from "../draw/geometry.js" */
 /** @import { Preset } from "../stage/presets.js" */
 /** @import { Shape } from "../stage/scene.js" */
-/** @import { Sequence } from "../timeline/sequence.js" */
 /** @import { Colours } from "./paint.js" */
 /** @import { PictureInput } from "./still.js" */
 /** @import { StepMoments } from "./story-moments.js" */
@@ -33,9 +30,9 @@ import { note, paragraph, SMALL, STRONG } from "./words.js";
  * @property {boolean} [isBare] true to leave out the caption and the border, for a page that has its own
  * @property {boolean} [servers] false to leave out the servers
  * @property {boolean} [logs] false to leave out the logs. Unless it's set, only empty logs are left out
- * @property {boolean} [messages] true to draw `sequence` as the message diagram, in place of the servers
- * @property {Sequence | null} [sequence]
- * @property {Sequence | null} [restoredSequence] that of the story's restored ending, if it has one
+ * @property {boolean} [messages] true for the message diagram in place of the servers
+ * @property {(moment: PictureInput, box: Box) => Shape[] | null} [diagram] draws it. It's passed in, so that a
+ *   figure without one doesn't load its code
  */
 
 /**
@@ -233,16 +230,14 @@ function cardShapes(steps, n, card, isNumbered = true) {
  * @returns {Shape[]}
  */
 function pictureShapes({ moment, caption }, n, { stage, logs, pitch, survey, reserve, appearance }) {
-  const { preset, messages } = appearance;
-  const sequence = isRestored(moment.info, moment.frame) ? appearance.restoredSequence : appearance.sequence;
+  const { preset, messages, diagram } = appearance;
   const shapes = [];
 
   if (stage) {
     const quiet = { ...moment, frame: withoutRoutine(moment.frame, caption), preset, isQuiet: true };
     const drawn =
-      messages && sequence
-        ? sequenceShapes(moment, sequence, stage.w, stage.h)
-        : stageShapes(quiet, stage.w, stage.h, logs !== null || !preset?.logs).shapes;
+      (messages && diagram?.(moment, stage)) ||
+      stageShapes(quiet, stage.w, stage.h, logs !== null || !preset?.logs).shapes;
     shapes.push(placed("stage", stage.x, stage.y, drawn));
   }
 

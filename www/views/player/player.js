@@ -11,7 +11,6 @@ import { stepsOf } from "./story/story.js";
 import { Clock } from "./time/clock.js";
 import { Pacing } from "./time/pacing.js";
 import { linesAfter, markOf, StoryPace } from "./time/story-pace.js";
-import { Viewport } from "./viewport.js";
 
 /** @import { Engine } from "../../engine/engine.js" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -70,7 +69,6 @@ export class Player {
     this.engine = engine;
     this.onchange = onchange;
 
-    this.views = newViews();
     this.speed = 1;
 
     /** @type {Frame | null} */
@@ -82,12 +80,6 @@ export class Player {
      * @type {TimelineWindow | null}
      */
     this.window = null;
-    /**
-     * The part of it that the message diagram shows, and that diagram's width in pixels, or 0 if there is none.
-     * @type {TimelineWindow | null}
-     */
-    this.diagram = null;
-    this.diagramPixels = 0;
     /** @type {Scale} */
     this.scale = "time";
 
@@ -124,7 +116,6 @@ export class Player {
   reset() {
     this.frame = null;
     this.window = null;
-    this.diagram = null;
     this.recording = null;
     this.visited = { time: 0, steps: 0 };
     this.#storyPausedAt = -1;
@@ -133,7 +124,6 @@ export class Player {
     this.isWhatIf = false;
 
     this.#storyPace = new StoryPace();
-    this.views = newViews();
     this.losses.forget();
     this.#pacing.forget();
   }
@@ -176,7 +166,6 @@ export class Player {
   showRecording(recording, end, labels) {
     this.recording = recording;
     this.visited = end;
-    this.views = { time: Viewport.fitting(end.time, 20_000), steps: Viewport.fitting(end.steps, 10) };
     if (this.info) Object.assign(this.info, { labels, isRecording: true });
   }
 
@@ -203,13 +192,6 @@ export class Player {
     this.deadline = at;
   }
 
-  /** @param {number} pixels 0 once the message diagram has been closed */
-  async setDiagramWidth(pixels) {
-    if (pixels === this.diagramPixels) return;
-    this.diagramPixels = pixels;
-    if (pixels > 0) await this.refresh();
-  }
-
   /** Strikes out the entries that were lost before the moment at which a link opens. */
   async #restoreLosses() {
     const { frame, info } = this;
@@ -226,10 +208,6 @@ export class Player {
   /** The cursor on the current scale. */
   get cursor() {
     return this.scale === "time" ? this.at : (this.frame?.position ?? 0);
-  }
-
-  get view() {
-    return this.views[this.scale];
   }
 
   /** True while simulated time is advancing on screen. */
@@ -385,7 +363,6 @@ export class Player {
   /** @param {Scale} scale */
   setScale(scale) {
     this.scale = scale;
-    this.view.follow(this.cursor);
     return this.refresh();
   }
 
@@ -641,23 +618,7 @@ export class Player {
     return this.seek(0);
   }
 
-  /** @param {number} factor values above 1 show more of the run in the message diagram */
-  zoom(factor) {
-    this.view.zoom(factor, this.cursor);
-    return this.refresh();
-  }
-
-  /**
-   * Scrolls the message diagram, and keeps the cursor within it.
-   * @param {number} share a fraction of its width
-   */
-  pan(share) {
-    const { view, cursor } = this;
-    view.pan(share);
-    return this.scrub(Math.max(view.from, Math.min(cursor, view.to)));
-  }
-
-  /** Redraws after a change of scale, zoom or width. */
+  /** Fetches everything but the frame again, and redraws. */
   async refresh() {
     if (!this.frame) return;
     const view = this.#viewCalls();
@@ -674,22 +635,15 @@ export class Player {
   }
 
   /**
-   * Returns the calls for the run's history: all of it, the diagram's part, and what the selected server or client
-   * has received.
+   * Returns the calls for the run's history, and for what the selected server or client has received.
    * @param {number} [seen] how far the run will have been shown, on the current scale
    * @returns {Call[]}
    */
   #historyCalls(seen = this.visited[this.scale] - this.#hiddenMicros) {
-    const { view, scale, diagramPixels, seenAs } = this;
-    /** @type {(from: number, to: number, pixels: number) => Call} */
-    const window = (from, to, pixels) => ["window", [from, Math.ceil(Math.max(from, to)), pixels, scale]];
-
-    const calls = [window(0, seen, TRACK_PIXELS)];
-    if (this.info?.comparison) return calls;
-
-    const from = Math.max(0, Math.floor(view.from - view.span * 0.05));
-    if (diagramPixels > 0) calls.push(window(from, Math.min(view.to, seen), diagramPixels));
-    if (seenAs) calls.push(["heard", [seenAs]]);
+    const { scale, seenAs, info } = this;
+    /** @type {Call[]} */
+    const calls = [["window", [0, Math.ceil(Math.max(0, seen)), TRACK_PIXELS, scale]]];
+    if (seenAs && !info?.comparison) calls.push(["heard", [seenAs]]);
     return calls;
   }
 
@@ -706,23 +660,17 @@ export class Player {
     const isCurrent = JSON.stringify(wanted) === JSON.stringify(calls);
     const results = isCurrent ? answers : await this.engine.all(wanted);
 
-    this.#setHistory(wanted, results);
+    this.#setHistory(results.slice(0, length));
     companion?.take(wanted.slice(length), results.slice(length));
     this.changed();
   }
 
   /**
    * Stores the results of `historyCalls`.
-   * @param {Call[]} calls
-   * @param {unknown[]} results
+   * @param {any[]} results
    */
-  #setHistory(calls, results) {
-    /** @type {(method: string) => any[]} */
-    const resultsOf = (method) => results.filter((_, n) => calls[n][0] === method);
-    const windows = resultsOf("window").map((one) => (this.#hiddenMicros ? this.#withoutNext(one) : one));
-    const [heard] = resultsOf("heard");
-
-    [this.window, this.diagram = null] = windows;
+  #setHistory([window, heard]) {
+    this.window = this.#hiddenMicros ? this.#withoutNext(window) : window;
     this.pointOfView = pointOfView(heard ? this.seenAs : "", heard ?? []);
   }
 
@@ -750,8 +698,6 @@ export class Player {
     this.visited.time = Math.max(this.visited.time, frame.at);
     this.visited.steps = Math.max(this.visited.steps, frame.position);
     if (frame.at === this.visited.time) this.#storyPausedAt = frame.pause ? frame.at : -1;
-
-    this.view.follow(this.cursor);
   }
 
   /** How many microseconds at the end of the visited time must stay hidden. */
@@ -800,7 +746,6 @@ export class Player {
     const goal = this.#goalIn(ms);
     if (this.#advanceClock(goal)) return;
 
-    this.view.follow(goal);
     const before = this.frame;
     const history = this.#historyCalls(Math.max(this.visited.time, goal));
     const [reached, frame, ...answers] = await this.engine.all([["run", [goal]], ["frame"], ...history]);
@@ -808,7 +753,7 @@ export class Player {
     if (this.frame !== before) return; // the user navigated elsewhere in the meantime
 
     this.#setFrame(shown);
-    this.#setHistory(history, answers);
+    this.#setHistory(answers);
 
     this.#stopIfArrived(shown, before, Number(reached) === goal);
     if (shown.pause) await this.refresh();
@@ -888,8 +833,4 @@ export class Player {
     ]);
     this.#pacing.learn(from, to, /** @type {TimelineWindow} */ (window).beats);
   }
-}
-
-function newViews() {
-  return { time: new Viewport(1_500_000, 20_000, 600_000_000), steps: new Viewport(30, 10, 100_000) };
 }

@@ -179,27 +179,3 @@ test("leaving a branch of a run without a story offers no story to return to", a
   expect((await player(Free)).frame?.storyWaits).toBe(false);
   expect((await player(Narrated)).frame?.storyWaits).toBe(true);
 });
-
-test("the cursor stays visible after a scale change while paused", async () => {
-  const one = await player();
-  one.views.steps.span = 3;
-  await one.seekTime(300_000);
-  await one.setScale("steps");
-  expect(one.cursor).toBeGreaterThan(3);
-  expect(one.view.from).toBeLessThanOrEqual(one.cursor);
-  expect(one.view.to).toBeGreaterThanOrEqual(one.cursor);
-});
-
-test("the message diagram's range doesn't shorten the run's history", async () => {
-  const one = await player();
-  await one.seekTime(1_900_000);
-  await one.setDiagramWidth(400);
-
-  expect(await rangesOf(one)).toEqual([
-    [0, 1_900_000],
-    [430_000, 1_900_000],
-  ]);
-  expect(one.diagram).not.toBeNull();
-  await one.setDiagramWidth(0);
-  expect(await rangesOf(one)).toEqual([[0, 1_900_000]]);
-});

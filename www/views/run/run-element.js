@@ -149,6 +149,7 @@ export class RunElement extends BaseElement {
       lift: () => player.release("press"),
       action: (line) => this.act(["act", [line]]),
       "cut-links": (links) => this.cut(links),
+      seek: (position) => this.reportErrors(player.seek(position)),
       scrub: (to) => this.reportErrors(player.scrub(to)),
     };
 
@@ -446,12 +447,6 @@ export class RunElement extends BaseElement {
   /** Renders the “Why?” box if it is open. */
   renderWhy() {
     return this.why?.why ? this.why : nothing;
-  }
-
-  /** Renders the message diagram. Whoever offers it must load its element first. */
-  renderDiagram() {
-    const { player, renderKey, why } = this;
-    return html`<playground-rows .player=${player} .renderKey=${renderKey} .why=${why?.step ?? null}></playground-rows>`;
   }
 
   /** Redraws the element even though the run hasn't changed. */

@@ -6,9 +6,6 @@
 /** Matches the author's words for the messages that a quiet step would otherwise hide. */
 const HEARTBEAT = /heartbeat|\bping/i;
 
-/** @param {string} caption */
-export const isAboutHeartbeats = (caption) => HEARTBEAT.test(caption);
-
 /**
  * Returns a frame without its heartbeats and Retry buttons, unless its step is about heartbeats.
  * @param {Frame} frame
@@ -18,7 +15,7 @@ export const isAboutHeartbeats = (caption) => HEARTBEAT.test(caption);
 export function withoutRoutine(frame, caption) {
   const isLookedAt = (/** @type {number} */ id) =>
     frame.looks.some((look) => look.kind === "message" && look.id === id);
-  const messages = isAboutHeartbeats(caption)
+  const messages = HEARTBEAT.test(caption)
     ? frame.messages
     : frame.messages.filter(({ id, routine }) => !routine || isLookedAt(id));
   return { ...frame, messages, clients: frame.clients.map((client) => ({ ...client, retry: undefined })) };

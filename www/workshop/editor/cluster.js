@@ -6,7 +6,6 @@ import { css, define, html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { checkboxItem } from "../../ui/menu-item.js";
-import { track } from "../../ui/pending.js";
 import { base, controls } from "../../ui/styles.js";
 import { goOn, toFirstStep, toStep } from "../../views/player/controls.js";
 import { stepsOf } from "../../views/player/story/story.js";
@@ -86,7 +85,6 @@ export class ProgramCluster extends RunElement {
     fresh: (servers) => freshProgramCluster(this.program?.stage ?? "retries", servers),
     isWanted: () => this.program !== null,
     renderStory: () => null, // a lesson is told in the Task tab
-    loadDiagram: () => track(import("../../views/timeline/timeline.js")),
     renderTask: () => this.renderTask(),
     flags: () => (this.isFailure && this.flags) || undefined,
     options: () => this.messageItems(),

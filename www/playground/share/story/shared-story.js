@@ -5,9 +5,11 @@ import { Engine } from "../../../engine/engine.js";
 import { shareHost } from "../../../engine/shared-host.js";
 import { track } from "../../../ui/pending.js";
 import { pixelsOf } from "../../../views/draw/png.js";
+import { wholeDiagram, withDiagram } from "../../../views/pictures/diagram.js";
 import { pictureFile } from "../../../views/pictures/markup.js";
 import { stepPicture, stripOf } from "../../../views/pictures/story.js";
-import { storyMoments, withSequence } from "../../../views/pictures/story-moments.js";
+import { storyMoments } from "../../../views/pictures/story-moments.js";
+import { isRestored } from "../../../views/player/story/struck.js";
 import { transcript } from "../transcript/transcript.js";
 import { keepingRun, withNamesLine } from "./script.js";
 
@@ -110,8 +112,21 @@ export class SharedStory {
   picture(step, appearance) {
     return this.withStory(async () => {
       const steps = await storyMoments(this.engine);
-      const complete = await withSequence(this.withPreset(appearance), this.engine, steps);
+      const complete = await withDiagram(this.withPreset(appearance), this.engine, steps);
       return pictureFile(step === "all" ? stripOf(steps, complete) : stepPicture(steps, step, complete));
+    });
+  }
+
+  /**
+   * Returns the message diagram up to the last step. A restored ending is another run, so it's left out.
+   * @param {Appearance} appearance
+   */
+  diagram(appearance) {
+    return this.withStory(async () => {
+      const steps = await storyMoments(this.engine);
+      const { moment } = steps.findLast(({ moment }) => !isRestored(moment.info, moment.frame)) ?? steps[0];
+      if (moment.info.struck) await this.engine.do("seekLine", moment.frame.line);
+      return wholeDiagram(this.engine, moment, appearance);
     });
   }
 

@@ -5,20 +5,29 @@
 /** @import { Player } from "../player.js" */
 
 /**
- * Returns the frames at some story lines, and puts the cursor back. Unless the story is at a pause, only call this
- * while a run is opening.
+ * Returns the frames at some story lines, by way of `visit`.
  * @param {Player} player
  * @param {number[]} lines
  */
 export async function previewLines(player, lines) {
+  if (!player.frame || lines.length === 0) return [];
+
+  const calls = lines.flatMap((line) => /** @type {Call[]} */ ([["seekLine", [line]], ["frame"]]));
+  const results = await visit(player, calls);
+  return lines.map((_, n) => /** @type {Frame} */ (results[2 * n + 1]));
+}
+
+/**
+ * Makes calls that move through a story, and puts the cursor back. Unless the story is at a pause, only call this
+ * while a run is opening.
+ * @param {Player} player
+ * @param {Call[]} calls
+ */
+export async function visit(player, calls) {
   const { frame, engine } = player;
-  if (!frame || lines.length === 0) return [];
+  const results = await engine.all(frame?.pause ? [...calls, ["seekLine", [frame.pause.line]]] : calls);
 
-  const visits = lines.flatMap((line) => /** @type {Call[]} */ ([["seekLine", [line]], ["frame"]]));
-  if (frame.pause) visits.push(["seekLine", [frame.pause.line]]);
-  const results = await engine.all(visits);
-
-  if (!frame.pause) {
+  if (frame && !frame.pause) {
     const visited = { ...player.visited };
     await player.seekMoment(frame);
     // Seeking to a time stops at its first pause, which a link may already have passed.
@@ -26,5 +35,5 @@ export async function previewLines(player, lines) {
     // The way back may overshoot, and the message diagram would then give the story away.
     await player.restoreVisited(visited);
   }
-  return lines.map((_, n) => /** @type {Frame} */ (results[2 * n + 1]));
+  return results.slice(0, calls.length);
 }

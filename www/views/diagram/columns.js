@@ -1,0 +1,92 @@
+// The horizontal layout of a sequence diagram: where its columns are, and where a label fits between them.
+
+import { withNames } from "../../ui/names.js";
+import { textWidth } from "../draw/labels.js";
+import { entryWidth } from "../stage/entry-shape.js";
+import { isClient } from "./labels.js";
+
+/** @import { Info } from "../../engine/types" */
+/** @import { Columns, History, Label, LabelBox } from "./types" */
+
+/** The font sizes of a label's name and of the rest, and the space before a chip. In pixels. */
+export const SIZE = 13;
+export const SMALL = 12;
+export const CHIP_GAP = 4;
+/** Every label has room to turn bold. */
+const BOLD = 1.05;
+/** The widest gap between two servers, the least margin beside a column, and that beside a label. In pixels. */
+const MAX_GAP = 230;
+const COLUMN_MARGIN = 22;
+const LABEL_MARGIN = 10;
+/** A client's messages have shorter labels, so its gap is this much of a server's. */
+const CLIENT_SHARE = 0.75;
+/** With less width than this for each column, none can be spared for margins or for the servers. In pixels. */
+const CRAMPED = 50;
+
+/**
+ * Servers keep their order. A client is on the side of the first server that it asks.
+ * @param {History} history
+ * @param {number} width
+ * @returns {Columns}
+ */
+export function columnsOf({ events, clients }, width) {
+  const servers = events[0].servers.map(({ name }) => name);
+  /** @param {boolean} isLeft */
+  const side = (isLeft) =>
+    clients.filter(([, server]) => isLeft === server <= (servers.length + 1) / 2).map(([name]) => name);
+  const places = [...side(true), ...servers, ...side(false)];
+
+  const isCramped = width / places.length < CRAMPED;
+  const offsets = [0];
+  for (const [n, place] of places.slice(1).entries())
+    offsets.push(offsets[n] + (!isCramped && (isClient(place) || isClient(places[n])) ? CLIENT_SHARE : 1));
+  const total = Math.max(...offsets);
+
+  const margin = width / Math.max(10, 2 * places.length);
+  const [left, right] = [true, false].map((isLeft) => (side(isLeft).length > 0 ? COLUMN_MARGIN : margin));
+  const gap = Math.min(MAX_GAP, (width - left - right) / (total || 1));
+  const start = (width - gap * total + left - right) / 2;
+  const x = Object.fromEntries(places.map((place, n) => [place, Math.round(start + offsets[n] * gap)]));
+  return { width, gap, x };
+}
+
+/**
+ * Shortens a label in the middle, because names and commands mostly differ at their ends.
+ * @param {string} text
+ * @param {number} room in pixels
+ */
+export function shortened(text, room) {
+  if (textWidth(text, SIZE) <= room || text.length <= 3) return text;
+
+  const letters = [...text];
+  for (let kept = Math.min(letters.length - 1, Math.floor(room / 4)); kept > 1; kept -= 1) {
+    const short = [...letters.slice(0, kept / 2), "…", ...letters.slice(-Math.ceil(kept / 2))].join("");
+    if (textWidth(short, SIZE) <= room) return short;
+  }
+  return `…${letters.at(-1)}`;
+}
+
+/**
+ * Fits a label into the diagram's width.
+ * @param {Label} label
+ * @param {Info} info
+ * @param {Columns} columns
+ * @param {(width: number) => number} leftOf returns the preferred left edge for a label of that width
+ * @returns {LabelBox}
+ */
+export function boxOf(label, info, columns, leftOf) {
+  const room = columns.width - 2 * LABEL_MARGIN;
+  const chips = (label.chips ?? []).map((chip, _, { length }) => ({
+    ...chip,
+    text: shortened(withNames(chip.text, info), (0.4 * room) / length),
+  }));
+  const chipsWidth = chips.reduce((sum, chip) => sum + CHIP_GAP + entryWidth(chip, SMALL), 0);
+
+  const aside = shortened(label.aside ?? "", (room - chipsWidth) / 2);
+  const asideWidth = aside ? textWidth(` ${aside}`, SMALL) : 0;
+  const text = shortened(withNames(label.text, info), (room - chipsWidth - asideWidth) / BOLD);
+
+  const width = textWidth(text, SIZE) * BOLD + asideWidth + chipsWidth;
+  const left = LABEL_MARGIN + Math.max(0, Math.min(room - width, leftOf(width) - LABEL_MARGIN));
+  return { text, aside, chips, left, width, textWidth: width - chipsWidth };
+}

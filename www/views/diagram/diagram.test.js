@@ -1,0 +1,111 @@
+import { expect, test } from "vitest";
+import { Run, scenarios } from "../../../tests/unit/engines.js";
+import { DirectEngine } from "../../engine/direct.js";
+import { pictureOf, readPicture } from "../../package/cli/picture.js";
+import { withDiagram } from "../pictures/diagram.js";
+import { storyMoments } from "../pictures/story-moments.js";
+import { rowText } from "./labels.js";
+import { layoutOf } from "./layout.js";
+
+const ELECTION = "fire n1 election\nrun 150ms";
+
+/** Plays a script with three Raft servers for some milliseconds. */
+function played(script, ms) {
+  const run = Run.fromText(`consensus 1\nprotocol raft\nservers 3\nnetwork latency 10ms..10ms\n${script}\n`);
+  run.run(ms * 1000);
+  return run;
+}
+
+const historyOf = (run, limit = 400, token = "") => run.diagramEvents(run.frame().position, limit, token);
+
+function rowsOf(run, { limit, focus } = {}) {
+  const info = run.info();
+  const { rows } = layoutOf(historyOf(run, limit), info, 640, focus);
+  return rows.filter(({ note, arrows }) => note || arrows.length > 0).map((row) => rowText(row, info));
+}
+
+test("a broadcast and its replies share rows, under the scenario's names, and heartbeats fold", () => {
+  expect(
+    rowsOf(played(`names A B C\n${ELECTION}\ncrash n3\nsubmit c1 -> n1 set x=1`, 900)),
+  ).toMatchInlineSnapshot(`
+    [
+      "A: candidate, term 1",
+      "A to B, C: RequestVote term 1",
+      "B to A: vote",
+      "A: leader, term 1",
+      "C to A: vote",
+      "A to B, C: AppendEntries no-op",
+      "B, C to A: stored 1",
+      "C: crashes",
+      "c1 to A: x=1",
+      "A to B, C (lost): AppendEntries x=1",
+      "B to A: stored 2",
+      "A: commits x=1",
+      "A to c1: stored",
+      "7 heartbeats",
+    ]
+  `);
+});
+
+test("a stale leader steps down and discards its entry", () => {
+  const script = `auto-retry off\n${ELECTION}\npartition n1 | n2 n3\nsubmit c1 -> n1 set x=1\nrun 2s\nheal`;
+  const notes = [
+    "partition: n1 | n2 n3",
+    "c1: gives up",
+    "the network heals",
+    "n1: steps down",
+    "n1: discards x=1",
+  ];
+  expect(rowsOf(played(script, 2_600)).filter((row) => notes.includes(row))).toEqual(notes);
+});
+
+test("a message that the network duplicates is marked as a copy", () => {
+  const rows = rowsOf(played("fire n1 election\nduplicate RequestVote n1->n2", 1));
+  expect(rows.at(-1)).toBe("n1 to n2 (in flight): RequestVote term 1 (copy)");
+});
+
+test("stepping onto a heartbeat unfolds its round", () => {
+  const run = played(ELECTION, 900);
+  expect(rowsOf(run, { focus: run.frame().position }).slice(-2)).toEqual([
+    "n1 to n2, n3: heartbeat term 1",
+    "n2, n3 to n1: ok",
+  ]);
+});
+
+test("a long run starts with a row for its earlier events", () => {
+  expect(rowsOf(played(ELECTION, 9_000), { limit: 4 })).toContain("earlier events");
+});
+
+test("the engine continues from an earlier result, unless the run has since branched before it", () => {
+  const run = played(ELECTION, 200);
+  const first = historyOf(run);
+  run.act("cut n1->n2");
+  const second = historyOf(run, 400, first.token);
+  run.run(400_000);
+  const third = historyOf(run, 400, second.token);
+  expect([first, second, third].flatMap(({ events }) => events)).toEqual(historyOf(run).events);
+
+  run.seek(first.events.at(-1).position);
+  run.act("cut n1->n3");
+  expect(historyOf(run, 400, second.token).isContinuation).toBe(false);
+});
+
+test("each half of a story with a restored ending has its own diagram", async () => {
+  const { text } = scenarios("www/content/rules/raft").find(({ path }) => path.includes("keep-what-matches"));
+  const engine = new DirectEngine(Run, Run.fromText(text));
+  const steps = await storyMoments(engine);
+  const { diagram } = await withDiagram({ messages: true }, engine, steps);
+
+  const discards = steps.map(({ moment }) =>
+    JSON.stringify(diagram(moment, { w: 640, h: 4_000 })).includes("discards"),
+  );
+  expect(discards).toContain(true);
+  expect(discards.at(-1)).toBe(false);
+});
+
+test("the picture command saves the whole diagram, with its rows as text", async () => {
+  const { where, appearance } = readPicture(["run", "--diagram", "--at", "100ms"]);
+  const svg = await pictureOf(Run, played(ELECTION, 0), where, appearance);
+  expect(svg).toContain("<desc>n1: candidate, term 1\nn1 to n2, n3: RequestVote term 1\n");
+  expect(svg).not.toMatch(/var\(|undefined|NaN/);
+});

@@ -1,0 +1,163 @@
+// Decides what a sequence diagram shows of a run's events: which notes, which messages, and which replies are alike.
+
+import { isActive, networkNote, serverNotes } from "./labels.js";
+
+/** @import { DiagramEvent, Info, MessageFrame } from "../../engine/types" */
+/** @import { Arrow, Happening } from "./types" */
+
+/**
+ * @param {DiagramEvent[]} events
+ * @param {Info} info
+ * @param {number} [focus] the position of an event whose messages are shown even if they are heartbeats
+ */
+export function happeningsOf(events, info, focus) {
+  const happenings = withNotes(events, info);
+  addArrows(happenings);
+  hideRoutine(happenings, focus);
+  formBatches(happenings);
+  return happenings;
+}
+
+/**
+ * Whether two messages would have the same label.
+ * @param {MessageFrame} a
+ * @param {MessageFrame} b
+ */
+export function isAlike(a, b) {
+  const isSameText = a.kind === b.kind && a.label === b.label && a.term === b.term && a.verdict === b.verdict;
+  /** @type {(entry: MessageFrame["entries"][number], n: number) => boolean} */
+  const isInBoth = ({ chip, term }, n) => chip === b.entries[n].chip && term === b.entries[n].term;
+  return isSameText && a.entries.length === b.entries.length && a.entries.every(isInBoth);
+}
+
+/**
+ * @param {DiagramEvent[]} events
+ * @param {Info} info
+ * @returns {Happening[]}
+ */
+function withNotes(events, info) {
+  const servers = new Map();
+  /** @type {DiagramEvent["network"]} */
+  let network = null;
+
+  return events.map((event) => {
+    const notes = event.network && network ? [networkNote(network, event.network)] : [];
+    network = event.network ?? network;
+
+    const changes = [];
+    for (const server of event.servers) {
+      const old = servers.get(server.name);
+      servers.set(server.name, server);
+      if (old) notes.push(...serverNotes(old, server, info));
+
+      const isSame = server.state === old?.state && server.kind === old.kind;
+      if (!isSame || (isActive(server) && server.term !== old.term)) changes.push(server);
+    }
+
+    if (event.givesUp && event.place) notes.push({ place: event.place, text: "gives up", style: "plain" });
+    return { event, notes, changes, sent: [], ended: [] };
+  });
+}
+
+/**
+ * Follows each message from its sending to its end.
+ * @param {Happening[]} happenings
+ */
+function addArrows(happenings) {
+  /** @type {Map<number, Arrow>} */
+  const arrows = new Map();
+  /** @type {Map<string, Arrow>} the last message to end on each link */
+  const latest = new Map();
+  /** @type {Record<string, number>} */
+  const terms = {};
+
+  for (const { event, sent, ended } of happenings) {
+    for (const id of [...event.delivered, ...event.lost]) {
+      const arrow = arrows.get(id);
+      if (!arrow) continue;
+
+      const { from, to, term, routine } = arrow.message;
+      arrow.end = event.position;
+      arrow.isLost = event.lost.includes(id);
+      arrow.isStale = !arrow.isLost && terms[to] > Number(term);
+      arrow.isShown ||= !arrow.isLost && !routine;
+      latest.set(from + to, arrow);
+      ended.push(arrow);
+    }
+    for (const { name, term } of event.servers) terms[name] = Number(term);
+
+    for (const message of event.sent) {
+      // A retry stays hidden until it gets through, or it would appear and vanish with every heartbeat.
+      const previous = event.isTimeout ? latest.get(message.from + message.to) : undefined;
+      const isRetry = previous?.isLost && isAlike(previous.message, message);
+      const arrow = {
+        message,
+        start: event.position,
+        end: Number.POSITIVE_INFINITY,
+        isCopy: event.action?.startsWith("duplicate") === true,
+        isShown: !message.routine && !isRetry,
+        round: (message.reply && ended[0]?.round) || event.position,
+      };
+      arrows.set(message.id, arrow);
+      sent.push(arrow);
+    }
+  }
+}
+
+/**
+ * Removes heartbeats and retries, unless they cause something that is drawn or a step is about them.
+ * @param {Happening[]} happenings
+ * @param {number} [focus]
+ */
+function hideRoutine(happenings, focus) {
+  const looked = new Set(happenings.flatMap(({ event }) => event.step ?? []));
+  const focused = happenings.findLast(({ event }) => event.position === focus);
+  const rounds = focused ? [...focused.sent, ...focused.ended].map(({ round }) => round) : [];
+  /** @param {Arrow} arrow */
+  const isWanted = ({ isShown, message, round }) =>
+    isShown || looked.has(message.id) || rounds.includes(round);
+
+  for (const happening of happenings.toReversed()) {
+    const { event, notes, changes, sent, ended } = happening;
+    const isNotable = notes.length > 0 || (event.isTimeout && event.step !== null);
+    // Half of a broadcast would look like a message to one server.
+    const sends = sent.some(isWanted) || (sent.length > 0 && isNotable);
+    if (!sends) happening.sent = [];
+    for (const arrow of happening.sent) arrow.isShown = true;
+
+    for (const arrow of ended) {
+      arrow.hasEffect = !arrow.isLost && (sends || notes.length + changes.length > 0);
+      arrow.isShown ||= arrow.hasEffect || (!arrow.isLost && event.step !== null);
+    }
+  }
+
+  for (const happening of happenings) happening.ended = happening.ended.filter(({ isShown }) => isShown);
+}
+
+/**
+ * Groups the identical replies that end back to back while their receiver does nothing, and those still in flight.
+ * @param {Happening[]} happenings
+ */
+function formBatches(happenings) {
+  /** @type {Map<string, Arrow[]>} */
+  const open = new Map();
+  /** @type {(arrow: Arrow, key: string) => void} */
+  const join = (arrow, key) => {
+    const batch = open.get(key);
+    const fits = batch && !arrow.isCopy && !batch[0].isCopy && isAlike(batch[0].message, arrow.message);
+    arrow.batch = fits ? batch : [];
+    arrow.batch.push(arrow);
+    open.set(key, arrow.batch);
+  };
+
+  for (const { notes, sent, ended } of happenings) {
+    for (const arrow of ended) join(arrow, arrow.isLost ? `lost ${arrow.message.to}` : arrow.message.to);
+    if (notes.length > 0) open.clear();
+
+    for (const arrow of sent) {
+      const { from, to, label } = arrow.message;
+      open.delete(from);
+      if (!Number.isFinite(arrow.end)) join(arrow, `${label} on its way to ${to}`);
+    }
+  }
+}

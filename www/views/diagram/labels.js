@@ -1,0 +1,159 @@
+// Words a sequence diagram: the labels of its messages, its notes, and its rows as text.
+
+import { decidesOneValue } from "../../engine/terms.js";
+import { stateOfEntry } from "../draw/entry.js";
+
+/** @import { DiagramEvent, DiagramServer, Info } from "../../engine/types" */
+/** @import { Arrow, Label, Note, Row } from "./types" */
+
+/** @typedef {NonNullable<DiagramEvent["network"]>} Network */
+
+const MAX_CHIPS = 2;
+/** A band names this many links at most. */
+const MAX_LINKS = 3;
+
+/** @param {string} place */
+export const isClient = (place) => place.startsWith("c");
+
+/**
+ * Returns the name by which the scenario or the recording knows a server or client.
+ * @param {string} place
+ * @param {Info} info
+ */
+export const nameOf = (place, { labels }) =>
+  (!isClient(place) && labels?.[Number(place.slice(1)) - 1]) || place;
+
+/**
+ * Returns the label of messages that share a row.
+ * @param {Arrow[]} arrows
+ * @param {Info} info
+ * @returns {Label}
+ */
+export function labelOf(arrows, { protocol }) {
+  const [{ message, isCopy }] = arrows;
+  const { kind, label, detail, family, entries, term, hue, reply } = message;
+  const copy = isCopy ? "(copy)" : "";
+
+  // A new leader's no-op only gets a chip if it travels alone.
+  const commands = entries.filter((entry) => entry.kind !== "noop");
+  const chips = (commands.length > 0 ? commands : entries).slice(-MAX_CHIPS).map((entry) => ({
+    text: family === "support" ? `${entry.term}: ${entry.chip}` : entry.chip,
+    state: stateOfEntry(entry),
+    term: entry.term,
+  }));
+  if (family === "client")
+    return entries[0]?.kind === "set"
+      ? { text: "", aside: copy, chips }
+      : { text: detail || label, aside: copy };
+
+  const more = entries.length > chips.length ? "…" : "";
+  const isNamed = label.includes(kind);
+  if (protocol.slots && hue > 0)
+    return { text: `${isNamed ? kind : label} ${term}`, aside: spaced(copy, more), chips };
+
+  const hasTerm = hue > 0 && ((!reply && chips.length === 0) || arrows.some(({ isStale }) => isStale));
+  return {
+    text: isNamed ? spaced(kind, chips.length > 0 ? "" : detail) : label,
+    aside: spaced(hasTerm ? `${protocol.term} ${term}` : "", copy, more),
+    chips,
+  };
+}
+
+/** @param {(string | undefined)[]} parts */
+export const spaced = (...parts) => parts.filter(Boolean).join(" ");
+
+/** @param {DiagramServer} server */
+export const isActive = ({ kind }) => kind === "leading" || kind === "seeking";
+
+/**
+ * Returns the notes about a change in a server.
+ * @param {DiagramServer} old
+ * @param {DiagramServer} server
+ * @param {Info} info
+ */
+export function serverNotes(old, server, info) {
+  const { protocol, isRecording } = info;
+  const { name: place, state, kind, role, term, committed, discarded } = server;
+  /** @type {Note[]} */
+  const notes = [];
+  /** @type {(text: string, style: Note["style"], more?: Partial<Label>) => void} */
+  const add = (text, style, more) => notes.push({ place, server, text, style, ...more });
+
+  if (state !== old.state) {
+    // A real server may still send messages while it shuts down.
+    if (state === "down") add(isRecording ? "going down" : "crashes", "fault");
+    else if (state === "paused") add("pauses", "plain");
+    else if (state === "up" && old.state !== "unknown")
+      add(old.state === "down" ? "restarts" : "resumes", "plain");
+  }
+
+  if (state === "up" && !decidesOneValue(info) && (kind !== old.kind || (term && term !== old.term))) {
+    if (kind === "leading" || kind === "seeking")
+      add(role.toLowerCase() + (term ? `, ${protocol.term} ${term}` : ""), kind);
+    else if (old.kind === "leading") add("steps down", "plain");
+  }
+
+  if (discarded.length > 0) add("discards", "bare", chipsOf(discarded, "discarded"));
+  // In Paxos, a value is chosen before anyone knows, so the note only says who learns it.
+  if (committed.length > 0)
+    add(protocol.slots ? "learns" : "commits", "bare", chipsOf(committed, "committed"));
+  return notes;
+}
+
+/**
+ * @param {string[]} commands
+ * @param {import("../draw/entry.js").EntryState} state
+ */
+function chipsOf(commands, state) {
+  const chips = commands.slice(-MAX_CHIPS).map((text) => ({ text, state }));
+  return { chips, aside: commands.length > chips.length ? "…" : "" };
+}
+
+/**
+ * Returns the band for a change in the network.
+ * @param {Network} before
+ * @param {Network} after
+ * @returns {Note}
+ */
+export function networkNote([oldCuts, oldGroups], [cuts, groups]) {
+  if (cuts.length === 0) return { text: "the network heals", style: "plain" };
+  if (groups.length > 0 && groups.join("|") !== oldGroups.join("|"))
+    return { text: `partition: ${groups.map((group) => group.join(" ")).join(" | ")}`, style: "fault" };
+
+  const [cut, restored] = [linksOnlyIn(cuts, oldCuts), linksOnlyIn(oldCuts, cuts)];
+  const text = [cut && `cut ${cut}`, restored && `restore ${restored}`].filter(Boolean).join(", ");
+  return { text, style: cut ? "fault" : "plain" };
+}
+
+/**
+ * Names or counts the links that are in one list but not in the other.
+ * @param {Network[0]} cuts
+ * @param {Network[0]} others
+ */
+function linksOnlyIn(cuts, others) {
+  /** @type {(list: Network[0], from: string, to: string) => boolean} */
+  const has = (list, from, to) => list.some((cut) => cut.from === from && cut.to === to);
+  const own = cuts.filter(({ from, to }) => !has(others, from, to));
+  const links = own.flatMap(({ from, to }) => {
+    if (!has(own, to, from)) return `${from}→${to}`;
+    return from < to ? `${from}↔${to}` : [];
+  });
+  return links.length > MAX_LINKS ? `${links.length} links` : links.join(" ");
+}
+
+/**
+ * Returns a row as text, such as `n1 to n2, n3 (lost): heartbeat term 1`.
+ * @param {Row} row
+ * @param {Info} info
+ */
+export function rowText({ arrows, note, box }, info) {
+  const label = spaced(box?.text, box?.aside, ...(box?.chips ?? []).map(({ text }) => text));
+  if (note) return note.place ? `${nameOf(note.place, info)}: ${label}` : label;
+
+  const senders = arrows.map(({ message }) => nameOf(message.from, info));
+  const receivers = arrows.map(({ message, isLost, end }) =>
+    spaced(nameOf(message.to, info), isLost ? "(lost)" : Number.isFinite(end) ? "" : "(in flight)"),
+  );
+  const ends = [senders, receivers].map((names) => [...new Set(names)].join(", ")).join(" to ");
+  return spaced(`${ends}: ${label}`, arrows[0].message.verdict === "no" ? "(refusal)" : "");
+}
