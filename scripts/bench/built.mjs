@@ -6,6 +6,7 @@ import { provideChromium } from "../test/browsers.mjs";
 import { currentName } from "../test/steps.mjs";
 import { main, run, say } from "../tools.mjs";
 import { compareWithBaseline } from "./baseline.mjs";
+import { measureDiagram } from "./diagram.mjs";
 import { measureEditing } from "./editing.mjs";
 import { measureEngine } from "./engine.mjs";
 import { measureFaults } from "./faults.mjs";
@@ -101,6 +102,11 @@ const measures = {
       await inBrowser((page) => measurePage(table, page, address, process.env.BASELINE));
     });
     table.print("The page");
+  },
+  diagram: async () => {
+    const table = new Table();
+    await served((address) => inBrowser((page) => measureDiagram(table, page, address)));
+    table.print("The Diagram tab, in main thread CPU time");
   },
   editing: async () => {
     const table = new Table();
