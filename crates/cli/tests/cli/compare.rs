@@ -18,12 +18,12 @@ fn compare_prints_a_summary_faults_counters_and_terminology() {
 #[test]
 fn verify_checks_a_story_against_each_protocol_it_names() {
     let (code, out, _) =
-        run(&["verify", "-"], &format!("{TEXT}expect zab(leader) and raft(leader.term > 1)\n"));
+        run(&["verify", "-"], format!("{TEXT}expect zab(leader) and raft(leader.term > 1)\n"));
     assert_eq!((code, out.trim_end()), (0, "ok    -"));
-    let (code, out, _) = run(&["verify", "-"], &format!("{TEXT}expect raft(leader) and not zab(leader)\n"));
+    let (code, out, _) = run(&["verify", "-"], format!("{TEXT}expect raft(leader) and not zab(leader)\n"));
     assert_eq!(code, 1, "{out}");
     assert!(out.contains("-:8:8: side by side: raft(leader) and not zab(leader) does not hold"), "{out}");
-    let (code, out, _) = run(&["verify", "-"], &format!("{TEXT}expect zab(leader.last == 7)\n"));
+    let (code, out, _) = run(&["verify", "-"], format!("{TEXT}expect zab(leader.last == 7)\n"));
     assert_eq!(code, 1, "{out}");
     assert!(out.contains("ZAB: leader.last == 7 does not hold: leader.last is 0"), "{out}");
 }
