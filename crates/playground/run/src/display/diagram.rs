@@ -18,7 +18,7 @@ use sim::{Addr, Event, Fate, Operation, Outcome, What};
 /// How many entries at the end of a log are searched for committed and discarded commands.
 const TAIL: Index = 12;
 
-/// Implements [`crate::Playback::diagram_events`].
+/// Implements `Playback::diagram_events` for a simulated run.
 pub(crate) fn events(session: &mut RunSession, to: u32, limit: u32, token: &str) -> DiagramEvents {
     let to = to.min(session.head.cluster.position()).max(1);
     let known = token.split_once(' ').and_then(|(position, _)| position.parse::<u32>().ok());
