@@ -56,6 +56,7 @@ const GONE = "This figure has been removed from the page.";
 const SOURCES = ["link", "text", "src"];
 /** The events from the sandbox's tabs. */
 const TAB_EVENTS = [
+  "seek",
   "tab",
   "do",
   "step",
