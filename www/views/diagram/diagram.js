@@ -57,6 +57,7 @@ const styles = css`
     overflow: hidden;
     text-indent: 100%;
     white-space: nowrap;
+    -webkit-user-select: none;
     user-select: none;
   }
   .name,
