@@ -66,7 +66,6 @@ const TAB_EVENTS = [
   "command",
   "select-link",
   "server",
-  "jump",
   "why",
   "rewrite",
 ];

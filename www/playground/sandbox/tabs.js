@@ -36,8 +36,7 @@ export function renderTabs(sandbox) {
         @rule=${handle((detail) => act([["switchRule", detail]]))}
         @command=${handle(({ client, target, command }) => act([["submit", [client, target, command]]]))}
         @select-link=${handle((selectedLink) => sandbox.select({ selectedLink }))}
-        @server=${handle((server) => sandbox.select({ server, focusRequest: null }))}
-        @jump=${handle((position) => player.seek(position))}>
+        @server=${handle((server) => sandbox.select({ server, focusRequest: null }))}>
         ${host.renderTask ? html`<div slot="task">${host.renderTask()}</div>` : nothing}
         <playground-feed slot="events" .player=${player} .renderKey=${feedKey}></playground-feed>
         ${renderDiagram(sandbox)} ${renderCard(sandbox)} ${owner.renderWhy()}

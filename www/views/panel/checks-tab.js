@@ -66,7 +66,7 @@ function violatedTemplate({ name, words, source }, violation, more, byHand, send
         <p class="hint">${words}${source ? html` · ${renderCitation(source)}` : nothing}</p>
         <p class="summary">${text}.</p>
         <p class="since">
-          <button @click=${send("jump", position)}>Violated at ${formatMoment(violation, byHand)}</button>
+          <button @click=${send("seek", position)}>Violated at ${formatMoment(violation, byHand)}</button>
           ${more ? html`<span class="hint">and ${repeats} by other servers</span>` : nothing}
         </p>
       </div>
@@ -90,7 +90,7 @@ function witnessTemplate({ text, place, position, era: term, command }, label, s
       ${
         position === null
           ? nothing
-          : html`<button @click=${send("jump", position)} aria-label=${label}>Go to the event</button>`
+          : html`<button @click=${send("seek", position)} aria-label=${label}>Go to the event</button>`
       }
     </div>`;
 }
@@ -107,7 +107,7 @@ function holdingTemplate({ name, words, source, since, doubt }, byHand, send) {
     since &&
     html`
       <p class="since">
-        <button class="plain" @click=${send("jump", since.position)}>
+        <button class="plain" @click=${send("seek", since.position)}>
           tested since ${formatMoment(since, byHand)}<span class="sr">: go to the first test of ${name}</span>
         </button>
       </p>`;

@@ -103,7 +103,7 @@ export function meterTemplate(frame, byHand, send) {
  * @param {Sender} send
  */
 function startButton({ position }, send) {
-  return html`<button class="plain" @click=${send("jump", position)}>Go to the start of the stall</button>`;
+  return html`<button class="plain" @click=${send("seek", position)}>Go to the start of the stall</button>`;
 }
 
 /**
