@@ -10,6 +10,13 @@ const IN_TAG = /<[^>]*$/;
 const IN_LABEL = /\s(aria-label|title)=("[^"]*)?$/;
 
 /**
+ * Returns the name by which a scenario or a recording knows a server or client.
+ * @param {string} place
+ * @param {Naming} naming
+ */
+export const nameOf = (place, naming) => withNames(place, { labels: naming?.labels });
+
+/**
  * Returns a sentence with the servers' names in place of `n1`, `n2` and so on. The sentences about a real cluster
  * already use its own names, which may well be `n2` and `n3`.
  * @param {string} text

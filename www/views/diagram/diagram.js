@@ -4,10 +4,11 @@
 import { repeat } from "lit/directives/repeat.js";
 import { BaseElement, css, define, html, nothing, unsafeCSS } from "../../ui/element.js";
 import { radioItem, submenu } from "../../ui/menu-item.js";
+import { nameOf } from "../../ui/names.js";
 import { delay, track } from "../../ui/pending.js";
 import { ENTRY_SVG_CSS } from "../draw/entry.js";
 import { draw } from "../stage/svg.js";
-import { nameOf, rowText } from "./labels.js";
+import { rowText } from "./labels.js";
 import { layoutOf } from "./layout.js";
 import { emphasisOf, HEADER, nameShapes, rowShapes } from "./shapes.js";
 import { DiagramSource } from "./source.js";

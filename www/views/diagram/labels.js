@@ -1,6 +1,7 @@
 // Words a sequence diagram: the labels of its messages, its notes, and its rows as text.
 
 import { decidesOneValue } from "../../engine/terms.js";
+import { nameOf } from "../../ui/names.js";
 import { stateOfEntry } from "../draw/entry.js";
 
 /** @import { DiagramEvent, DiagramServer, Info } from "../../engine/types" */
@@ -14,14 +15,6 @@ const MAX_LINKS = 3;
 
 /** @param {string} place */
 export const isClient = (place) => place.startsWith("c");
-
-/**
- * Returns the name by which the scenario or the recording knows a server or client.
- * @param {string} place
- * @param {Info} info
- */
-export const nameOf = (place, { labels }) =>
-  (!isClient(place) && labels?.[Number(place.slice(1)) - 1]) || place;
 
 /**
  * Returns the label of messages that share a row.

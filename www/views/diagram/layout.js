@@ -4,9 +4,10 @@
 // message waits in its sender's queue until it arrives, or until something else has to be drawn on that column. An
 // arrow that can't be level bends down, and its landing waits in the receiver's queue in the same way.
 
+import { nameOf } from "../../ui/names.js";
 import { boxOf, columnsOf } from "./columns.js";
 import { happeningsOf, isAlike } from "./happenings.js";
-import { isClient, labelOf, nameOf, spaced } from "./labels.js";
+import { isClient, labelOf, spaced } from "./labels.js";
 
 /** @import { Info } from "../../engine/types" */
 /** @import { Arrow, Columns, Happening, History, Label, Layout, Note, Row } from "./types" */

@@ -1,12 +1,13 @@
 // Draws the rows of a sequence diagram, and the names above them.
 
 import { termsOf } from "../../engine/terms.js";
+import { nameOf } from "../../ui/names.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { entryHeight, entryShape, entryWidth } from "../stage/entry-shape.js";
 import { group, pressable, words } from "../stage/scene.js";
 import { CHIP_GAP, SIZE, SMALL, shortened } from "./columns.js";
-import { isActive, isClient, nameOf } from "./labels.js";
+import { isActive, isClient } from "./labels.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Shape } from "../stage/scene.js" */

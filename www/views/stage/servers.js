@@ -6,6 +6,7 @@ import { unseenClass } from "../../engine/point-of-view.js";
 import { isQuorum } from "../../engine/quorums.js";
 import { decidesOneValue } from "../../engine/terms.js";
 import { openVoteOf } from "../../engine/votes.js";
+import { nameOf } from "../../ui/names.js";
 import { arc, round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { positionOf } from "./layout.js";
@@ -51,7 +52,7 @@ export function serverShape(node, scene, terms) {
   const children = [
     part("halo", "circle", { r: layout.halo + 2 }),
     part("body", "circle", { r: form === "leading" ? layout.radius : layout.radius - 1.5 }),
-    ...textShapes(nameOf(node, scene), showsRole ? roles : [], layout),
+    ...textShapes(nameOf(node.name, scene.info), showsRole ? roles : [], layout),
     ...(layout.term && node.term !== "?" ? [termShape(node.term, info.protocol.term, layout.term)] : []),
     ...(pointOfView && pointOfView.place !== node.name ? [] : voteShapes(node, layout)),
     ...diskShapes(node, layout.radius),
@@ -78,7 +79,7 @@ function shownVote(node, scene) {
   const { frame, layout, pointOfView } = scene;
   const vote = layout.preset.terms && !pointOfView ? openVoteOf(node, frame) : undefined;
   const candidate = frame.nodes.find(({ name }) => name === vote);
-  return candidate && nameOf(candidate, scene);
+  return candidate && nameOf(candidate.name, scene.info);
 }
 
 /**
@@ -106,13 +107,6 @@ function toneOf(node, scene, terms) {
  * @param {Scene} scene
  */
 const seenClass = ({ name }, { pointOfView }) => unseenClass(!pointOfView || pointOfView.place === name);
-
-/**
- * Returns the name that is drawn for a server.
- * @param {NodeFrame} node
- * @param {Scene} scene
- */
-const nameOf = (node, { info }) => info.labels?.[node.id - 1] ?? node.name;
 
 /**
  * Returns the words for a server's role, longest first.
