@@ -212,6 +212,9 @@ export const sandboxStyles = css`
     box-shadow: 0 4px 16px rgb(0 0 0 / 14%);
     font-size: var(--s1);
   }
+  .sandbox-room .sandbox[data-tab="diagram"] > .notice {
+    align-self: center; /* the diagram's newest rows are at its end */
+  }
 
   .sandbox > .tools {
     display: flex;
