@@ -21,6 +21,13 @@ async function downloadsOf(page, site, snippet, count) {
   try {
     await page.setViewportSize({ width: 1400, height: 2400 }); // figures only load near the viewport
     await page.goto(site.put("/article", html(snippet(playground.address).repeat(count))));
+
+    // Each iframe compiles its own engine, and polling them all meanwhile would race with that.
+    for (const iframe of await page.locator("iframe").all()) {
+      const figure = iframe.contentFrame().locator("consensus-playground:defined");
+      await figure.evaluate((element) => element.ready());
+    }
+
     await expectFigures(page, count);
     return playground.served;
   } finally {
