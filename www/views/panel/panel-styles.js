@@ -39,7 +39,7 @@ export const panelStyles = css`
     color: var(--ink);
   }
   .bar button:focus-visible {
-    outline-offset: -3px;
+    outline-offset: 1px;
   }
   .bar :is([aria-selected="true"], .open):enabled {
     color: var(--ink);
