@@ -31,10 +31,10 @@ const CRAMPED = 50;
  */
 export function columnsOf({ events, clients }, width) {
   const servers = events[0].servers.map(({ name }) => name);
-  /** @param {boolean} isLeft */
-  const side = (isLeft) =>
-    clients.filter(([, server]) => isLeft === server <= (servers.length + 1) / 2).map(([name]) => name);
-  const places = [...side(true), ...servers, ...side(false)];
+  const middle = (servers.length + 1) / 2;
+  const onLeft = clients.filter(([, server]) => server <= middle).map(([name]) => name);
+  const onRight = clients.filter(([, server]) => server > middle).map(([name]) => name);
+  const places = [...onLeft, ...servers, ...onRight];
 
   const isCramped = width / places.length < CRAMPED;
   const offsets = [0];
@@ -43,7 +43,7 @@ export function columnsOf({ events, clients }, width) {
   const total = Math.max(...offsets);
 
   const margin = width / Math.max(10, 2 * places.length);
-  const [left, right] = [true, false].map((isLeft) => (side(isLeft).length > 0 ? COLUMN_MARGIN : margin));
+  const [left, right] = [onLeft, onRight].map((side) => (side.length > 0 ? COLUMN_MARGIN : margin));
   const gap = Math.min(MAX_GAP, (width - left - right) / (total || 1));
   const start = (width - gap * total + left - right) / 2;
   const x = Object.fromEntries(places.map((place, n) => [place, Math.round(start + offsets[n] * gap)]));
