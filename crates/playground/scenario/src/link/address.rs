@@ -1,4 +1,4 @@
-//! Works out what a pasted link is for: a run, a lesson, a game or a plan.
+//! Works out what a pasted link is for: a run, a lesson, a rule, a game or a plan.
 //!
 //! The page, the CLI and the libraries all read links through [`Address::parse`], so a link that opens in one
 //! of them means the same in the others. Printing an address gives the fragment as the page would write it.
@@ -12,7 +12,7 @@ use std::fmt;
 const GAME_EDITION: u32 = include!("game-edition.json");
 /// The maximum number of positions at which a run's link is assumed to end.
 const MAX_ENDS: usize = 200;
-/// The maximum length of a lesson's name.
+/// The maximum length of a lesson's name or a rule's address.
 const MAX_NAME: usize = 120;
 
 /// The destination of a link.
@@ -41,6 +41,8 @@ pub enum Address {
     Program(String),
     /// Anything else, which is usually a run's link that was truncated or edited.
     Unknown(String),
+    /// A protocol's sheet or a rule's story: `rules/raft/up-to-date-log/3`. Only the page has the stories.
+    Rule(String),
 }
 
 /// Where a link opens a game.
@@ -83,7 +85,7 @@ impl Address {
         }
 
         let text = pasted::unwrapped(&restored).to_ascii_lowercase();
-        let address = game(&text)?.or_else(|| plan(&text)).or_else(|| lesson(&text));
+        let address = game(&text)?.or_else(|| plan(&text)).or_else(|| rule(&text)).or_else(|| lesson(&text));
         Ok(address.unwrap_or_else(|| Address::Unknown(code(&restored))))
     }
 }
@@ -91,9 +93,10 @@ impl Address {
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Address::Run(fragment) | Address::Program(fragment) | Address::Unknown(fragment) => {
-                f.write_str(fragment)
-            }
+            Address::Run(fragment)
+            | Address::Program(fragment)
+            | Address::Rule(fragment)
+            | Address::Unknown(fragment) => f.write_str(fragment),
             Address::Lesson { name, step } if step.is_empty() => f.write_str(name),
             Address::Lesson { name, step } => write!(f, "{name}/{step}"),
             Address::Game { protocol, start } => match start {
@@ -185,6 +188,13 @@ fn plan(text: &str) -> Option<Address> {
     let rest = text.strip_prefix("plan").filter(|rest| is_after_name(rest))?;
     let (own, _) = split_while(rest.strip_prefix('/').unwrap_or_default(), |c| !"&?|\"<>)]~".contains(c));
     Some(Address::Plan(own.trim_end_matches(|c: char| !c.is_alphanumeric()).to_owned()))
+}
+
+fn rule(text: &str) -> Option<Address> {
+    let (path, rest) = split_while(text, |c| c.is_ascii_alphanumeric() || matches!(c, '-' | '/'));
+    let path = path.trim_end_matches(['-', '/']);
+    (path.starts_with("rules/") && path.len() <= MAX_NAME && is_after_name(rest))
+        .then(|| Address::Rule(path.to_owned()))
 }
 
 /// Parses a lesson's address. Its name starts with a word and a hyphen, whereas a run's code starts with a
