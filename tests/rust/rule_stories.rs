@@ -150,6 +150,18 @@ fn every_step_of_both_halves_has_a_link_that_opens_there() {
 }
 
 #[test]
+fn an_endings_step_pairs_with_the_step_that_it_replays_or_else_with_the_failure() {
+    let run = open(
+        "consensus 1\nprotocol raft\nwithout send-heartbeats\n\
+         caption \"One.\"\ncaption \"Two.\"\ncaption \"Failure.\"\ninvite \"Restore\" replay\n\
+         replay to step 1\ncaption \"One again.\"\ncaption \"Later.\"\nreplay to step 2\ncaption \"Last.\"\n",
+    );
+
+    let struck = info(run.as_ref(), None).struck.expect("a restored ending");
+    assert_eq!(struck.pairs, [(0, 5), (2, 6), (2, 8)]);
+}
+
+#[test]
 fn accepting_the_invitation_leads_to_the_endings_first_step() {
     let mut run = story_of("commit-own-term-only").open().run;
     let (invitation, _) = ends_of(run.as_ref());

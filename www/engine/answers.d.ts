@@ -1054,6 +1054,7 @@ export type SheetLineView = {
   /** The number or letter of the paper's step that begins here, or an empty string. */ number: string,
   /** The words of the line that this one qualifies, or an empty string. */ qualifies: string,
   /** True if a newcomer can follow the story of this line's rule. */ isGoodStart: boolean,
+  /** What an implementation has to test or do, with variables between backticks, or an empty string. */ condition: string,
 };
 
 /** A protocol on one sheet. Every rule has exactly one line. */
@@ -1106,11 +1107,12 @@ export type StoryStep = {
   /** The text shown to the user. */ text: string,
 };
 
-/** The lines of the protocol's sheet that a story strikes out, and where it restores them. */
+/** The lines of the protocol's sheet whose rules a story switches off, and where it restores them. */
 export type StruckView = {
   /** The lines, in the sheet's order. */ lines: Array<SheetLineView>,
   /** True if they aren't part of the protocol, so that the story adds them and its ending removes them. */ isAdded: boolean,
   /** The script line of the invitation. The steps after it are the restored ending. */ restoresAt: number,
+  /** The script lines of the captions to show side by side: one before the ending, then one of the ending. */ pairs: Array<[number, number]>,
 };
 
 /** A cluster that could make progress but hasn't for a long time. */

@@ -47,6 +47,8 @@ pub struct SheetLine {
     pub is_indented: bool,
     /// True if a newcomer can follow the story of this line's rule.
     pub is_good_start: bool,
+    /// What an implementation has to test or do, with variables between backticks. It may be empty.
+    pub condition: &'static str,
 }
 
 impl SheetLine {
@@ -57,7 +59,7 @@ impl SheetLine {
 
     /// Creates a line that can't be switched off, because nothing would be left of the algorithm.
     pub const fn fixed(text: &'static str) -> SheetLine {
-        SheetLine { text, rule: None, number: "", is_indented: false, is_good_start: false }
+        SheetLine { text, rule: None, number: "", is_indented: false, is_good_start: false, condition: "" }
     }
 
     /// Returns the line with the paper's number for it.
@@ -70,6 +72,12 @@ impl SheetLine {
     #[must_use]
     pub const fn indented(self) -> SheetLine {
         SheetLine { is_indented: true, ..self }
+    }
+
+    /// Returns the line with its exact condition.
+    #[must_use]
+    pub const fn exactly(self, condition: &'static str) -> SheetLine {
+        SheetLine { condition, ..self }
     }
 
     /// Returns the line as one for newcomers to start with.

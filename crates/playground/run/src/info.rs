@@ -57,7 +57,7 @@ pub struct OptionView {
     pub values: String,
 }
 
-/// The lines of the protocol's sheet that a story strikes out, and where it restores them.
+/// The lines of the protocol's sheet whose rules a story switches off, and where it restores them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -69,6 +69,8 @@ pub struct StruckView {
     pub is_added: bool,
     /// The script line of the invitation. The steps after it are the restored ending.
     pub restores_at: usize,
+    /// The script lines of the captions to show side by side: one before the ending, then one of the ending.
+    pub pairs: Vec<(usize, usize)>,
 }
 
 /// A step of the story.
@@ -266,7 +268,33 @@ fn struck(run: &dyn Run) -> Option<StruckView> {
     let sheet = run.sheet();
     let lines = sheet.columns.into_iter().flatten().chain(sheet.folded).flat_map(|one| one.lines);
     let lines = lines.filter(|line| line.rule.is_some_and(|key| keys.contains(&key))).collect();
-    Some(StruckView { lines, is_added: scenario.config.off.is_empty(), restores_at })
+    let pairs = pairs(&scenario.lines, restores_at);
+    Some(StruckView { lines, is_added: scenario.config.off.is_empty(), restores_at, pairs })
+}
+
+/// Pairs each caption of a restored ending with an earlier one. The caption after `replay to step N` goes with
+/// step N. Any other goes with the failure, and so does the last, because some endings never replay that far.
+fn pairs(lines: &[Line], restores_at: usize) -> Vec<(usize, usize)> {
+    let steps: Vec<usize> =
+        (0..restores_at).filter(|line| matches!(lines[*line], Line::Caption(_))).collect();
+    let Some(&failure) = steps.last() else { return Vec::new() };
+
+    let mut pairs = Vec::new();
+    let mut replayed = None;
+    for (index, line) in lines.iter().enumerate().skip(restores_at) {
+        match line {
+            Line::Replay(step) => {
+                replayed = step.and_then(|step| steps.get(usize::from(step).checked_sub(1)?))
+            }
+            Line::Caption(_) => pairs.push((replayed.take().copied().unwrap_or(failure), index)),
+            _ => {}
+        }
+    }
+
+    if let Some((earlier, _)) = pairs.last_mut() {
+        *earlier = failure;
+    }
+    pairs
 }
 
 /// Returns the comparison run that a scenario carries, if any.

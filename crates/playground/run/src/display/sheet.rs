@@ -52,6 +52,8 @@ pub struct SheetLineView {
     pub qualifies: &'static str,
     /// True if a newcomer can follow the story of this line's rule.
     pub is_good_start: bool,
+    /// What an implementation has to test or do, with variables between backticks, or an empty string.
+    pub condition: &'static str,
 }
 
 /// A rule that a server applied in an event.
@@ -85,6 +87,7 @@ fn box_view(spec: &ProtocolSpec, sheet_box: &SheetBox) -> SheetBoxView {
             number: line.number,
             qualifies: if line.is_indented { parent } else { "" },
             is_good_start: line.is_good_start,
+            condition: line.condition,
         });
         if !line.is_indented {
             parent = line.text;
