@@ -52,7 +52,7 @@ test("striking out a line plays its failure and then its restored ending, and no
   await expect(line(page, RULE), "the line hasn't mattered yet").not.toHaveAttribute("data-verdict");
   expect(await layoutOf(page)).toEqual(layout);
 
-  await stepToOffer(page, "Restore the line");
+  await stepToOffer(page, "Switch the rule on");
   await expect(line(page, RULE)).toHaveAttribute("data-verdict", "overridden");
   expect(await violatedInvariants(page)).toContain("Election Safety");
   expect(await layoutOf(page)).toEqual(layout);
@@ -137,7 +137,7 @@ test("axe reports no violations on the Rules page or in the tab, in light or dar
   expect(await violationsInAnyLight(page), "the opening run").toEqual([]);
 
   await line(page, RULE).click();
-  await stepToOffer(page, "Restore the line");
+  await stepToOffer(page, "Switch the rule on");
   expect(await violationsInAnyLight(page), "a story's failure").toEqual([]);
 
   await inspect(page, "Rules");
@@ -183,7 +183,7 @@ test("the browser's Back button returns from a story to the six cards, and a rel
   await expect(bar(page)).toContainText("Which rule would you drop?");
 });
 
-test("a shared link to the restored ending opens there, and its story still starts with the line struck", async ({
+test("a shared link to the restored ending opens there, and its story still starts with the rule struck", async ({
   page,
 }) => {
   await open(page, STORY);
@@ -196,7 +196,7 @@ test("a shared link to the restored ending opens there, and its story still star
     await page.goto("about:blank");
     await open(page, hash);
     await expect(line(page, RULE)).toBeChecked();
-    await expect(bar(page)).toContainText("with the line");
+    await expect(bar(page)).toContainText("with the rule");
     expect(await frameText(page)).toBe(ending);
 
     await line(page, RULE).click();

@@ -8,7 +8,7 @@ const LINE = "Vote for only one candidate per term";
 
 test("a figure of a rule's story shows its line struck out, and then restored", async ({ page, show }) => {
   await show(figureWith(read("www/content/rules/raft/one-vote-per-term.scenario")));
-  await stepToOffer(page, "Restore the line");
+  await stepToOffer(page, "Switch the rule on");
   await expect(page.getByRole("deletion")).toHaveText(LINE);
 
   await goOn(page).click();

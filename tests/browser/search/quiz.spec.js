@@ -53,7 +53,7 @@ test("the quiz switches off a random rule and doesn't reveal it before the answe
   await box.getByRole("button", { name: "Watch it break" }).click();
   await settled(page);
   await expect(line(page, next.key)).not.toBeChecked();
-  await stepToOffer(page, "Restore the line");
+  await stepToOffer(page, "Switch the rule on");
   expect(await page.locator("consensus-app").evaluate(({ player }) => player.frame.harm.harm)).toBe(
     described,
   );

@@ -31,7 +31,7 @@ async function switchOff(page, rule) {
 /** Waits for the story that a search has drafted, and plays it through its failure to its restored ending. */
 async function expectDraftedStory(page, rules) {
   await playUntil(page, path(page), "Raft without");
-  await stepToOffer(page, rules.length === 1 ? "Restore the line" : "Restore the lines");
+  await stepToOffer(page, rules.length === 1 ? "Switch the rule on" : "Switch the rule ons");
   for (const rule of rules) await expect(line(page, rule)).not.toBeChecked();
   expect(await violatedInvariants(page)).not.toEqual([]);
 

@@ -80,7 +80,7 @@ export async function accept(scope, label) {
 export async function stepToOffer(scope, label) {
   await playToStop(scope);
   while ((await goOn(scope).innerText()).trim() !== label) {
-    await expect(goOn(scope), `the way to “${label}”`).toHaveText(/^\s*(Next|Restore the lines?)\s*$/);
+    await expect(goOn(scope), `the way to “${label}”`).toHaveText(/^\s*(Next|Switch the rule ons?)\s*$/);
     await proceed(scope);
     await playToStop(scope);
   }

@@ -87,7 +87,7 @@ test.each([
   ['look group "agree" n1 n2', false],
   ["look c1", true],
   ["cut n2 <-> n3", true],
-])("conflicting logs with the line `%s` need the ring: %s", (line, needsRing) => {
+])("conflicting logs with the rule `%s` need the ring: %s", (line, needsRing) => {
   expect(surveyText(repair(line)).survey).toMatchObject({ needsLogs: true, needsRing });
 });
 

@@ -49,7 +49,7 @@ export function struckState(info, frame) {
 
   const { lines, isAdded } = info.struck;
   const isOn = isRestored(info, frame) !== Boolean(isAdded);
-  return { lines, isOn, label: `${isOn ? "with" : "without"} the ${lines.length === 1 ? "line" : "lines"}` };
+  return { lines, isOn, label: `${isOn ? "with" : "without"} the ${lines.length === 1 ? "rule" : "rules"}` };
 }
 
 /** @typedef {NonNullable<ReturnType<typeof struckState>>} StruckState */
