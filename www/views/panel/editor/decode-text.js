@@ -11,7 +11,7 @@ export function encodingOf([first, second]) {
 }
 
 /**
- * Decodes bytes as text. Throws an error with the rule and column of the first invalid byte.
+ * Decodes bytes as text. Throws an error with the line and column of the first invalid byte.
  * @param {Uint8Array} bytes
  */
 export function decodeText(bytes) {
