@@ -1,4 +1,4 @@
-// Tests the sheet of rules, on the Rules page and in the sandbox's tab, and the stories that its lines open.
+// Tests the rules' stories.
 
 import { violationsInAnyLight } from "./support/axe.js";
 import {
@@ -6,7 +6,6 @@ import {
   frameText,
   goOn,
   inspect,
-  key,
   lead,
   line,
   open,
@@ -63,60 +62,6 @@ test("striking out a line plays its failure and then its restored ending, and no
   expect(await layoutOf(page)).toEqual(layout);
 });
 
-test("stepping lights the lines of the rules that the engine applied", async ({ page }) => {
-  await open(page, "?play=rules");
-  await press(page, "Home");
-  const verdicts = new Set();
-
-  for (let n = 0; n < 12; n += 1) {
-    await key(page, "Step").click();
-    await settled(page);
-    const applied = await app(page).evaluate(({ engine, player }) =>
-      engine.do("appliedRules", player.frame.position),
-    );
-    const lit = await sheet(page)
-      .locator("[data-verdict]")
-      .evaluateAll((lines) => lines.map(({ dataset }) => `${dataset.rule} ${dataset.verdict}`));
-
-    expect(new Set(lit), `step ${n + 1}`).toEqual(
-      new Set(applied.map(({ key, verdict }) => `${key} ${verdict}`)),
-    );
-    for (const one of lit) verdicts.add(one);
-  }
-  expect(verdicts, "a check that passed lights its line too").toContain(`${RULE} held`);
-});
-
-test("the sheet is one tab stop, and the keyboard moves between its lines and strikes one out", async ({
-  page,
-}) => {
-  await open(page, "?play=rules");
-  const focused = sheet(page).locator(":focus");
-  const first = (box) =>
-    sheet(page).getByRole("list", { name: box, exact: true }).getByRole("switch").first();
-  for (let n = 0; n < 60 && (await focused.count()) === 0; n += 1) await page.keyboard.press("Tab");
-  await expect(first("State")).toBeFocused();
-  await expect(page.getByRole("tooltip")).toBeVisible();
-
-  await press(page, "PageDown", "PageDown");
-  await expect(first("RequestVote")).toBeFocused();
-  await press(page, "PageUp");
-  await expect(first("AppendEntries")).toBeFocused();
-  await press(page, "PageDown", "ArrowDown", "ArrowDown", "ArrowUp", "Space");
-  await expect(line(page, RULE)).not.toBeChecked();
-  await expect(line(page, RULE)).toBeFocused();
-
-  await press(page, "ArrowRight");
-  await playToStop(page);
-  await expect(step(page)).toHaveText(/^Step 2 /);
-  await press(page, "Escape");
-  await expect(line(page, RULE), "Escape doesn't take the sheet away").toBeFocused();
-
-  await press(page, "Shift+Tab");
-  await expect(focused).toHaveCount(0);
-  await press(page, "Tab");
-  await expect(line(page, RULE)).toBeFocused();
-});
-
 test("on a phone, the focus moves to a line's story and returns to the line", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await open(page, "?play=rules");
@@ -158,12 +103,6 @@ for (const [address, rule] of [
     await expect(line(page, rule)).not.toBeChecked();
     await expect(step(page)).toHaveText(/^Step 1 /);
   });
-
-test("an address with an unknown rule says so, and shows the sheet", async ({ page }) => {
-  await open(page, "?play=rule/raft/nonsense");
-  await expect(page.getByRole("alert")).toContainText("no rule “nonsense”");
-  await expect(line(page, RULE)).toBeChecked();
-});
 
 test("the browser's Back button returns from a story to the six cards, and a reload stays where it is", async ({
   page,
@@ -222,15 +161,4 @@ test("the headline says that a switched rule has made no difference, and links t
   await button(page, "Back to your run").click();
   await expect(headline).toContainText("hasn't made a difference yet");
   expect(await frameText(page)).toBe(own);
-});
-
-test("a step's card leads to its rule's line", async ({ page }) => {
-  await openFree(page);
-  const showLine = button(page, "Show its line");
-  for (let n = 0; n < 12 && !(await showLine.isVisible()); n += 1) {
-    await key(page, "Step").click();
-    await settled(page);
-  }
-  await showLine.click();
-  await expect(sheet(page).locator("[aria-current][data-verdict]")).toBeInViewport({ ratio: 0.99 });
 });

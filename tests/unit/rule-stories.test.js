@@ -1,9 +1,9 @@
-// The stories that the Rules page makes for itself, and what the six cards claim about theirs.
+// What the six cards claim about their stories.
 
 import { expect, test } from "vitest";
 import { RULE_CARDS } from "../../www/content/main-path.js";
-import { FIRST, PROTOCOLS } from "../../www/content/protocols.js";
-import { openingRun, recordedStory, replayedStory } from "../../www/content/rule-stories.js";
+import { FIRST } from "../../www/content/protocols.js";
+import { openingRun, recordedStory } from "../../www/content/rule-stories.js";
 import { Run } from "./engines.js";
 
 test("the cards are the sheet's lines to start with", () => {
@@ -20,26 +20,3 @@ test.each(RULE_CARDS)("$name: the client that was told x=1 is saved finds that x
   expect(ops.map(({ text, outcome }) => `${text}: ${outcome}`)).toEqual(["set x=1: ok", "get x: ok"]);
   expect(ops[1].reply).toBe("nothing there");
 });
-
-test.each(PROTOCOLS)(
-  "$name: a rule without a recording replays the opening run, with the option it needs",
-  ({ key }) => {
-    const unrecorded = Run.fromText(openingRun(key))
-      .rules()
-      .filter((rule) => !recordedStory(key, rule.key));
-
-    for (const rule of unrecorded) {
-      const run = Run.fromText(replayedStory(key, rule));
-      const { struck } = run.info();
-      run.seekLine(struck.restoresAt);
-
-      expect(struck).toMatchObject({ lines: [{ rule: rule.key }], isAdded: rule.kind === "extra" });
-      expect(run.rules().find((one) => one.key === rule.key)).toMatchObject({
-        on: !rule.on,
-        inactiveWithout: null,
-      });
-      expect(run.frame().failures).toEqual([]);
-      run.free();
-    }
-  },
-);

@@ -1,20 +1,18 @@
 // The Rules page: a protocol's sheet beside a run. It opens on a short run with every rule on, and striking out a line
 // plays that rule's story. Which line is struck is read from the run itself, so a shared story opens here too.
 
-import "../../../views/panel/sheet/sheet.js";
 import "../../app/lesson-views.js"; // loaded now, so that the first story opens as quickly as the others
 import { noteCard, RULE_CARDS } from "../../../content/main-path.js";
 import { FIRST, PROTOCOLS } from "../../../content/protocols.js";
-import { openingRun, recordedStory, replayedStory } from "../../../content/rule-stories.js";
-import { html, nothing } from "../../../ui/element.js";
-import { toStep } from "../../../views/player/controls.js";
-import { isRestored } from "../../../views/player/story/struck.js";
+import { openingRun, recordedStory } from "../../../content/rule-stories.js";
+import { css, html, nothing } from "../../../ui/element.js";
 import { chooser } from "../../app/top-menu.js";
 import { VisitingMode } from "../visiting-mode.js";
-import { nextLine, renderHead, rulesStyles, storyLinks, storyWords } from "./words.js";
+import { headStyles, renderHead } from "./head.js";
+import { SheetPage } from "./sheet-page.js";
+import { nextLine, rulesStyles, storyLinks, storyWords } from "./words.js";
 
 /** @import { Source } from "../../../engine/engine.js" */
-/** @import { RuleView } from "../../../engine/types" */
 /** @import { Sheet } from "../../../views/panel/sheet/sheet.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
@@ -32,7 +30,7 @@ import { nextLine, renderHead, rulesStyles, storyLinks, storyWords } from "./wor
 export class RulesMode extends VisitingMode {
   isOpen = false;
   keepsBranch = true;
-  styles = rulesStyles;
+  styles = css`${headStyles}${rulesStyles}`;
   /** @type {Request["from"]} */
   from = undefined;
   /**
@@ -45,11 +43,7 @@ export class RulesMode extends VisitingMode {
    * @type {WeakMap<Source, string>}
    */
   links = new WeakMap();
-  /**
-   * Each protocol's rules as its opening run has them.
-   * @type {Map<string, RuleView[]>}
-   */
-  rules = new Map();
+  sheetPage = new SheetPage(this);
   acts = {
     sheet: () => this.toSheet(),
     line: () => this.show({ rule: nextLine(this) }),
@@ -103,10 +97,12 @@ export class RulesMode extends VisitingMode {
     addsHistory = true,
   }) {
     if (!openingRun(protocol)) throw new Error(`there is no protocol “${protocol}”`);
-    const source = { text: text ?? (rule ? await this.storyOf(protocol, rule) : openingRun(protocol)), step };
+    const story = text ?? recordedStory(protocol, rule ?? "");
+    const source = story ? { text: story, step } : { text: openingRun(protocol) };
     if (!text) this.links.set(source, ["rules", protocol, ...(rule ? [rule] : [])].join("/"));
 
     if (!(await this.openRun(source, addsHistory))) return this.leave();
+    await this.sheetPage.select(story ? "" : rule);
 
     const card = RULE_CARDS.find((one) => one.rule === rule && protocol === FIRST);
     if (card) noteCard(card.name);
@@ -130,45 +126,6 @@ export class RulesMode extends VisitingMode {
     return page.open(source, addsHistory).finally(() => {
       this.isOpening = false;
     });
-  }
-
-  /**
-   * @param {string} protocol
-   * @param {string} key
-   */
-  async storyOf(protocol, key) {
-    const recorded = recordedStory(protocol, key);
-    if (recorded) return recorded;
-
-    const rule = (await this.rulesOf(protocol)).find((one) => one.key === key);
-    if (!rule) throw new Error(`this protocol has no rule “${key}”`);
-    return replayedStory(protocol, rule);
-  }
-
-  /**
-   * Returns a protocol's rules. Whether one needs an option depends on the run, so this asks the opening run.
-   * @param {string} protocol
-   */
-  async rulesOf(protocol) {
-    if (!this.rules.has(protocol)) {
-      const isShown = this.links.get(this.page.runMode.source) === `rules/${protocol}`;
-      if (!isShown) await this.openRun({ text: openingRun(protocol) }, false);
-      this.rules.set(protocol, await this.page.engine.do("rules"));
-    }
-    return this.rules.get(protocol) ?? [];
-  }
-
-  /**
-   * Strikes out a line. If it's the one on screen, this goes back and forth between the failure and the ending.
-   * @param {RuleView} rule
-   */
-  strike({ key }) {
-    const { player, story } = this.page;
-    const { info, frame } = player;
-    if (!info?.struck || !frame?.onStory || this.rule?.key !== key) return this.show({ rule: key });
-
-    const ending = story.steps.find(({ line }) => line > (info.struck?.restoresAt ?? 0));
-    return toStep(player, (isRestored(info, frame) || !ending ? story.steps[0] : ending).line);
   }
 
   async toSheet() {
@@ -197,21 +154,12 @@ export class RulesMode extends VisitingMode {
     return {
       screen: "rules",
       link: this.link,
-      sheet: () => this.renderSheet(),
+      sheet: () => this.sheetPage.render(),
       head: () => renderHead(this),
       belowBar: () => (page.screen().hasSheet ? this.renderLinks() : undefined),
       // The sandbox has a menu of protocols of its own.
       menu: page.sandbox.isChosen ? [] : [{ label: name, render: () => this.renderProtocols() }],
     };
-  }
-
-  renderSheet() {
-    const { player, reportErrors, redraw } = this.page;
-    const strike = (/** @type {CustomEvent<RuleView>} */ { detail }) => reportErrors(this.strike(detail));
-    return html`
-      <playground-sheet role="region" aria-label="Rules" .player=${player} .frame=${player.frame}
-        .renderKey=${player.isPlaying} .current=${this.keys[0] ?? ""} ?unlit=${this.page.screen().name === "sheet"}
-        @strike=${strike} @change=${redraw}></playground-sheet>`;
   }
 
   renderProtocols() {

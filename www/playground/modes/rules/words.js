@@ -1,74 +1,23 @@
-// What the Rules page says around its sheet, and where a rule's story leads.
+// Where a rule's story leads.
 
-import { renderCitation } from "../../../content/citations.js";
 import { RULE_CARDS, seenCards } from "../../../content/main-path.js";
 import { FIRST } from "../../../content/protocols.js";
 import { recordedStory } from "../../../content/rule-stories.js";
-import { css, html } from "../../../ui/element.js";
-import { withNames } from "../../../ui/names.js";
-import { isRestored, struckState } from "../../../views/player/story/struck.js";
+import { css } from "../../../ui/element.js";
+import { struckState } from "../../../views/player/story/struck.js";
 
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 /** @import { RulesMode } from "./mode.js" */
 
 const WAYS_BACK = { run: "Back to your run", quiz: "Back to the quiz", drop: "Show all six" };
-const STRIKE_ONE = "Strike out a line to see what goes wrong without it";
 
 export const rulesStyles = css`
-  .rules-head {
-    display: grid;
-    align-content: start;
-    gap: 4px;
-    height: 100%;
-    overflow: hidden auto;
-    color: var(--dim);
-    font-size: var(--s1);
-    line-height: 1.35;
-  }
-  .rules-head h2 {
-    color: var(--ink);
-    font-size: var(--s3);
-    letter-spacing: -0.02em;
-    line-height: 1.2;
-  }
   .rule-links {
     display: flex;
     gap: 16px;
     white-space: nowrap;
   }
 `;
-
-/** @param {RulesMode} mode */
-const titleOf = ({ page }) => `This is ${page.player.info?.protocol.name}, one rule per line.`;
-
-/**
- * Renders the text above the opening run: an introduction, and then the event that the user has stepped to. Returns
- * null wherever the live headline says more.
- * @param {RulesMode} mode
- */
-export function renderHead(mode) {
-  const { player, sandbox, screen } = mode.page;
-  if (screen().name === "sheet")
-    return html`<main class="rules-head"><h2>${titleOf(mode)}</h2><p>${STRIKE_ONE}.</p></main>`;
-
-  const { frame, info } = player;
-  const { card } = sandbox.stepper;
-  if (card)
-    return html`
-      <div class="rules-head" role="status">
-        <p>Event ${card.position}</p>
-        <h2>${withNames(card.title, info)}</h2>
-        <p>${card.rule?.words}</p>
-      </div>`;
-
-  if (player.isPlaying || frame?.position !== info?.openAt?.position) return null;
-  return html`
-    <div class="rules-head">
-      <p>After ${renderCitation(mode.sheet?.lighting.sheet?.source ?? "the paper")}</p>
-      <h2>${titleOf(mode)}</h2>
-      <p>${STRIKE_ONE}, or step through the run and watch the lines light up.</p>
-    </div>`;
-}
 
 /**
  * Returns the line to try next: a card that the user hasn't seen if this is one, and otherwise the next line that has
@@ -118,30 +67,12 @@ export function storyWords(mode, content) {
   // The analysis of a failure needs the whole width, which the sandbox has.
   const links = [...ownLinks, ...content.links.filter(({ kind }) => kind !== "late")];
   const words = { ...content, links, struck, showsStruckLines: !hasSheet };
-  if (!story.onStory || player.moving) return words;
-
-  const detail = effectOf(mode) || content.detail;
-  if (!story.isOver) return { ...words, detail };
+  if (!story.onStory || player.moving || !story.isOver) return words;
 
   // The six cards are followed by Build Raft on the main path.
   const isPathDone = mode.from === "drop" && RULE_CARDS.every(({ name }) => seenCards().includes(name));
   const onward = isPathDone
     ? { kind: "build", words: "Build Raft" }
     : { kind: "line", words: "Try another line" };
-  return { ...words, detail, offer: { ...onward, lit: true } };
-}
-
-/**
- * Says whether a run that wasn't recorded for its rule has needed it, because its captions can't know.
- * @param {RulesMode} mode
- */
-function effectOf({ page: { player }, rule }) {
-  const { info, frame } = player;
-  const isAtEnd = frame?.pause?.does === "restore";
-  if (!info || !frame || !rule || !isAtEnd || isRestored(info, frame) || frame.harm) return "";
-  if (recordedStory(info.protocol.key, rule.key)) return "";
-
-  const times = rule.kind === "extra" ? rule.held + rule.refused : rule.overridden;
-  if (times === 0) return "The line made no difference in this run.";
-  return `The line ${rule.kind === "extra" ? "acted" : "would have acted"} ${times === 1 ? "once" : `${times} times`}.`;
+  return { ...words, offer: { ...onward, lit: true } };
 }
