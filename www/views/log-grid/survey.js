@@ -85,6 +85,8 @@ export function surveyOf(info, frames, captions) {
     looks.some((look) => look.kind === "panel" && look.panel === "clients"),
   );
   const exceedsRing = hasLogs ? steps.some(needsMoreEntries) : frames.some(hasRivalValues);
+  // The harm of a missing rule is to the clients, and a puzzle lets the user act for them.
+  const needsClients = info.struck !== undefined || info.story.some(({ kind }) => kind === "goal");
 
   return {
     steps,
@@ -95,7 +97,7 @@ export function surveyOf(info, frames, captions) {
     isAboutLogs,
     isAboutState: appliesCommands(frames) && (APPLYING.test(captions.join(" ")) || !frames.some(hasFault)),
     needsLogs: comparesLogs || (exceedsRing && !needsIntervals),
-    needsRing: !isAboutLogs || frames.some(showsRing) || info.story.some(({ kind }) => kind === "goal"),
+    needsRing: !isAboutLogs || needsClients || frames.some(showsRing),
     needsIntervals,
   };
 }

@@ -36,10 +36,15 @@ export function opText(op) {
 }
 
 /**
- * Returns the sign for an operation's outcome.
+ * Returns the sign for an operation's outcome. Once an invariant is violated, any answer may be part of the harm,
+ * even if the checker can't single it out, so none gets a tick.
  * @param {OpView} op
+ * @param {Pick<Frame, "harm">} frame
  */
-export const signOf = ({ isWrong, outcome }) => SIGNS[isWrong ? "failed" : outcome];
+export function signOf({ isWrong, outcome }, { harm }) {
+  if (isWrong) return SIGNS.failed;
+  return harm && outcome === "ok" ? "" : SIGNS[outcome];
+}
 
 /**
  * Describes an operation and its result in several lengths, longest first: `x=1 is saved`, `x=1`.
@@ -54,14 +59,14 @@ export function answersOf(op) {
 /**
  * Describes an operation's state in several lengths, longest first.
  * @param {OpView | undefined} op
- * @param {Pick<Frame, "off" | "extra">} frame
+ * @param {Pick<Frame, "off" | "extra" | "harm">} frame
  * @param {Pick<Info, "protocol">} info
  * @returns {string[]}
  */
-export function statesOf(op, { off, extra }, { protocol }) {
+export function statesOf(op, { off, extra, harm }, { protocol }) {
   if (!op) return ["no requests yet", "idle"];
   const { kind, outcome, replyKind, tries, isWrong } = op;
-  const sign = signOf(op);
+  const sign = signOf(op, { harm });
 
   if (outcome === "pending")
     return tries > 1 ? [`pending · attempt ${tries}`, "retrying…", sign] : ["pending", sign];

@@ -56,7 +56,7 @@ export function clientShapes(client, scene) {
       ? chipParts(name, op, states, lists, reserved, layout)
       : [
           ...titleParts(titles, layout),
-          ...(listsReplies ? replyParts(ops, layout) : cardParts(op, states, reserved, layout)),
+          ...(listsReplies ? replyParts(ops, scene) : cardParts(op, states, reserved, layout)),
         ];
 
   const outcome = ops.some(({ isWrong }) => isWrong) ? "wrong" : (op?.outcome ?? "unused");
@@ -87,7 +87,7 @@ function labelOf(title, description, drawn) {
 
 /**
  * Returns a client's latest operations. A false reply is marked even while the page isn't highlighting the
- * violation, so that it never gets a tick.
+ * violation.
  * @param {ClientFrame} client
  * @param {Scene} scene
  */
@@ -189,13 +189,13 @@ function cardOf(lines, { client: { w, h }, sizes: { small, text } }) {
 /**
  * Draws a card with the latest replies, one per line.
  * @param {OpView[]} ops
- * @param {Layout} layout
+ * @param {Scene} scene
  */
-function replyParts(ops, layout) {
+function replyParts(ops, { frame, layout }) {
   const { box, left, room, size, middleOf } = cardOf(ops.length, layout);
   const lines = ops.flatMap((op, n) => {
     const y = middleOf(n) + size * 0.36;
-    const sign = signOf(op);
+    const sign = signOf(op, frame);
     const answerAttrs = { class: `answer ${op.isWrong ? "wrong" : op.outcome}` };
     const answer = fitted(answersOf(op), (room - textWidth(sign, size) - 2) / BOLD, size);
     return [

@@ -9,6 +9,7 @@ import {
   distanceOutside,
   hull,
   outline,
+  overlap,
   pointsAlong,
   round,
   squareAround,
@@ -35,6 +36,8 @@ import { group, isFull, part, silent } from "./scene.js";
 const BAND = 1.24;
 /** How far a band around a single server extends beyond its timer, in pixels. */
 const RIM = 6;
+/** The distance from a small server's centre at which a tag clears its role, in pixels. */
+const MIN_TAG_OFFSET = 28;
 /** With more messages than this, labels don't try to avoid their paths. */
 const MAX_AVOIDED = 24;
 
@@ -50,12 +53,16 @@ function bandOf(scene) {
 }
 
 /**
- * Whether the majority's label already counts exactly these servers.
+ * Whether a side of a partition already has a label: one of the author's, or a count of exactly these servers.
  * @param {string[]} names
  * @param {Scene} scene
  */
-export function isCounted(names, scene) {
-  const majority = namedGroups(scene.frame).length === 0 && bandOf(scene);
+export function isLabelled(names, scene) {
+  const named = namedGroups(scene.frame);
+  if (named.length > 0)
+    return named.some(({ text, places }) => text && places.some((place) => names.includes(place)));
+
+  const majority = bandOf(scene);
   const counted = majority ? namesOf(majority) : [];
   return counted.length === names.length && names.every((name) => counted.includes(name));
 }
@@ -80,8 +87,8 @@ export function bandClass(majority) {
  */
 export function groupShapes(scene) {
   const { frame, pointOfView = null } = scene;
-  const named = namedGroups(frame).map(({ places }) => places);
-  if (named.length > 0)
+  const named = outlinedGroups(frame).map(({ places }) => places);
+  if (namedGroups(frame).length > 0)
     return named.flatMap((members, n) => {
       // Groups that share a server are meant to overlap.
       const strangers = named.filter((other) => !other.some((place) => members.includes(place)));
@@ -132,6 +139,49 @@ function namedGroups({ looks }) {
   return looks.flatMap((look) => (look.kind === "group" ? [look] : []));
 }
 
+/** @param {{ text: string, places: string[] }} named */
+const isTag = ({ text, places }) => text !== "" && places.length === 1;
+
+/** @param {Scene["frame"]} frame */
+const outlinedGroups = (frame) => namedGroups(frame).filter((one) => !isTag(one));
+
+/**
+ * Draws each label for a single server as a dark tag on its lower edge, or next to the entry that is already there.
+ * @param {Scene} scene
+ * @param {Box[]} entries the entries on the servers' edges
+ * @param {Box[]} taken the tags' boxes are added to it
+ * @returns {Shape[]}
+ */
+export function tagShapes({ frame, layout, info }, entries, taken) {
+  const size = layout.sizes.small;
+  const covered = [...entries];
+
+  return namedGroups(frame)
+    .filter(isTag)
+    .map(({ text: label, places: [name] }, n) => {
+      const text = withNames(label, info);
+      const w = textWidth(text, size) * 1.08 + size;
+      const h = size * 1.55;
+
+      const { x, y } = positionOf(layout, name);
+      const edge = { x, y: y + Math.max(layout.radius, MIN_TAG_OFFSET) };
+      const obstacle = covered.find((box) => overlap(box, boxAt({ w, h }, edge)));
+      const spots = obstacle
+        ? [
+            { x, y: obstacle.y + obstacle.h + h / 2 + 1 },
+            { x: obstacle.x + obstacle.w + w / 2 + 1, y: edge.y },
+            { x: obstacle.x - w / 2 - 1, y: edge.y },
+          ]
+        : [edge];
+
+      const boxes = spots.map((spot) => boxAt({ w, h }, onStage(spot, w, h - 6, layout)));
+      const box = boxes.find((one) => covered.every((other) => !overlap(one, other))) ?? boxes[0];
+      covered.push(box);
+      taken.push(box);
+      return labelShape({ key: `tag ${n}`, class: "tag", text, size }, box);
+    });
+}
+
 /**
  * Returns one outline around all members, or a separate one for each if a single outline would touch other
  * servers.
@@ -167,8 +217,8 @@ function hullOf(members, { frame, layout }) {
 const lastSpots = new WeakMap();
 
 /**
- * Places the groups' labels where they cover nothing, not even a partition's line, and if possible away from
- * the paths of messages.
+ * Places the groups' labels where they cover nothing, and if possible away from a partition's line and the
+ * paths of messages.
  * @param {Scene} scene
  * @param {Route[]} routes
  * @param {Box[]} taken the labels' boxes are added to it
@@ -190,10 +240,11 @@ export function groupLabels(scene, routes, taken) {
     // The first candidate changes when the label belongs to different servers.
     const key = `${label.key} ${label.candidates[0]?.x} ${label.candidates[0]?.y}`;
     const candidates = [last?.get(key) ?? [], label.candidates].flat();
-    const free = candidates.filter(
-      (spot) => isFree(boxAt(label, spot), taken, layout) && !crosses(layout.border, boxAt(label, spot)),
-    );
-    const spot = free.find((one) => isFree(boxAt(label, one), busy, layout)) ?? free[0];
+    const free = candidates.filter((spot) => isFree(boxAt(label, spot), taken, layout));
+    const clear = free.filter((spot) => !crosses(layout.border, boxAt(label, spot)));
+    // An author's label has a background, and is worth covering a piece of the line.
+    const lastResort = label.key === "count" ? undefined : free[0];
+    const spot = clear.find((one) => isFree(boxAt(label, one), busy, layout)) ?? clear[0] ?? lastResort;
     if (!spot) return [];
 
     spots.set(key, spot);
@@ -211,7 +262,7 @@ function labelsOf(scene) {
   const { frame, layout, pointOfView = null } = scene;
   const { small, text } = layout.sizes;
 
-  const names = namedGroups(frame).map((one, n, all) => {
+  const names = outlinedGroups(frame).map((one, n, all) => {
     /** @param {string} place */
     const isShared = (place) => all.some((other) => other !== one && other.places.includes(place));
     const own = one.places.filter((place) => !isShared(place));
@@ -224,7 +275,7 @@ function labelsOf(scene) {
   });
 
   const majority = bandOf(scene);
-  if (names.length > 0 || !majority) return names.filter(({ text }) => text);
+  if (namedGroups(frame).length > 0 || !majority) return names.filter(({ text }) => text);
 
   const { nodes, need, of, groups, what, data } = majority;
   const more = !isEnough(majority) ? `${need} needed` : data ? "is enough" : what;

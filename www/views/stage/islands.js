@@ -6,7 +6,7 @@ import { isQuorum } from "../../engine/quorums.js";
 import { distance, distanceOutside, distanceToSegment, hull, lerp, round } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
 import { crosses, distanceToBorder, isOnSide } from "./border.js";
-import { isCounted } from "./groups.js";
+import { isLabelled } from "./groups.js";
 import { labelShape } from "./labels.js";
 import { positionOf } from "./layout.js";
 import { group, part, silent } from "./scene.js";
@@ -96,7 +96,7 @@ export function islandLabels(scene, taken) {
 
   return layout.sides.flatMap(({ servers: side }, n) => {
     const box = boxes[n];
-    if (!box || pointOfView || isCounted(side, scene) || !isFree(box, taken, layout)) return [];
+    if (!box || pointOfView || isLabelled(side, scene) || !isFree(box, taken, layout)) return [];
 
     taken.push(box);
     const { count: text, status: more } = quorumOf(side, frame);

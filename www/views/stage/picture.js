@@ -11,7 +11,7 @@ import { arrowsOn } from "./arrow-progress.js";
 import { arrowShapes } from "./arrows.js";
 import { cargoShapes } from "./cargo.js";
 import { clientShapes } from "./clients.js";
-import { groupLabels, groupShapes } from "./groups.js";
+import { groupLabels, groupShapes, tagShapes } from "./groups.js";
 import { highlighted } from "./highlights.js";
 import { islandLabels, islandShapes } from "./islands.js";
 import { linksShape } from "./links.js";
@@ -115,6 +115,7 @@ function buildFixedParts(scene, last) {
   const routes = routesOf(scene, terms);
   const logs = serverLogs(scene);
   const taken = [...layout.taken, ...logs.boxes];
+  const tags = tagShapes(scene, logs.boxes, taken);
   const above = [
     ...logs.shapes,
     ...islandLabels(scene, taken),
@@ -122,7 +123,11 @@ function buildFixedParts(scene, last) {
     ...groupLabels(scene, routes, taken),
   ];
   const labels = messageLabels(routes, scene, taken);
-  above.push(...labels.map((label) => messageLabelShape(label, scene)), ...discShapes(routes, scene));
+  above.push(
+    ...labels.map((label) => messageLabelShape(label, scene)),
+    ...discShapes(routes, scene),
+    ...tags,
+  );
 
   return {
     scene,

@@ -308,3 +308,24 @@ test("a false reply has no tick, even while the violation isn't highlighted", ()
   one.frame.harm = { falseAnswers: [{ client: "c1", seq: 2 }] };
   expect(find(find(picture(one), "c1").children, "sign 2").text).toBe("×");
 });
+
+test("no reply has a tick once an invariant is violated", () => {
+  const one = scene(1262, SIZES[0], 3);
+  one.frame.clients[0].ops = [{ seq: 2, outcome: "ok", ...EMPTY_READ }];
+  one.frame.harm = { falseAnswers: [] };
+  expect(textOf(find(picture(one), "c1"))).not.toContain("✓");
+});
+
+test.each(SIZES)(
+  "an author's label for one server is always drawn, in place of its side's count (%i×%i)",
+  (...size) => {
+    const one = scene(1262, size);
+    for (const [n, { servers }] of one.layout.sides.entries()) {
+      const looks = [{ kind: "group", text: "commits", places: [servers[0]] }];
+      const shapes = picture({ ...one, frame: { ...one.frame, looks } });
+      expect(textOf(find(shapes, "tag 0"))).toBe("commits");
+      expect(keys(shapes)).not.toContain(`side ${n}`);
+    }
+    expect(one.layout.sides).toHaveLength(2);
+  },
+);

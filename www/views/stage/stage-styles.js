@@ -481,6 +481,13 @@ const shapeStyles = css`
   .label.named .back {
     stroke: var(--dim);
   }
+  .label.tag .back {
+    fill: var(--ink);
+    stroke: var(--ground);
+  }
+  .label.tag .text {
+    fill: var(--ground);
+  }
   .label.second .back {
     stroke-dasharray: 4 3;
   }
