@@ -410,6 +410,7 @@ export type Harm = {
   /** What that invariant guarantees. */ says: string,
   /** The servers where the damage is visible. */ faults: Array<Fault>,
   /** The replies that clients have received and that can't be correct. */ falseAnswers: Array<OpName>,
+  /** The write that is gone for good, such as `x=1`, if that is the impact. The fault is then at the leader. */ lost?: string,
 };
 
 /** The most important fact about a moment. */

@@ -137,10 +137,11 @@ export function hatchPath({ x, y, w, h }) {
 
 /**
  * Returns the state of an entry in a message, or of any entry regardless of who holds it.
- * @param {{ chosen?: boolean, conflicts?: boolean }} entry
+ * @param {{ chosen?: boolean, conflicts?: boolean, fate?: EntryState }} entry losses.js sets its `fate` once a write is lost
  * @returns {EntryState}
  */
-export function stateOfEntry({ chosen, conflicts }) {
+export function stateOfEntry({ chosen, conflicts, fate }) {
+  if (fate) return fate;
   if (conflicts) return "conflicts";
   return chosen ? "committed" : "uncommitted";
 }

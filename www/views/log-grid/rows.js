@@ -81,7 +81,12 @@ export function rowsOf(frame, logs, seenAs) {
  */
 function knownTo(viewer, row) {
   /** @type {<T extends Cell | LogSegment>(entry: T) => T} */
-  const believed = (entry) => ({ ...entry, conflicts: false, chosen: entry.chosen && entry.committed });
+  const believed = (entry) => ({
+    ...entry,
+    fate: undefined,
+    conflicts: false,
+    chosen: entry.chosen && entry.committed,
+  });
   const byIndex = (/** @type {Cell[]} */ cells) => new Map(cells.map((cell) => [cell.index, believed(cell)]));
 
   if (viewer === row.node)

@@ -112,8 +112,12 @@ function stateIn(frame, command, history) {
   if (openAnswers(frame).length > 0)
     return copies.some(({ chosen, committed }) => chosen && committed) ? "committed" : null;
 
-  const states = copies.map((copy) => stateOfEntry(isChosenLater(copy, copies) ? { chosen: true } : copy));
   const removed = frame.nodes.flatMap(({ lost }) => lost?.cells.filter(matches) ?? []);
+  const isOnRunningServer = frame.nodes.some(({ up, cells }) => up && cells.some(matches));
+  if (frame.harm && (frame.harm.lost === command || (removed.length > 0 && !isOnRunningServer)))
+    return "discarded";
+
+  const states = copies.map((copy) => stateOfEntry(isChosenLater(copy, copies) ? { chosen: true } : copy));
   // An entry that one server has removed isn't discarded while another still has it.
   if (removed.some(({ index }) => copies.every((copy) => copy.index !== index))) states.push("discarded");
   if (states.length > 0) return sharedState(states);

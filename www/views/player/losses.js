@@ -93,6 +93,8 @@ export class Losses {
    */
   follow(frame, slots = false) {
     if (frame === this.before) return;
+    // A restored ending is another run, whose logs didn't come from the previous frame's.
+    if (this.before && switchedRules(this.before) !== switchedRules(frame)) this.forget();
     if (this.before && frame.position < this.before.position) this.rewindTo(frame.position);
 
     const { before } = this;
@@ -126,7 +128,33 @@ export class Losses {
       // The node is copied, because other frames may share it.
       return isVisible ? { ...node, lost: loss.lost } : node;
     });
+
+    if (frame.harm?.lost) frame.nodes = withFates(frame.nodes, frame.harm);
   }
+}
+
+/** @param {Frame} frame */
+const switchedRules = ({ off, extra }) => off.length + extra.length;
+
+/**
+ * Marks the copies of a lost write, and of the entries that have replaced it. The engine compares entries with
+ * whichever was committed first, which would leave the lost write gold and the survivor red.
+ * @param {NodeFrame[]} nodes
+ * @param {NonNullable<Frame["harm"]>} harm
+ */
+function withFates(nodes, { lost, faults }) {
+  const survivors = nodes.find(({ name }) => name === faults[0].place)?.cells ?? [];
+
+  /** @param {Cell} cell */
+  const withFate = (cell) => {
+    const survivor = survivors.find(({ index }) => index === cell.index);
+    const isReplaced = survivor?.conflicts && survivor.committed && cell.chosen;
+    if (cell.chip === lost || isReplaced) return { ...cell, fate: "conflicts" };
+
+    const survives = cell.conflicts && survivor?.term === cell.term && survivor.text === cell.text;
+    return survives ? { ...cell, fate: survivor.committed ? "committed" : "uncommitted" } : cell;
+  };
+  return nodes.map((node) => ({ ...node, cells: node.cells.map(withFate) }));
 }
 
 /**

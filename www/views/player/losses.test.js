@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../tests/unit/engines.js";
+import { recordedStory } from "../../content/rule-stories.js";
 import { STALE_LEADER } from "../../engine/testing/stale-leader.js";
+import { stateOfEntry } from "../draw/entry.js";
+import { commandStates } from "./commands.js";
 import { Losses } from "./losses.js";
 
 const cell = (index, term, text) => ({ index, term, text });
@@ -11,7 +14,16 @@ function frameAt(position, cells, more = {}) {
   const n2 = { name: "n2", up: true, kind: "leading", term: "2", applied: 0, cells: [cell(1, "2", "x=2")] };
   const checks = { broken: [] };
   const at = position * 20_000;
-  return { at, position, checks, told: { moment: position }, log: { from: 1 }, nodes: [n1, n2] };
+  return {
+    at,
+    position,
+    checks,
+    off: [],
+    extra: [],
+    told: { moment: position },
+    log: { from: 1 },
+    nodes: [n1, n2],
+  };
 }
 
 function lostIn(...frames) {
@@ -109,4 +121,22 @@ test("a run that opens after a truncation strikes out the same entries as one th
     ["n5", "n2", "x=2"],
   ]);
   expect(run.frame()).toEqual(frame);
+});
+
+test("a restored ending hasn't lost the entries of the run without the rule", () => {
+  expect(lostIn({ ...frameAt(1, old), off: [{ key: "no-op" }] }, frameAt(2, []))).toBeUndefined();
+});
+
+test("a lost write looks lost even where a crashed server has a copy, and the survivor doesn't", () => {
+  const run = Run.fromText(recordedStory("raft", "commit-own-term-only"));
+  run.seekLine(run.info().struck.restoresAt);
+  const frame = run.frame();
+  new Losses().follow(frame);
+
+  expect(frame.nodes.map(({ cells }) => stateOfEntry(cells[0]))).toEqual([
+    "conflicts",
+    "committed",
+    "committed",
+  ]);
+  expect(commandStates(frame)("x=1").state).toBe("discarded");
 });

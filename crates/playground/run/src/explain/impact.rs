@@ -41,6 +41,8 @@ pub(crate) struct Account {
     pub(crate) faults: Vec<Fault>,
     /// The affected writes, such as `x=1`. If `None`, those named by the witnesses are used.
     pub(crate) writes: Option<Vec<String>>,
+    /// The write that is gone for good, if that is the impact.
+    pub(crate) lost: Option<String>,
 }
 
 /// The state of the run at the moment being explained.
@@ -78,7 +80,7 @@ pub(crate) fn impact(
     } else {
         scene.lost_write().unwrap_or_else(|| (first, scene.account(first)))
     };
-    let Account { impact, how, clients, faults, writes } = account;
+    let Account { impact, how, clients, faults, writes, lost } = account;
 
     let writes = writes.unwrap_or_else(|| {
         broken.witnesses.iter().filter_map(|one| one.command.as_ref()).map(stored).collect()
@@ -103,6 +105,7 @@ pub(crate) fn impact(
         says: invariant.words,
         faults,
         false_answers: scene.false_answers(),
+        lost,
     })
 }
 
@@ -127,7 +130,7 @@ impl<'a> Scene<'a> {
             how,
             clients: Some(String::new()),
             faults,
-            writes: None,
+            ..Account::default()
         }
     }
 
@@ -251,8 +254,9 @@ impl<'a> Scene<'a> {
         };
 
         let clients = clients.as_deref().map(capitalise);
+        let faults = vec![lack(leader, &pair)];
         let account =
-            Account { impact, clients, how, faults: vec![lack(leader, &pair)], writes: Some(vec![pair]) };
+            Account { impact, clients, how, faults, writes: Some(vec![pair.clone()]), lost: Some(pair) };
         Some((elected.or_else(|| about(op).next()).or(self.violations.first())?, account))
     }
 
@@ -441,7 +445,7 @@ impl<'a> Scene<'a> {
                 how,
                 faults: apart.iter().map(|(name, value)| fault(name, &format!("Says {value}"))).collect(),
                 writes: Some(apart.iter().map(|(_, value)| value.clone()).collect()),
-                clients: None,
+                ..Account::default()
             };
         }
 

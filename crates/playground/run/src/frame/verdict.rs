@@ -63,6 +63,10 @@ pub struct ImpactView {
     pub faults: Vec<Fault>,
     /// The replies that clients have received and that can't be correct.
     pub false_answers: Vec<OpName>,
+    /// The write that is gone for good, such as `x=1`, if that is the impact. The fault is then at the leader.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub lost: Option<String>,
 }
 
 /// A server where a violation's damage is visible.

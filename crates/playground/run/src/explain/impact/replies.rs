@@ -131,7 +131,7 @@ impl<'a> Scene<'a> {
             clients: Some(earlier),
             how,
             faults,
-            writes: None,
+            ..Account::default()
         }
     }
 
