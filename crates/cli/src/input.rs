@@ -42,16 +42,13 @@ pub(crate) fn open(what: &str) -> Result<Opened, String> {
 /// Returns the error for an argument that isn't a file and failed to open as a link.
 pub(crate) fn not_a_link(what: &str, error: String) -> String {
     const SHARE: &str = "open the lesson on the page and share it to get a full link";
-    const COPY: &str = "open the story on the page and copy its scenario text from Share";
     let missing = no_such_file(what);
 
     match Address::parse(what) {
         Ok(Address::Lesson { name, .. }) if is_url(what) => {
             format!("“{name}” is a lesson name, which the command line can't look up; {SHARE}")
         }
-        Ok(Address::Rule(path)) => {
-            format!("“{path}” is a rule's short link, which the command line can't look up; {COPY}")
-        }
+        Ok(Address::Rule(_)) => error,
         _ if is_url(what) => error,
         _ if PROTOCOLS.keys.contains(&what) => {
             format!("{missing}; this command needs a scenario, and `consensus help run` shows one")

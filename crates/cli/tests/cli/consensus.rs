@@ -628,6 +628,15 @@ fn missing_files_and_lesson_names_get_specific_errors() {
 }
 
 #[test]
+fn a_short_link_to_a_rule_is_not_called_a_damaged_one() {
+    for link in ["rules/raft/up-to-date-log", "https://playground.example/#rules/raft/up-to-date-log/answer"]
+    {
+        let (code, _, err) = run(&["run", link]);
+        assert!(code == 2 && err.starts_with("this is a rule's short link"), "{link}: {err}");
+    }
+}
+
+#[test]
 fn only_what_resembles_a_link_is_called_a_damaged_one() {
     let link = run(&["link", FIXTURE]).1;
     let truncated = &link.trim_start_matches('#')[..link.len() - 20];

@@ -35,6 +35,8 @@ pub enum FragmentError {
     Plan,
     /// The link opens a user's program.
     Program,
+    /// The link names a rule's story instead of containing it.
+    Rule,
 }
 
 impl fmt::Display for FragmentError {
@@ -48,6 +50,10 @@ impl fmt::Display for FragmentError {
             FragmentError::Program => {
                 f.write_str("this link contains a program; open it on the Write your own page")
             }
+            FragmentError::Rule => f.write_str(
+                "this is a rule's short link, which can't be looked up here; \
+                 open the story on the Rules page and copy its scenario text from Share",
+            ),
         }
     }
 }
@@ -65,6 +71,7 @@ pub fn from_fragment(fragment: &str, specs: &dyn ProtocolSpecs) -> Result<Fragme
         Address::Game { .. } => return Err(FragmentError::Game),
         Address::Plan(_) => return Err(FragmentError::Plan),
         Address::Program(_) => return Err(FragmentError::Program),
+        Address::Rule(_) => return Err(FragmentError::Rule),
         // A link that was truncated within its slug looks like a lesson's address.
         other => other.to_string(),
     };
