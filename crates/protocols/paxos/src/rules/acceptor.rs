@@ -9,7 +9,8 @@ pub(crate) const PROMISE_HIGHER_ONLY: RuleInfo = RuleInfo {
     words: "An acceptor never promises a lower ballot than one it has already promised.",
     source: "Paxos Made Simple §2.2, phase 1 (b)",
     promise: "promise-never-goes-back",
-    when_off: "It promises any ballot, even a lower one than before.",
+    when_off: "A lower promise replaces the higher one. The lower ballot can then choose a value that the \
+               higher ballot never hears about.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -47,7 +48,8 @@ pub(crate) const REFUSE_BELOW_PROMISE: RuleInfo = RuleInfo {
     key: "refuse-below-promise",
     words: "An acceptor accepts a proposal unless it has promised a higher ballot.",
     source: "Paxos Made Simple §2.2, P1a",
-    when_off: "It accepts every proposal.",
+    when_off: "It accepts every proposal, so an old ballot can still choose a value after a newer one has \
+               checked that none was chosen.",
     shape: Shape { late: &["Accept"], ..Shape::ANY },
     refused_grade: Grade::Turning,
     ..SAFETY
@@ -72,9 +74,11 @@ rule!(
 
 pub(crate) const ACCEPTING_IS_PROMISING: RuleInfo = RuleInfo {
     key: "accepting-is-promising",
-    words: "Accepting a ballot also promises it, even if nobody asked for a promise.",
+    words: "An acceptor may accept a ballot without having seen its Prepare, but it must then promise that \
+            ballot too.",
     source: "MIT 6.824 (2015), Paxos pseudo-code, line 20; left unsaid in Paxos Made Simple §2.2, phase 2 (b)",
-    when_off: "Its promise doesn't change, so a lower proposal can replace the one it accepted.",
+    when_off: "Its promise doesn't change, so a late proposal from a lower ballot can replace a value that \
+               was already chosen.",
     needs: "an acceptor that's asked to accept before it's asked to promise",
     shape: Shape { servers: &[5], late: &["Accept"], ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -99,7 +103,8 @@ pub(crate) const NACK_TELLS_HIGHER_BALLOT: RuleInfo = RuleInfo {
     key: "nack-tells-higher-ballot",
     words: "An acceptor that refuses tells the proposer which ballot it has promised.",
     source: "Paxos Made Simple §2.2, end",
-    when_off: "It stays silent, so the proposer has to wait and guess.",
+    when_off: "It stays silent, which is safe but slow. The proposer has to guess the ballot to beat, and \
+               each wrong guess costs a timeout.",
     ..LIVENESS
 };
 
@@ -121,7 +126,8 @@ pub(crate) const WRITE_BEFORE_ANSWER: RuleInfo = RuleInfo {
     words: "An acceptor saves its promise or acceptance to disk before answering.",
     source: "Paxos Made Simple §2.5",
     promise: "persist-before-send",
-    when_off: "It answers immediately, while the write is still in progress.",
+    when_off: "It answers while it's still writing, so a crash can erase a promise or an acceptance that has \
+               already been counted towards a quorum.",
     needs: "a slow disk",
     shape: Shape { slow_disk: true, ..Shape::ANY },
     ..SAFETY
@@ -144,7 +150,8 @@ pub(crate) const PROMISE_SURVIVES_CRASH: RuleInfo = RuleInfo {
     words: "An acceptor that restarts still keeps the promise it made before the crash.",
     source: "Paxos Made Simple §2.5",
     promise: "promise-never-goes-back",
-    when_off: "It restarts as if it had never made a promise.",
+    when_off: "It forgets its promise and may accept a lower ballot. The higher ballot still relies on that \
+               promise, so each can choose a different value.",
     needs: "an acceptor that crashes and restarts",
     shape: Shape { crashes: true, ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -171,7 +178,8 @@ pub(crate) const ACCEPTED_SURVIVES_CRASH: RuleInfo = RuleInfo {
     key: "accepted-survives-crash",
     words: "An acceptor that restarts still has the proposal it accepted before the crash.",
     source: "Paxos Made Simple §2.5",
-    when_off: "It restarts as if it had never accepted anything.",
+    when_off: "It restarts with nothing to report. If it's the only server that two quorums share, the next \
+               ballot misses the chosen value and can choose another.",
     needs: "an acceptor that crashes and restarts",
     shape: Shape { crashes: true, ..Shape::ANY },
     held_grade: Grade::Notable,

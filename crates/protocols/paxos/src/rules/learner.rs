@@ -8,7 +8,8 @@ pub(crate) const MAJORITY: RuleInfo = RuleInfo {
     key: "majority",
     words: "A majority is more than half of the servers, so any two majorities have a server in common.",
     source: "Paxos Made Simple §2.2",
-    when_off: "Half of the servers is enough.",
+    when_off: "Half of the servers is enough, so two halves can each choose a value without hearing of the \
+               other's.",
     needs: "an even number of servers",
     shape: Shape { servers: &[4], ..Shape::ANY },
     ..SAFETY
@@ -32,7 +33,8 @@ pub(crate) const DECIDE_ON_MAJORITY: RuleInfo = RuleInfo {
     key: "decide-on-majority",
     words: "A value is only chosen once a quorum, normally a majority, has accepted it in the same ballot.",
     source: "Paxos Made Simple §2.2 and §2.3",
-    when_off: "One acceptor is enough.",
+    when_off: "One acceptance counts as a decision. The next ballot's quorum may not include that acceptor, \
+               so it can choose a different value.",
     held_grade: Grade::Turning,
     refused_grade: Grade::Routine,
     ..SAFETY
@@ -84,7 +86,8 @@ pub(crate) const COUNT_PER_BALLOT: RuleInfo = RuleInfo {
     key: "count-per-ballot",
     words: "Acceptances are counted separately for each ballot.",
     source: "Paxos Made Simple §2.2 and §2.3",
-    when_off: "Acceptances from every ballot count towards the first proposal that the learner heard about.",
+    when_off: "Acceptances from different ballots are added up. That can look like a quorum while a later \
+               ballot is still free to choose another value.",
     needs: "a learner that hears about two ballots, which is easiest with `accepted-to-all`",
     held_grade: Grade::Notable,
     ..SAFETY
@@ -107,7 +110,8 @@ pub(crate) const COUNT_ACCEPTORS_ONCE: RuleInfo = RuleInfo {
     key: "count-acceptors-once",
     words: "A server counts acceptors, not messages, so a message that arrives twice only counts once.",
     source: "Paxos Made Simple §2.2",
-    when_off: "A duplicated message counts twice.",
+    when_off: "A duplicated reply counts twice, so a minority can pass for a majority while the other \
+               servers choose a different value.",
     needs: "at least five servers and a duplicated message",
     shape: Shape { servers: &[5], twice: &["Promise"], ..Shape::ANY },
     ..SAFETY
@@ -130,7 +134,8 @@ pub(crate) const ANSWER_AFTER_DECISION: RuleInfo = RuleInfo {
     words: "A server only executes a command and answers the client once it knows that the command was \
             chosen.",
     source: "Paxos Made Simple §2.1 and §3",
-    when_off: "It executes the command and answers as soon as it has proposed it.",
+    when_off: "It executes the command and answers as soon as it has proposed it, although a higher ballot \
+               can still choose another value.",
     ..SAFETY
 };
 

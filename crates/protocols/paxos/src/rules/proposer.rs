@@ -13,7 +13,8 @@ pub(crate) const FRESH_BALLOT: RuleInfo = RuleInfo {
     words: "A proposer's new ballot is higher than any it has used or knows of.",
     source: "Paxos Made Simple §2.5",
     promise: "one-value-a-ballot",
-    when_off: "It reuses the highest round it has seen, which it may have used before.",
+    when_off: "It may reuse a ballot for a different value. Late messages from the first attempt look \
+               current, so both values can be chosen.",
     needs: "a proposer that crashes and restarts",
     shape: Shape { crashes: true, ..Shape::ANY },
     ..SAFETY
@@ -40,7 +41,8 @@ pub(crate) const BALLOTS_ARE_OWNED: RuleInfo = RuleInfo {
     words: "Each ballot includes its proposer's number, so two proposers never use the same ballot.",
     source: "Paxos Made Simple §2.5",
     promise: "one-value-a-ballot",
-    when_off: "A ballot is just a round number, so two proposers may use the same one.",
+    when_off: "Two servers may use the same ballot for different values. Neither is lower, so no promise \
+               stops either value from being chosen.",
     ..SAFETY
 };
 
@@ -62,7 +64,8 @@ pub(crate) const PROMISE_FOR_THIS_BALLOT: RuleInfo = RuleInfo {
     key: "promise-for-this-ballot",
     words: "A proposer only counts promises for its current ballot.",
     source: "Paxos Made Simple §2.2, phase 2 (a)",
-    when_off: "It also counts late promises for its earlier ballots.",
+    when_off: "It also counts late promises for its earlier ballots. Their reports are out of date, and can \
+               miss a value that has been chosen since.",
     shape: Shape { late: &["Promise"], ..Shape::ANY },
     ..SAFETY
 };
@@ -84,7 +87,8 @@ pub(crate) const PROMISES_BEFORE_ACCEPT: RuleInfo = RuleInfo {
     key: "promises-before-accept",
     words: "A proposer doesn't propose anything until a quorum, normally a majority, has promised its ballot.",
     source: "Paxos Made Simple §2.2, phase 2 (a)",
-    when_off: "It proposes after the first promise, which is its own.",
+    when_off: "It proposes without hearing from the others, so it may overwrite a chosen value. Phase 1 is \
+               what finds that value and shuts out lower ballots.",
     held_grade: Grade::Notable,
     refused_grade: Grade::Routine,
     ..SAFETY
@@ -133,7 +137,8 @@ pub(crate) const HIGHEST_BALLOT_WINS: RuleInfo = RuleInfo {
     key: "highest-ballot-wins",
     words: "If the promises report several proposals, the one with the highest ballot wins.",
     source: "Paxos Made Simple §2.2, P2c",
-    when_off: "The proposal with the lowest ballot wins.",
+    when_off: "The lowest ballot wins, so a proposal that lost can replace the chosen value. The highest is \
+               safe because every ballot after a choice repeats that value.",
     needs: "promises that report two different ballots",
     held_grade: Grade::Turning,
     ..SAFETY
@@ -160,7 +165,8 @@ pub(crate) const MINORITY_REPORT_COUNTS: RuleInfo = RuleInfo {
     key: "minority-report-counts",
     words: "A reported proposal counts even if only one acceptor reports it.",
     source: "Paxos Made Simple §2.2, P2c",
-    when_off: "It assumes that a proposal reported by a minority wasn't chosen.",
+    when_off: "It ignores a value that only a minority reports. But two majorities may share just one \
+               acceptor, so that value may have been chosen.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -184,7 +190,8 @@ pub(crate) const ADOPT_REPORTED_VALUE: RuleInfo = RuleInfo {
     words: "A proposer proposes the value that the promises report. It can only propose its own if they \
             don't report any.",
     source: "Paxos Made Simple §2.2, P2c",
-    when_off: "It proposes its own value, whatever the promises report.",
+    when_off: "It proposes its own value, although the reported one may already be chosen. Acceptors only \
+               check the ballot, so they can choose this one too.",
     held_grade: Grade::Turning,
     ..SAFETY
 };
@@ -209,7 +216,8 @@ pub(crate) const ONE_PROPOSAL_A_BALLOT: RuleInfo = RuleInfo {
     words: "A proposer only proposes one value per ballot.",
     source: "Paxos Made Simple §2.2 and §2.5",
     promise: "one-value-a-ballot",
-    when_off: "It also proposes the next client's value in the same ballot.",
+    when_off: "It proposes a second value in the same ballot. A later proposer that hears of both can't tell \
+               which one may have been chosen.",
     needs: "two clients that contact the same server",
     held_grade: Grade::Notable,
     ..SAFETY

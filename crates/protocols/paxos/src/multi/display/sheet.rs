@@ -13,9 +13,12 @@ const STATE: SheetBox = SheetBox {
     title: "State",
     note: "",
     lines: &[
-        Line::of(rules::PROMISE_SURVIVES_CRASH, "Your promise survives a crash"),
-        Line::of(rules::ACCEPTED_SURVIVES_CRASH, "What you accepted survives a crash"),
-        Line::of(rules::WRITE_BEFORE_ANSWER, "Save both before answering"),
+        Line::of(rules::PROMISE_SURVIVES_CRASH, "Your promise survives a crash")
+            .exactly("On restart, read `promised` from disk"),
+        Line::of(rules::ACCEPTED_SURVIVES_CRASH, "What you accepted survives a crash")
+            .exactly("On restart, read each `accepted[slot]` from disk: both the ballot and the value"),
+        Line::of(rules::WRITE_BEFORE_ANSWER, "Save both before answering")
+            .exactly("Send Promise or Accepted only once `promised` and `accepted` are on disk"),
     ],
 };
 
@@ -23,11 +26,22 @@ const ACCEPTORS: SheetBox = SheetBox {
     title: "Acceptors",
     note: "",
     lines: &[
-        Line::of(rules::PROMISE_HIGHER_ONLY, "Never promise a lower ballot"),
-        Line::fixed("Report what you've accepted in each slot"),
-        Line::of(rules::REFUSE_BELOW_PROMISE, "Never accept below your promise"),
-        Line::of(rules::ACCEPTING_IS_PROMISING, "Treat accepting as promising too"),
-        Line::of(rules::NACK_TELLS_HIGHER_BALLOT, "If you refuse, name the higher ballot"),
+        Line::of(rules::PROMISE_HIGHER_ONLY, "Never promise a lower ballot").exactly(
+            "On Prepare(`b`, `fromSlot`), only if `b` ≥ `promised`: set `promised` = `b`, which covers all \
+             slots",
+        ),
+        Line::fixed("Report what you've accepted in each slot").exactly(
+            "Reply with a Promise for `b` that lists `accepted[slot]` for every `slot` ≥ `fromSlot`",
+        ),
+        Line::of(rules::REFUSE_BELOW_PROMISE, "Never accept below your promise").exactly(
+            "On Accept(`b`, `slot`, `v`), only if `b` ≥ `promised`: set `accepted[slot]` = (`b`, `v`) and \
+             reply Accepted",
+        ),
+        Line::of(rules::ACCEPTING_IS_PROMISING, "Treat accepting as promising too")
+            .exactly("When you accept ballot `b` in any slot, also set `promised` = `b`"),
+        Line::of(rules::NACK_TELLS_HIGHER_BALLOT, "If you refuse, name the higher ballot").exactly(
+            "If a Prepare, Accept or Heartbeat has ballot `b` < `promised`, reply Nack(`b`, `promised`)",
+        ),
     ],
 };
 
@@ -35,10 +49,17 @@ const ALL_SERVERS: SheetBox = SheetBox {
     title: "All servers",
     note: "",
     lines: &[
-        Line::of(rules::MAJORITY, "A majority is over half of all servers"),
-        Line::of(rules::COUNT_ACCEPTORS_ONCE, "Count each acceptor once"),
-        Line::of(rules::LEADER_RESTARTS_TIMER, "Hold off while you hear a leader"),
-        Line::of(rules::REDIRECT_WITH_HINT, "Tell clients who the leader is"),
+        Line::of(rules::MAJORITY, "A majority is over half of all servers")
+            .exactly("With `n` servers, including any that are down, a quorum is floor(`n` / 2) + 1"),
+        Line::of(rules::COUNT_ACCEPTORS_ONCE, "Count each acceptor once").exactly(
+            "Count distinct senders: of Promise for each ballot, and of Accepted for each ballot and slot",
+        ),
+        Line::of(rules::LEADER_RESTARTS_TIMER, "Restart your timer when you hear a leader").exactly(
+            "Restart the election timer on a Heartbeat or Accept from the newest leader, if its ballot ≥ \
+             `promised`",
+        ),
+        Line::of(rules::REDIRECT_WITH_HINT, "Tell clients who the leader is")
+            .exactly("If you aren't leading, refuse the command and name the leader, if you know one"),
     ],
 };
 
@@ -46,15 +67,33 @@ const BECOMING_LEADER: SheetBox = SheetBox {
     title: "Becoming leader",
     note: "phase 1",
     lines: &[
-        Line::fixed("On a timeout, ask everyone for a promise"),
-        Line::of(rules::FRESH_BALLOT, "in a ballot above any you know").indented(),
-        Line::of(rules::BALLOTS_ARE_OWNED, "that no other server can use").indented(),
-        Line::of(rules::PROMISES_BEFORE_ACCEPT, "Lead once a quorum has promised"),
-        Line::of(rules::PROMISE_FOR_THIS_BALLOT, "counting only this ballot").indented(),
-        Line::of(rules::ADOPT_REPORTED_VALUE, "Propose each reported value again"),
-        Line::of(rules::HIGHEST_BALLOT_WINS, "the one with the highest ballot").indented(),
-        Line::of(rules::MINORITY_REPORT_COUNTS, "even if only one acceptor reports it").indented(),
-        Line::of(rules::FILL_HOLES, "Fill the slots in between with no-ops"),
+        Line::fixed("On a timeout, ask everyone for a promise").exactly(
+            "Save `ballot` as your own `promised`, then send Prepare(`ballot`, your first undecided slot)",
+        ),
+        Line::of(rules::FRESH_BALLOT, "in a ballot above any you know")
+            .indented()
+            .exactly("`round` = 1 + the highest round that you've promised or heard of"),
+        Line::of(rules::BALLOTS_ARE_OWNED, "that no other server can use")
+            .indented()
+            .exactly("`ballot` = (`round`, your ID), compared by round and then by ID"),
+        Line::of(rules::PROMISES_BEFORE_ACCEPT, "Lead once a quorum has promised")
+            .exactly("Send no Accept or Heartbeat until a quorum, counting yourself, has promised `ballot`"),
+        Line::of(rules::PROMISE_FOR_THIS_BALLOT, "counting only this ballot")
+            .indented()
+            .exactly("Count a Promise for ballot `b` only if `b` = `ballot`"),
+        Line::of(rules::ADOPT_REPORTED_VALUE, "Propose each slot's reported value again").exactly(
+            "For each undecided `slot` with a reported value `v`, send Accept(`ballot`, `slot`, `v`)",
+        ),
+        Line::of(rules::HIGHEST_BALLOT_WINS, "the one with the highest ballot")
+            .indented()
+            .exactly("`v` = the value of the reported `accepted[slot]` with the highest ballot"),
+        Line::of(rules::MINORITY_REPORT_COUNTS, "even if only one acceptor reports it")
+            .indented()
+            .exactly("Compare a slot's reports only by ballot, never by how many acceptors sent them"),
+        Line::of(rules::FILL_HOLES, "Fill the gaps between slots with no-ops").exactly(
+            "Propose a no-op in each undecided slot that has no report, up to the last reported or decided \
+             slot",
+        ),
     ],
 };
 
@@ -62,12 +101,24 @@ const LEADING: SheetBox = SheetBox {
     title: "Leading",
     note: "phase 2",
     lines: &[
-        Line::fixed("Propose each command in a new slot"),
-        Line::of(rules::ONE_VALUE_A_SLOT, "and only one value per slot").indented(),
-        Line::of(rules::REPEAT_UNTIL_ACCEPTED, "Resend proposals until accepted"),
-        Line::of(rules::YIELD_TO_HIGHER_BALLOT, "Step down if you see a higher ballot"),
-        Line::of(rules::BACK_OFF, "and wait a random time").indented(),
-        Line::of(rules::UNKNOWN_IS_NOT_FAILED, "but never say a proposal failed").indented(),
+        Line::fixed("Propose each command in a new slot")
+            .exactly("Send Accept(`ballot`, `slot`, command) to all, for the slot after the last one in use"),
+        Line::of(rules::ONE_VALUE_A_SLOT, "and only one value per slot")
+            .indented()
+            .exactly("Every Accept with the same `ballot` and `slot` carries the same value"),
+        Line::of(rules::REPEAT_UNTIL_ACCEPTED, "Resend proposals until they're decided").exactly(
+            "From a proposal's second heartbeat on, resend it to each acceptor that hasn't accepted it",
+        ),
+        Line::of(rules::YIELD_TO_HIGHER_BALLOT, "If outbid, step down and stop heartbeats").exactly(
+            "On hearing of a leader or decision with a ballot above yours, step down and send no more \
+             heartbeats",
+        ),
+        Line::of(rules::BACK_OFF, "and wait a random time")
+            .indented()
+            .exactly("After stepping down, wait a random election timeout before starting a new ballot"),
+        Line::of(rules::UNKNOWN_IS_NOT_FAILED, "but never say a proposal failed").indented().exactly(
+            "On stepping down, answer “unknown” for each command that you've proposed but not executed",
+        ),
     ],
 };
 
@@ -75,11 +126,22 @@ const LEARNERS: SheetBox = SheetBox {
     title: "Learners",
     note: "",
     lines: &[
-        Line::of(rules::DECIDE_ON_MAJORITY, "Decide a slot once a quorum accepts"),
-        Line::of(rules::COUNT_PER_BALLOT, "in one and the same ballot").indented(),
-        Line::fixed("Learn decisions from the leader"),
-        Line::of(rules::DECIDED_IN_LEADERS_BALLOT, "trusting only values of its ballot").indented(),
-        Line::of(rules::CATCH_UP, "Ask for any decisions you missed"),
+        Line::of(rules::DECIDE_ON_MAJORITY, "Decide a slot once a quorum accepts").exactly(
+            "Once a quorum has sent Accepted(`b`, `slot`, `v`), decide `v` and send Decide(`b`, `slot`, \
+             `v`) to all",
+        ),
+        Line::of(rules::COUNT_PER_BALLOT, "in one and the same ballot").indented().exactly(
+            "Keep a separate count for each slot and ballot, even if two ballots have the same value",
+        ),
+        Line::fixed("Learn decided slots from heartbeats too").exactly(
+            "Decide carries a slot's value. Heartbeat(`b`, `n`) only says that slots 1 to `n` are decided",
+        ),
+        Line::of(rules::DECIDED_IN_LEADERS_BALLOT, "trusting only that ballot's values").indented().exactly(
+            "On Heartbeat(`b`, `n`), decide `accepted[slot]` for a `slot` ≤ `n` only if its ballot = `b`",
+        ),
+        Line::of(rules::CATCH_UP, "Ask for any decisions you missed").exactly(
+            "If Heartbeat(`b`, `n`) leaves a `slot` ≤ `n` undecided, send CatchUp for the first such slot",
+        ),
     ],
 };
 
@@ -87,9 +149,14 @@ const REPLICAS: SheetBox = SheetBox {
     title: "Replicas",
     note: "",
     lines: &[
-        Line::of(rules::EXECUTE_IN_SLOT_ORDER, "Execute decided slots in order"),
-        Line::of(rules::RUN_EACH_COMMAND_ONCE, "but a retried command only once").indented(),
-        Line::of(rules::ANSWER_AFTER_EXECUTION, "Answer the client only after that"),
+        Line::of(rules::EXECUTE_IN_SLOT_ORDER, "Execute decided slots in order")
+            .exactly("Starting from `slotOut` = 1: while `slotOut` is decided, execute it and add 1"),
+        Line::of(rules::RUN_EACH_COMMAND_ONCE, "but a retried command only once").indented().exactly(
+            "Execute a command only if its sequence number is above its client's last. Repeat the result \
+             for a retry",
+        ),
+        Line::of(rules::ANSWER_AFTER_EXECUTION, "Answer the client only after that")
+            .exactly("Reply with the result once the command's slot and all earlier ones have been executed"),
     ],
 };
 
@@ -101,7 +168,7 @@ const SNAPSHOTS: SheetBox = SheetBox {
         Line::of(rules::SNAPSHOT_KEEPS_SESSIONS, "with each client's last command").indented(),
         Line::of(rules::PROMISE_OUTLIVES_SNAPSHOT, "Keep your promise when you drop slots"),
         Line::of(rules::REPORT_SNAPSHOT, "Say in a promise which slots are gone"),
-        Line::of(rules::SEND_SNAPSHOT, "Send it if a wanted decision is gone"),
+        Line::of(rules::SEND_SNAPSHOT, "Send the snapshot if asked for those slots"),
         Line::of(rules::IGNORE_OLD_SNAPSHOTS, "Ignore one that brings nothing new"),
         Line::of(rules::KEEP_LATER_SLOTS, "Keep later slots when you install one"),
         Line::of(rules::ACCEPT_INSIDE_SNAPSHOT, "Acknowledge proposals inside it"),

@@ -10,7 +10,8 @@ pub(super) const FILL_HOLES: RuleInfo = RuleInfo {
     key: "fill-holes",
     words: "A new leader fills any holes between the reported slots with no-ops.",
     source: "Paxos Made Simple §3",
-    when_off: "It leaves the hole empty, which blocks every slot after it.",
+    when_off: "It leaves the hole empty, which blocks every later slot because slots are executed in order. \
+               A no-op closes the gap without changing any data.",
     needs: "a lost proposal followed by one that got through",
     held_grade: Grade::Notable,
     ..LIVENESS
@@ -33,7 +34,8 @@ pub(super) const ONE_VALUE_A_SLOT: RuleInfo = RuleInfo {
     words: "A leader only proposes one value per slot in its ballot.",
     source: "Paxos Made Moderately Complex, invariant C1",
     promise: "one-value-a-ballot",
-    when_off: "It also proposes the next command for a slot that's still undecided.",
+    when_off: "It proposes a second command for an undecided slot. Both have the same ballot, so servers \
+               can't tell which one was chosen.",
     needs: "two commands in flight at once",
     ..SAFETY
 };
@@ -85,8 +87,8 @@ pub(super) const REPEAT_UNTIL_ACCEPTED: RuleInfo = RuleInfo {
     words: "At each heartbeat, a leader resends its undecided proposals to the servers that haven't accepted \
             them.",
     source: "Paxos Made Moderately Complex, when Paxos works (messages are sent again until they are answered)",
-    when_off: "It only sends each proposal once, so a lost message isn't made up for until the leader \
-               changes.",
+    when_off: "It only sends each proposal once. If too many copies are lost, that slot blocks all later \
+               ones until a new ballot starts.",
     needs: "a network that loses messages, or a crash",
     ..LIVENESS
 };
@@ -109,7 +111,8 @@ pub(super) const YIELD_TO_HIGHER_BALLOT: RuleInfo = RuleInfo {
     key: "yield-to-higher-ballot",
     words: "A leader steps down when it hears about a higher ballot.",
     source: "Paxos Made Moderately Complex, leader (preempted)",
-    when_off: "It keeps leading, and may report the higher ballot's decisions as its own.",
+    when_off: "Paxos itself stays safe, but this implementation's heartbeats announce decided slots without \
+               their values. An old leader's heartbeat can make a follower execute a value that lost.",
     shape: Shape { late: &["Accept", "Decide", "Heartbeat"], rivals: true, ..Shape::ANY },
     held_grade: Grade::Turning,
     ..SAFETY
@@ -136,7 +139,8 @@ pub(super) const LEADER_RESTARTS_TIMER: RuleInfo = RuleInfo {
     key: "leader-restarts-timer",
     words: "A server that hears from a leader holds off on starting its own ballot.",
     source: "Common practice, as in Raft §5.2",
-    when_off: "Its timer keeps running, so it replaces a leader that's working fine.",
+    when_off: "Its timer keeps running, so it replaces a leader that's working fine. Each takeover repeats \
+               phase 1 and interrupts the commands in progress.",
     ..LIVENESS
 };
 

@@ -10,7 +10,8 @@ pub(super) const DECIDED_IN_LEADERS_BALLOT: RuleInfo = RuleInfo {
     words: "When a leader says that a slot is decided, a server only trusts its own value for that slot if \
             it came from that leader's ballot.",
     source: "Paxos Made Moderately Complex, invariants A4 and C2",
-    when_off: "It assumes that whatever it accepted in that slot is the decided value.",
+    when_off: "It executes whatever it accepted in that slot, which may be an earlier leader's proposal that \
+               was never chosen.",
     needs: "a server that accepted a value that another leader then replaced",
     shape: Shape { late: &["Accept"], ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -42,7 +43,8 @@ pub(super) const CATCH_UP: RuleInfo = RuleInfo {
     key: "catch-up",
     words: "A server that has missed decisions asks the leader for them.",
     source: "Paxos Made Simple §2.3",
-    when_off: "It just waits, so it can get stuck at the first decision it missed.",
+    when_off: "It just waits, but the leader doesn't resend a decided slot. Until that gap is filled, the \
+               server can't execute anything after it.",
     needs: "a decision that never arrives",
     held_grade: Grade::Notable,
     ..LIVENESS

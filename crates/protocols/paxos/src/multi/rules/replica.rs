@@ -9,7 +9,8 @@ pub(super) const EXECUTE_IN_SLOT_ORDER: RuleInfo = RuleInfo {
     words: "A server executes decided commands in slot order, and waits if one is missing.",
     source: "Paxos Made Moderately Complex, invariants R2 and R3",
     promise: "ordered-execution",
-    when_off: "It executes whichever slots are decided and skips the rest.",
+    when_off: "It skips slots that aren't decided yet. Decisions can reach each server in a different order, \
+               so the same log leaves them with different data.",
     needs: "a slot that's decided before an earlier one",
     shape: Shape { late: &["Accept"], ..Shape::ANY },
     ..SAFETY
@@ -33,7 +34,8 @@ pub(super) const RUN_EACH_COMMAND_ONCE: RuleInfo = RuleInfo {
     words: "A command is only executed once, even if it's decided in a second slot.",
     source: "Paxos Made Moderately Complex, replica (perform)",
     promise: "exactly-once",
-    when_off: "It executes the command once for every slot it's decided in.",
+    when_off: "A retry gets its own slot and takes effect again. Paxos can't prevent that, so servers have \
+               to remember each client's last command.",
     needs: "a client that retries a command",
     shape: Shape { impatient_clients: true, ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -89,7 +91,8 @@ pub(super) const ANSWER_AFTER_EXECUTION: RuleInfo = RuleInfo {
     words: "A client only gets a result once its command has been decided and executed.",
     source: "Paxos Made Moderately Complex, replica (perform); Paxos Made Simple §3",
     promise: "linearizability",
-    when_off: "The leader answers as soon as it has proposed the command.",
+    when_off: "The leader answers as soon as it has proposed the command. If it crashes before a quorum \
+               accepts, an acknowledged write can be lost.",
     ..SAFETY
 };
 
@@ -112,7 +115,8 @@ pub(super) const UNKNOWN_IS_NOT_FAILED: RuleInfo = RuleInfo {
     words: "A preempted leader doesn't report its proposals as failed, because they may still be chosen.",
     source: "Paxos Made Simple §2.2, P2c",
     promise: "linearizability",
-    when_off: "It tells waiting clients that their commands have failed.",
+    when_off: "It tells waiting clients that their commands have failed, but the next leader may find those \
+               commands in the promises and decide them.",
     needs: "a leader that's preempted while clients are waiting",
     held_grade: Grade::Notable,
     ..SAFETY
@@ -136,7 +140,8 @@ pub(super) const REDIRECT_WITH_HINT: RuleInfo = RuleInfo {
     key: "redirect-with-hint",
     words: "A server that isn't the leader tells clients which server it thinks is.",
     source: "Common practice, as in Raft dissertation §6.2",
-    when_off: "The client has to find the leader by trial and error.",
+    when_off: "The client has to find the leader by trial and error, and each wrong guess costs a round trip \
+               or a timeout.",
     ..LIVENESS
 };
 

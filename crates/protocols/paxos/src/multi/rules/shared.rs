@@ -28,7 +28,6 @@ pub(super) const FRESH_BALLOT: RuleInfo = RuleInfo {
 pub(super) const BALLOTS_ARE_OWNED: RuleInfo = RuleInfo {
     words: "Each ballot includes its leader's number, so two servers never use the same ballot.",
     source: "Paxos Made Moderately Complex, ballots; Paxos Made Simple §2.5",
-    when_off: "A ballot is just a round number, so two servers may use the same one.",
     ..proposer::BALLOTS_ARE_OWNED
 };
 
@@ -41,7 +40,8 @@ pub(super) const PROMISE_FOR_THIS_BALLOT: RuleInfo = RuleInfo {
 pub(super) const PROMISES_BEFORE_ACCEPT: RuleInfo = RuleInfo {
     words: "A server only becomes the leader once a quorum, normally a majority, has promised its ballot.",
     source: "Paxos Made Moderately Complex, scout (adopted); Paxos Made Simple §2.2, phase 2 (a)",
-    when_off: "It becomes the leader after the first promise, which is its own.",
+    when_off: "It leads without hearing what the others have accepted, so it may put a new command in a slot \
+               that's already decided.",
     held_grade: Grade::Turning,
     ..proposer::PROMISES_BEFORE_ACCEPT
 };
@@ -95,8 +95,8 @@ pub(super) const HIGHEST_BALLOT_WINS: RuleInfo = RuleInfo {
 
 pub(super) const MINORITY_REPORT_COUNTS: RuleInfo = RuleInfo {
     source: "Paxos Made Moderately Complex, leader (pmax); Paxos Made Simple §2.2, P2c",
-    when_off: "It assumes that a proposal reported by a minority wasn't chosen, and fills the slot with a \
-               no-op.",
+    when_off: "It replaces a value that only a minority reports with a no-op. But two majorities may share \
+               just one acceptor, so that value may have been chosen.",
     ..proposer::MINORITY_REPORT_COUNTS
 };
 
@@ -118,7 +118,8 @@ pub(super) const ADOPT_REPORTED_VALUE: RuleInfo = RuleInfo {
     words: "A new leader takes the value that the promises report for a slot and proposes it again in its \
             own ballot.",
     source: "Paxos Made Moderately Complex, leader (adopted), invariant C2; Paxos Made Simple §2.2, P2c",
-    when_off: "It gives the slot to the next client, whatever the promises report.",
+    when_off: "It gives the slot to a new command, although the old leader may already have decided that \
+               slot and answered its client.",
     held_grade: Grade::Notable,
     ..proposer::ADOPT_REPORTED_VALUE
 };
@@ -223,7 +224,8 @@ rule!(
 pub(super) const NACK_TELLS_HIGHER_BALLOT: RuleInfo = RuleInfo {
     words: "An acceptor that refuses tells the sender which ballot it has promised.",
     source: "Paxos Made Simple §2.2, end; Paxos Made Moderately Complex, commander (preempted)",
-    when_off: "It stays silent, so the sender has to wait and guess.",
+    when_off: "It stays silent, which is safe but slow. An outbid leader keeps making proposals that can't \
+               succeed, and its clients wait.",
     ..acceptor::NACK_TELLS_HIGHER_BALLOT
 };
 
