@@ -181,7 +181,7 @@ const INVARIANTS: &[InvariantInfo] = &[
     InvariantInfo {
         key: "log-matching",
         name: "Prefix consistency",
-        words: "If two logs have the same epoch at the same position, they are identical up to that position.",
+        words: "If two logs have the same epoch at the same index, they are identical up to that index.",
         source: "Zab.tla, PrefixConsistency",
     },
     InvariantInfo {

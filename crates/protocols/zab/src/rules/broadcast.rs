@@ -11,7 +11,8 @@ pub(super) const NEXT_ZXID_ONLY: RuleInfo = RuleInfo {
     key: "next-zxid-only",
     words: "A follower only logs the zxid that follows its last one. If it receives any other, it leaves the leader.",
     source: "Zab.tla, FollowerProcessPROPOSE; ZooKeeper's Learner only warns; ZOOKEEPER-4925",
-    when_off: "It logs whatever it receives.",
+    when_off: "It logs whatever it receives. Channels are FIFO, so that only does harm if a faulty leader \
+               skips a proposal.",
     needs: "The option next-zxid-check.",
     enabled_by: &[Enabler::on("next-zxid-check")],
     shape: Shape { options: &[("next-zxid-check", 1)], ..Shape::ANY },
@@ -62,7 +63,8 @@ pub(super) const LEADER_COUNTS_ITSELF_WHEN_LOGGED: RuleInfo = RuleInfo {
     words: "A leader counts its own copy of a proposal only when it is on its disk.",
     source: "Zab 1.0, phase 3; ZooKeeper, SyncRequestProcessor and AckRequestProcessor",
     promise: "leader-completeness",
-    when_off: "It counts its own copy immediately, so a quorum may be one disk short.",
+    when_off: "It counts its own copy immediately. If it then crashes, only a minority may have the \
+               committed write, and the next leader may lack it.",
     needs: "A slow disk.",
     shape: Shape { slow_disk: true, crashes: true, ..Shape::ANY },
     refused_grade: Grade::Routine,
@@ -86,7 +88,8 @@ pub(super) const COMMIT_ON_A_QUORUM: RuleInfo = RuleInfo {
     words: "A leader commits a transaction when a quorum has logged it and everything before it.",
     source: "Zab 1.0, phase 3; Zab paper, phase 3",
     promise: "leader-completeness",
-    when_off: "It commits whatever it has proposed, no matter who has logged it.",
+    when_off: "It commits a write that only it may have. If it crashes, the others can elect a leader that \
+               has never seen that write.",
     shape: Shape { late: &["PROPOSAL"], crashes: true, ..Shape::ANY },
     held_grade: Grade::Turning,
     refused_grade: Grade::Routine,
@@ -142,7 +145,8 @@ pub(super) const DELIVER_AFTER_COMMIT: RuleInfo = RuleInfo {
     words: "A follower delivers only what its leader has committed.",
     source: "Zab 1.0, phase 3; Zab paper, phase 3",
     promise: "agreement",
-    when_off: "It delivers a proposal as soon as it has logged it.",
+    when_off: "It delivers a proposal as soon as it has logged it, so clients can see a write that the next \
+               leader discards.",
     shape: Shape { servers: &[5], late: &["PROPOSAL"], crashes: true, ..Shape::ANY },
     held_grade: Grade::Notable,
     ..SAFETY
@@ -174,7 +178,8 @@ pub(super) const DELIVER_IN_ORDER: RuleInfo = RuleInfo {
     words: "A server delivers committed transactions one by one, in the order of their zxids.",
     source: "Zab paper, phase 3",
     promise: "total-order",
-    when_off: "It skips straight to the last one.",
+    when_off: "It jumps to the last one. A transaction is a change, not the whole state, so the server's \
+               data no longer matches the others'.",
     needs: "Several transactions that are committed at once.",
     ..SAFETY
 };
@@ -196,7 +201,8 @@ pub(super) const SYNC_BEFORE_READ: RuleInfo = RuleInfo {
     key: "sync-before-read",
     words: "A server catches up with its leader before it answers a read.",
     source: "ZooKeeper Programmer's Guide, Consistency Guarantees",
-    when_off: "It answers from its own state, which may be stale.",
+    when_off: "It answers from its own state, so it may miss another client's committed write. ZooKeeper \
+               allows that by default, to keep reads fast.",
     needs: "The option sync-before-read.",
     enabled_by: &[Enabler::on("sync-before-read")],
     shape: Shape { options: &[("sync-before-read", 1)], ..Shape::ANY },

@@ -8,7 +8,8 @@ pub(super) const EPOCH_ABOVE_ALL: RuleInfo = RuleInfo {
     key: "epoch-above-all",
     words: "A leader's new epoch is higher than every epoch that a quorum has accepted.",
     source: "Zab 1.0, phase 1; Zab paper, phase 1",
-    when_off: "It looks only at its own epoch, so followers that have accepted a later one leave it.",
+    when_off: "It only adds 1 to its own epoch. Followers that have already accepted that epoch or a later \
+               one can't support it, so it may have to start again.",
     needs: "A follower that has accepted a later epoch than its leader.",
     held_grade: Grade::Notable,
     ..LIVENESS
@@ -39,7 +40,8 @@ pub(super) const ACCEPTED_EPOCH_SURVIVES_CRASH: RuleInfo = RuleInfo {
     words: "A server that restarts still knows the last epoch that it accepted.",
     source: "Zab 1.0, definition of acceptedEpoch",
     promise: "election-safety",
-    when_off: "It knows only the epoch of its last NEWLEADER, so it may accept the same epoch from another leader.",
+    when_off: "It only remembers currentEpoch, so it may accept one epoch twice. That epoch can then have \
+               two leaders.",
     needs: "A server that crashes and restarts.",
     shape: Shape { crashes: true, ..Shape::ANY },
     ..SAFETY
@@ -67,10 +69,12 @@ rule!(
 
 pub(super) const CURRENT_EPOCH_SURVIVES_CRASH: RuleInfo = RuleInfo {
     key: "current-epoch-survives-crash",
-    words: "A server that restarts still knows the epoch whose history it adopted.",
+    words: "A server that restarts still knows the epoch whose history it adopted. Its log may have no \
+            transaction from that epoch.",
     source: "Zab 1.0, definition of currentEpoch",
     promise: "primary-integrity",
-    when_off: "It uses the epoch of its last transaction, so a server with an outdated history may look more up to date.",
+    when_off: "It uses the epoch of its last transaction, so an outdated history can win an election and \
+               replace committed writes.",
     needs: "A server that crashes and restarts.",
     shape: Shape { late: &["PROPOSAL"], crashes: true, ..Shape::ANY },
     ..SAFETY
@@ -101,7 +105,8 @@ pub(super) const ACCEPT_NO_EARLIER_EPOCH: RuleInfo = RuleInfo {
     words: "A follower that has accepted an epoch does not follow a leader of an earlier one.",
     source: "Zab 1.0, phase 1; Zab paper, phase 1",
     promise: "promise-never-goes-back",
-    when_off: "It goes back to the earlier epoch and breaks its promise to the later leader.",
+    when_off: "It helps an outdated leader commit writes. A history from the later epoch can still win an \
+               election and erase them.",
     needs: "A leader whose followers have left, most easily with election oracle.",
     shape: Shape { options: &[("election", 1)], late: &["LEADERINFO"], ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -135,7 +140,8 @@ rule!(
 
 pub(super) const ACK_AN_EPOCH_ONCE: RuleInfo = RuleInfo {
     key: "ack-an-epoch-once",
-    words: "A follower's ACKEPOCH counts only if the epoch was new to it.",
+    words: "A follower's ACKEPOCH counts only if the epoch was new to it, because two leaders may pick the \
+            same epoch.",
     source: "Zab 1.0, phase 1; ZooKeeper, Learner.registerWithLeader",
     promise: "election-safety",
     when_off: "It acknowledges the same epoch to two leaders, so both may lead in it.",
@@ -175,7 +181,8 @@ pub(super) const LEADER_KNOWS_MOST: RuleInfo = RuleInfo {
     words: "A leader steps down if a follower reports a newer history during discovery, so that another server is elected.",
     source: "Zab 1.0, phase 1; ZooKeeper, Leader.waitForEpochAck",
     promise: "leader-completeness",
-    when_off: "It leads anyway, so its followers lose the transactions it's missing.",
+    when_off: "It leads anyway and makes its followers delete whatever it's missing, including committed \
+               writes.",
     needs: "An election that picks the wrong server, most easily with election oracle.",
     shape: Shape { options: &[("election", 1)], crashes: true, ..Shape::ANY },
     refused_grade: Grade::Turning,

@@ -10,7 +10,8 @@ pub(super) const EPOCH_BEFORE_ZXID: RuleInfo = RuleInfo {
     words: "The server with the later epoch is more up to date, even if its last zxid is smaller.",
     source: "Zab 1.0, phase 1; ZooKeeper, FastLeaderElection.totalOrderPredicate",
     promise: "primary-integrity",
-    when_off: "Only the zxid counts, so a transaction from an abandoned epoch can come back.",
+    when_off: "Only the zxid counts, so a proposal that a later epoch abandoned can win an election and \
+               replace a committed write.",
     needs: "A transaction that only a server from an older epoch has.",
     shape: Shape { late: &["PROPOSAL"], crashes: true, ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -36,7 +37,8 @@ rule!(
 
 pub(super) const LARGER_ID_BREAKS_TIES: RuleInfo = RuleInfo {
     key: "larger-id-breaks-ties",
-    words: "If two servers are equally up to date, the one with the larger id wins.",
+    words: "If two servers are equally up to date, the larger id wins. Either would do, but everyone must \
+            pick the same one.",
     source: "ZooKeeper, FastLeaderElection.totalOrderPredicate",
     when_off: "Neither vote wins, so each server keeps its own and the election may never end.",
     ..LIVENESS
@@ -61,7 +63,8 @@ pub(super) const ADOPT_A_BETTER_VOTE: RuleInfo = RuleInfo {
     key: "adopt-a-better-vote",
     words: "A server adopts any vote with a later epoch, a larger zxid or a larger id, in that order, and tells the others.",
     source: "ZooKeeper, FastLeaderElection.lookForLeader",
-    when_off: "It keeps its own vote, so no quorum agrees.",
+    when_off: "Every server starts by voting for itself and never changes its mind, so no candidate gets a \
+               quorum.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
@@ -118,7 +121,8 @@ pub(super) const REPORT_WHAT_IS_LOGGED: RuleInfo = RuleInfo {
     words: "A server reports the last transaction in its log, committed or not.",
     source: "Zab 1.0, f.lastZxid; ZOOKEEPER-2845",
     promise: "agreement",
-    when_off: "It reports only its last delivered transaction, but keeps the later ones in its log.",
+    when_off: "It reports only what it has delivered. The leader can't truncate proposals that it doesn't \
+               know about, so the server may deliver them later.",
     needs: "A LOOKING server with an uncommitted proposal in its log.",
     shape: Shape { late: &["PROPOSAL"], ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -142,7 +146,8 @@ pub(super) const VOTES_OF_THIS_ROUND_ONLY: RuleInfo = RuleInfo {
     key: "votes-of-this-round-only",
     words: "A server counts only votes from its own election round.",
     source: "ZooKeeper, FastLeaderElection.lookForLeader",
-    when_off: "It also counts votes from earlier rounds, so it may end an election while others are still voting.",
+    when_off: "It also counts outdated votes, so it may settle on a leader that the voters have already \
+               left, and has to time out.",
     refused_grade: Grade::Routine,
     ..LIVENESS
 };
@@ -166,7 +171,8 @@ pub(super) const ANSWER_EARLIER_ROUNDS: RuleInfo = RuleInfo {
     key: "answer-earlier-rounds",
     words: "A server that gets a vote from an earlier round answers with its own vote and round.",
     source: "ZooKeeper, FastLeaderElection, WorkerReceiver",
-    when_off: "It stays silent, so the other server stays in its old round until the next notification.",
+    when_off: "It ignores the vote in silence, so the sender can't catch up until the next notification. \
+               The election takes longer.",
     ..LIVENESS
 };
 
@@ -190,7 +196,8 @@ pub(super) const WAIT_FOR_BETTER_VOTES: RuleInfo = RuleInfo {
     key: "wait-for-better-votes",
     words: "A server that knows of a quorum for its vote waits a moment, in case a better vote arrives.",
     source: "ZooKeeper, FastLeaderElection.finalizeWait",
-    when_off: "It ends its election immediately, so a more up-to-date server's vote may arrive too late.",
+    when_off: "It settles on the first quorum. If that candidate then switches to a better vote, the server \
+               waits in vain for it to lead.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
@@ -248,7 +255,7 @@ pub(super) const QUORUM_IS_A_MAJORITY: RuleInfo = RuleInfo {
     words: "A quorum is more than half of the servers, so any two quorums share a server.",
     source: "Zab paper, assumptions on quorums",
     promise: "election-safety",
-    when_off: "Half of the servers are a quorum.",
+    when_off: "Two halves share no server, so each can elect its own leader and commit different writes.",
     needs: "An even number of servers.",
     shape: Shape { servers: &[2, 4], ..Shape::ANY },
     ..SAFETY
@@ -269,9 +276,9 @@ rule!(
 
 pub(super) const NO_LEADER_NO_FOLLOWER: RuleInfo = RuleInfo {
     key: "no-leader-no-follower",
-    words: "A follower that loses its leader looks for a new one.",
+    words: "A follower that loses its leader looks for a new one. Only LOOKING servers can elect a leader.",
     source: "Zab paper, §V-B and §V-C",
-    when_off: "It waits for a leader that may never come back.",
+    when_off: "It waits for a leader that may never come back, so one crash can stop the whole cluster.",
     held_grade: Grade::Turning,
     ..LIVENESS
 };
@@ -313,7 +320,8 @@ pub(super) const NO_QUORUM_NO_LEADER: RuleInfo = RuleInfo {
     key: "no-quorum-no-leader",
     words: "A leader without a quorum of followers steps down and starts a new election.",
     source: "Zab paper, §V-B and §V-C",
-    when_off: "It keeps leading a minority, where nothing can be committed.",
+    when_off: "It keeps leading a minority. It can't commit anything and never joins the new leader, so its \
+               clients keep reading stale data.",
     held_grade: Grade::Turning,
     ..LIVENESS
 };

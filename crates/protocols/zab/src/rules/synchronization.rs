@@ -12,7 +12,8 @@ pub(super) const TRUNCATE_WHAT_THE_LEADER_LACKS: RuleInfo = RuleInfo {
     words: "A leader sends a follower the transactions that it's missing (DIFF). If the follower has any that the leader lacks or hasn't committed, it has to delete them first (TRUNC).",
     source: "Zab 1.0, phase 2; ZooKeeper, LearnerHandler.syncFollower; ZOOKEEPER-1154",
     promise: "agreement",
-    when_off: "It keeps its extra transactions and appends the leader's DIFF after them.",
+    when_off: "The follower keeps an earlier leader's abandoned proposals and delivers them, although they \
+               were never committed.",
     needs: "A follower with a proposal that no later leader had.",
     shape: Shape { late: &["PROPOSAL"], crashes: true, ..Shape::ANY },
     held_grade: Grade::Turning,
@@ -55,7 +56,8 @@ pub(super) const HISTORY_BEFORE_EPOCH: RuleInfo = RuleInfo {
     words: "A follower saves the leader's history on disk before it enters the leader's epoch.",
     source: "Zab 1.0, phase 2; ZOOKEEPER-4643, ZOOKEEPER-4785",
     promise: "leader-completeness",
-    when_off: "It saves the epoch first. After a crash in between, it claims a history that it does not have.",
+    when_off: "It saves the epoch first. After a crash in between, that epoch can win it an election \
+               although it lacks committed writes.",
     needs: "A slow disk, and a crash between two writes.",
     shape: Shape { slow_disk: true, crashes: true, ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -105,7 +107,8 @@ pub(super) const ACK_NEWLEADER_WHEN_DURABLE: RuleInfo = RuleInfo {
     words: "A follower acknowledges NEWLEADER only when the history and the epoch are on its disk.",
     source: "Zab 1.0, phase 2; ZOOKEEPER-3911, ZOOKEEPER-4646",
     promise: "persist-before-send",
-    when_off: "It acknowledges immediately, so a crash can make it lose transactions that the leader is relying on.",
+    when_off: "It acknowledges immediately, so the leader commits a history that may be on too few disks. A \
+               crash can then lose committed writes.",
     needs: "A slow disk.",
     shape: Shape { slow_disk: true, ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -130,7 +133,8 @@ pub(super) const NEWLEADER_QUORUM_FIRST: RuleInfo = RuleInfo {
     words: "A leader commits its initial history and serves clients only when a quorum has acknowledged NEWLEADER.",
     source: "Zab 1.0, phase 2; Zab paper, phase 2",
     promise: "leader-completeness",
-    when_off: "It commits its history and serves clients as soon as discovery is over.",
+    when_off: "It commits inherited proposals that only it may have. Clients can read them, and the next \
+               leader can still discard them.",
     shape: Shape { late: &["NEWLEADER"], crashes: true, ..Shape::ANY },
     held_grade: Grade::Turning,
     refused_grade: Grade::Notable,
@@ -175,7 +179,8 @@ pub(super) const PROPOSE_TO_ALL_THAT_SYNCHRONIZE: RuleInfo = RuleInfo {
             acknowledges it.",
     source: "Zab 1.0, phase 2; Zab.tla, issue 1",
     promise: "total-order",
-    when_off: "A follower that has not acknowledged yet misses them, and logs the next one in their place.",
+    when_off: "The follower misses whatever is proposed before its acknowledgement arrives, which leaves a \
+               gap in its history.",
     needs: "A proposal while a follower synchronizes.",
     shape: Shape { late: &["ACK"], crashes: true, ..Shape::ANY },
     held_grade: Grade::Notable,
@@ -200,7 +205,8 @@ pub(super) const UPTODATE_TELLS_ALL_COMMITTED: RuleInfo = RuleInfo {
     key: "uptodate-tells-all-committed",
     words: "UPTODATE also tells a follower what was committed while it was synchronizing.",
     source: "Zab 1.0, phase 2; Zab.tla, issue 3",
-    when_off: "It only learns of earlier commits, so it serves stale data until the next COMMIT.",
+    when_off: "A follower isn't sent COMMITs while it synchronizes, so it misses those commits and serves \
+               stale data until the next write.",
     needs: "A commit while a follower synchronizes.",
     held_grade: Grade::Notable,
     ..LIVENESS
@@ -245,7 +251,8 @@ pub(super) const SERVE_AFTER_UPTODATE: RuleInfo = RuleInfo {
     words: "A follower serves clients only after UPTODATE, which says that a quorum has its leader's history.",
     source: "Zab 1.0, phase 2",
     promise: "session-consistency",
-    when_off: "It serves clients as soon as it has the history, before it knows what is committed.",
+    when_off: "It serves clients before it knows what's committed. After a restart, a client may find that \
+               its own write is missing.",
     needs: "A server that crashes and restarts, and a client that reads from it before and after.",
     shape: Shape { crashes: true, reads: true, ..Shape::ANY },
     held_grade: Grade::Notable,
