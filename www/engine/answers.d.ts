@@ -524,6 +524,10 @@ export type KeyEvent = {
   /** The time of the event, in microseconds. */ at: number,
   /** The names of the servers that the event is about. */ servers: Array<string>,
   /** A description of the event. */ sentence: Array<SentencePart>,
+  /** The description in the present tense, for a step of a story. */ caption: string,
+  /** The client's operation that the event is about. */ op?: OpName,
+  /** What the event's operation or entry does. */ content?: ContentKind,
+  /** The index of the event's entry. */ index?: number,
 };
 
 /** The kind of a key event. */

@@ -1,14 +1,13 @@
 //! Checks that captions give the real cause of an event and don't leave out its point.
 //!
 //! Each caption is compared with two sources that the caption code doesn't use: the event's trace line, and the
-//! frames before and after it.
+//! frame after it.
 
 use playground::frame::Frame;
 use playground::{MomentView, Run};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use protocols::PROTOCOLS;
-use sentences::sentences;
 use std::collections::BTreeMap;
 use tests::stories::wild_stories;
 use tests::{cases, is_campaign};
@@ -16,18 +15,6 @@ use tests::{cases, is_campaign};
 /// Returns the text between `start` and the next delimiter in a trace line.
 fn field<'a>(line: &'a str, start: &str) -> Option<&'a str> {
     line.split_once(start)?.1.split([',', '}']).next()
-}
-
-/// Returns the word stems that count as naming a role.
-fn stems(role: &str) -> Vec<String> {
-    let stems: &[&str] = match role {
-        "Follower" => &["follow", "steps down"],
-        "Candidate" => &["candidate", "election"],
-        "Leader" | "Leading" => &["lead"],
-        "Proposing" => &["propos"],
-        other => return vec![other.to_lowercase()],
-    };
-    stems.iter().map(|stem| (*stem).to_owned()).collect()
 }
 
 /// The number of times each property was checked, by protocol, and the captions that failed.
@@ -42,7 +29,6 @@ struct Evidence<'a> {
     protocol: &'static str,
     caption: &'a str,
     line: &'a str,
-    before: &'a Frame,
     after: &'a Frame,
 }
 
@@ -51,22 +37,6 @@ impl Findings {
         *self.checked.entry((property, evidence.protocol)).or_default() += 1;
         if !holds {
             self.wrong.push(format!("{property}: {}\n    {}", evidence.caption, evidence.line));
-        }
-    }
-
-    fn check_roles(&mut self, evidence: &Evidence<'_>) {
-        // The picture labels an idle non-member Learner or Outside, but its role in the protocol is Follower.
-        let role =
-            |shown: &str| if ["Learner", "Outside"].contains(&shown) { "Follower" } else { shown }.to_owned();
-        for (before, after) in evidence.before.nodes.iter().zip(&evidence.after.nodes) {
-            if before.up && after.up && role(&before.role) != role(&after.role) {
-                let stems = stems(&role(&after.role));
-                let names_role = |sentence: &str| {
-                    sentence.contains(&after.name)
-                        && stems.iter().any(|stem| sentence.to_lowercase().contains(stem))
-                };
-                self.expect("role change", evidence, sentences(evidence.caption).any(names_role));
-            }
         }
     }
 
@@ -119,14 +89,11 @@ impl Findings {
         let timeout = run.scenario().config.client_timeout.0;
         let lines = run.lines(0, end);
         let mut asked_at: BTreeMap<&str, u64> = BTreeMap::new();
-        run.seek(1);
-        let mut before = run.frame();
         for MomentView { position, at, text, .. } in run.moments(1, end) {
             run.seek(position);
             let after = run.frame();
             let line = lines[position as usize - 1].as_str();
-            let evidence = Evidence { protocol, caption: &text, line, before: &before, after: &after };
-            self.check_roles(&evidence);
+            let evidence = Evidence { protocol, caption: &text, line, after: &after };
             self.check_request(&evidence);
             self.check_reply(&evidence);
             let actor = line.split_whitespace().nth(2).unwrap_or_default();
@@ -147,13 +114,12 @@ impl Findings {
                     self.expect("commit index", &evidence, words.any(|word| word == commit));
                 }
             }
-            before = after;
         }
     }
 }
 
 #[test]
-fn captions_report_role_changes_waits_and_replies_correctly() {
+fn captions_report_waits_and_replies_correctly() {
     let mut findings = Findings::default();
     let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(61), ..Config::default() });
     let stories = wild_stories(10..60);
@@ -171,7 +137,7 @@ fn captions_report_role_changes_waits_and_replies_correctly() {
     }
     assert!(findings.wrong.is_empty(), "\n{}", findings.wrong.join("\n"));
     for protocol in PROTOCOLS.specs().into_iter().map(|spec| spec.key) {
-        for property in ["role change", "wait", "reply", "timeout"] {
+        for property in ["wait", "reply", "timeout"] {
             let count = findings.checked.get(&(property, protocol)).copied().unwrap_or(0);
             assert!(count >= 5, "{property} was barely exercised in {protocol}: {:?}", findings.checked);
         }

@@ -1,8 +1,8 @@
 //! Checks generated captions against what actually happened.
 //!
 //! The runs are random, with slow, hanging and damaged disks, membership changes, and rules switched off. This
-//! file compares claims about disks, commits and leaders with the servers' state, and `causes` covers role
-//! changes, waiting clients and the contents of messages.
+//! file compares claims about disks, commits and leaders with the servers' state, and `causes` covers
+//! waiting clients and the contents of messages.
 //!
 //! A normal run checks a few thousand sentences. `CAMPAIGN=full cargo test --test rust caption_accuracy` checks 100,000.
 

@@ -114,7 +114,7 @@ pub(crate) fn last_words(firings: &[Fired]) -> Vec<&Fired> {
 
 /// Returns the caption for an event, and the most important rule that it cites.
 ///
-/// The caption always mentions a role change and the reason why a client has to wait. Other sentences are
+/// The caption always mentions a program's role change and the reason why a client has to wait. Other sentences are
 /// dropped as needed to stay within the word limit.
 pub(crate) fn sentence(session: &RunSession, position: u32) -> (String, Option<&'static RuleInfo>) {
     let summary = EventSummary::of(session, position);
@@ -129,17 +129,11 @@ pub(crate) fn sentence(session: &RunSession, position: u32) -> (String, Option<&
     }
 
     let changes = draft.summary.role_changes();
-    let required = |cited: &[&Fired]| -> Vec<String> {
-        let unannounced =
-            changes.iter().filter(|change| !cited.iter().any(|one| draft.announces(one, change)));
-        unannounced.map(|change| change.sentence.clone()).chain(wait.clone()).collect()
-    };
+    let roles = changes.iter().filter(|_| session.spec().is_program()).map(|change| change.sentence.clone());
+    let required: Vec<String> = roles.chain(wait).collect();
+    let room = MAX_WORDS.saturating_sub(count_words(&required.join(" ")));
 
-    let cited = draft.select(&changes, |cited| count_words(&required(cited).join(" ")));
-    let required = required(&cited);
-
-    let (mut sentences, rule) =
-        draft.body(&cited, MAX_WORDS.saturating_sub(count_words(&required.join(" "))));
+    let (mut sentences, rule) = draft.body(&draft.select(&changes, room), room);
     sentences.extend(required);
     (sentences.join(" "), rule)
 }
@@ -230,9 +224,8 @@ impl<'a> Draft<'a> {
         self.session.spec().topics.iter().position(|listed| *listed == reason)
     }
 
-    /// Chooses the firings to cite: at most two, within the word limit. `reserved` returns the number of words
-    /// that the required sentences take up alongside a given selection.
-    fn select(&self, changes: &[RoleChange], reserved: impl Fn(&[&Fired]) -> usize) -> Vec<&'a Fired> {
+    /// Chooses the firings to cite: at most two, within `room` words.
+    fn select(&self, changes: &[RoleChange], room: usize) -> Vec<&'a Fired> {
         let is_candidate = |fired: &&Fired| match self.wait_rule {
             // A second reason could contradict the first: a lease doesn't help a read that awaits a commit.
             Some(reason) if self.wait_rank(fired).is_some() => *fired == reason,
@@ -252,7 +245,7 @@ impl<'a> Draft<'a> {
             protocol::sort_by_key(&mut in_order, |index| *index);
             let cited: Vec<&Fired> = in_order.into_iter().map(|index| candidates[index]).collect();
             let rules: usize = cited.iter().map(|fired| count_words(&self.text(fired))).sum();
-            if cited.len() <= min || count_words(&self.head) + rules + reserved(&cited) <= MAX_WORDS {
+            if cited.len() <= min || count_words(&self.head) + rules <= room {
                 return cited;
             }
             chosen.pop();

@@ -39,7 +39,7 @@ pub(super) struct RoleChange {
     pub(super) node: NodeId,
     /// The kind of the new role.
     pub(super) kind: RoleKind,
-    /// A sentence that names the old and the new role.
+    /// A sentence that names the new role, for a program, which has no rules to announce it.
     pub(super) sentence: String,
 }
 
@@ -207,10 +207,9 @@ impl<'a> EventSummary<'a> {
     pub(super) fn role_changes(&self) -> Vec<RoleChange> {
         let roles = self.spec().roles;
         let changes = self.session.trace.role_changes_of(self.position);
-        let describe = |(node, [old, new]): (NodeId, [u8; 2])| {
-            let old = roles[usize::from(old)];
+        let describe = |(node, [_, new]): (NodeId, [u8; 2])| {
             let new = roles[usize::from(new)];
-            let sentence = format!("{node} goes from {} to {}.", role_words(old.name), role_words(new.name));
+            let sentence = format!("{node}'s role is now {}.", role_words(new.name));
             RoleChange { node, kind: new.kind, sentence }
         };
         changes.map(describe).collect()

@@ -21,7 +21,7 @@ use crate::play::journal::{CommitStatus, Entry, Journal, KeyEvent, Style};
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
 use protocol::{Index, ProtocolSpec, Term, Topic};
-use sentence::Chip;
+use sentence::{Chip, Tense};
 
 /// How many events past the cursor are computed to find out how long a feed stays valid.
 const LOOK_AHEAD: u32 = 128;
@@ -37,6 +37,7 @@ struct Narrator<'a> {
     journal: &'a Journal,
     spec: &'static ProtocolSpec,
     style: Style,
+    tense: Tense,
     /// The position at which the state of entries is evaluated.
     position: u32,
 }
@@ -45,7 +46,15 @@ impl<'a> Narrator<'a> {
     fn new(session: &'a RunSession, runner: &'a ScriptRunner) -> Narrator<'a> {
         let journal = runner.journal.as_deref().expect("the session has started its journal");
         let position = runner.cluster.position();
-        Narrator { session, runner, journal, spec: journal.spec, style: journal.style(), position }
+        Narrator {
+            session,
+            runner,
+            journal,
+            spec: journal.spec,
+            style: journal.style(),
+            tense: Tense::Past,
+            position,
+        }
     }
 
     /// Returns a narrator that knows nothing of what happened after an event.

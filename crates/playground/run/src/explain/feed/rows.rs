@@ -1,21 +1,30 @@
-//! Describes each key event in one sentence.
+//! Describes each key event in one sentence. A template has `[past|present]` wherever the feed's row and a story's
+//! caption differ.
 
 use super::Narrator;
-use super::sentence::{Chip, Sentence, op_label, say, shortened};
+use super::sentence::{Chip, Sentence, Tense, Value, op_label, say, say_in, shortened, text_of};
 use super::views::{EntryState, KeyEventKind, KeyEventView};
+use crate::explain::event::EventSummary;
 use crate::explain::words::{answer_text, capitalise};
+use crate::frame::{ContentKind, OpName};
 use crate::play::action_text::ActionText;
 use crate::play::journal::{
     Count, Discard, Entry, Happening, KeyEvent, Reach, Retry, Setting, Start, StepDown, Style, UserAction,
     server_of,
 };
 use crate::text::stopped;
-use protocol::{Command, Content, Denial, Firing, NodeId, NodeSet, Term};
+use protocol::{Command, Content, Denial, Firing, NodeId, NodeSet, Op, Term, Topic, Verdict};
 use sim::Outcome;
+
+/// How many events are searched for the vote that decided an election.
+const VOTE_LOOK_BACK: u32 = 200;
 
 impl Narrator<'_> {
     pub(super) fn row(&self, event: &KeyEvent) -> KeyEventView {
         let (kind, servers) = self.subject(&event.what);
+        let entry = entry_of(&event.what);
+        let command = self.command_of(event);
+
         KeyEventView {
             id: event.id,
             kind,
@@ -23,7 +32,59 @@ impl Narrator<'_> {
             at: event.moment.at.0,
             servers: servers.iter().map(|node| node.to_string()).collect(),
             sentence: self.sentence(event),
+            caption: self.caption(event),
+            op: command.map(|command| OpName { client: command.client().to_string(), seq: command.seq() }),
+            content: entry
+                .map(|entry| ContentKind::of(&entry.content))
+                .or(command.map(|command| ContentKind::of_op(command.op()))),
+            index: entry.map(|entry| entry.index),
         }
+    }
+
+    /// Returns the client's command that an event is about, if any.
+    fn command_of<'e>(&'e self, event: &'e KeyEvent) -> Option<&'e Command> {
+        match &event.what {
+            Happening::Acted(UserAction::Submit { client, .. }) => {
+                let mut operations =
+                    self.runner.cluster.clients().get(client.slot())?.operations.iter().rev();
+                Some(&operations.find(|operation| operation.invoked_in + 1 == event.moment.position)?.command)
+            }
+            Happening::Retried { command, .. } | Happening::Answered { command, .. } => Some(command),
+            what => entry_of(what)?.content.command(),
+        }
+    }
+
+    /// Describes an event in the present tense, which the sentences about single messages use too.
+    fn caption(&self, event: &KeyEvent) -> String {
+        let position = event.moment.position;
+        if let Happening::Acted(_) = event.what {
+            let summary = EventSummary::of(self.session, position - 1);
+            return summary.head() + &summary.trigger();
+        }
+
+        let own = text_of(&Narrator { tense: Tense::Present, ..*self }.sentence(event));
+        match event.what {
+            Happening::Campaigned { node, start: Start::Voted(votes), .. } => {
+                self.last_vote_for(node, votes, position).map(|vote| format!("{vote} {own}")).unwrap_or(own)
+            }
+            _ => own,
+        }
+    }
+
+    /// Says why the last of a candidate's voters changed its vote, if it did so shortly before a position.
+    fn last_vote_for(&self, candidate: NodeId, votes: Count, position: u32) -> Option<String> {
+        let recent = (position.saturating_sub(VOTE_LOOK_BACK)..position).rev();
+        let (voter, firing) =
+            recent.flat_map(|event| self.session.trace.firings_of(event)).find(|(voter, firing)| {
+                votes.servers.has(*voter)
+                    && firing.verdict == Verdict::Held
+                    && self.spec.is_about(firing.rule, Topic::BetterVote)
+            })?;
+        (firing.field("candidate") == Some(candidate)).then(|| stopped(firing.sentence(*voter)))
+    }
+
+    fn say(&self, template: &'static str, values: &[&dyn Value]) -> Sentence {
+        say_in(self.tense, template, values)
     }
 
     /// Returns an event's kind and the servers that it's about.
@@ -67,16 +128,19 @@ impl Narrator<'_> {
             Happening::Configured(setting) => self.configured(*setting),
             Happening::Departed { node, firing } => self.departed(*node, firing),
             Happening::Campaigned { node, term, start } => self.campaigned(*node, *term, *start),
-            Happening::LostLeader { nodes, leader: Some(leader) } => {
-                say("{0} *stopped following* {1} and started an election.", &[&names(*nodes), leader])
+            Happening::LostLeader { nodes, leader: Some(leader) } => self.say(
+                "{0} *[stopped|stop{2}] following* {1} and [started|start{2}] an election.",
+                &[&names(*nodes), leader, &verb_ending(*nodes)],
+            ),
+            Happening::LostLeader { nodes, .. } => {
+                self.say("{0} *[started|start{1}] an election*.", &[&names(*nodes), &verb_ending(*nodes)])
             }
-            Happening::LostLeader { nodes, .. } => say("{0} *started an election*.", &[&names(*nodes)]),
             Happening::CannotWin { node, term, is_new_term, reach } => {
                 self.cannot_win(*node, is_new_term.then_some(*term), *reach)
             }
             Happening::SplitVote { term, votes } => {
                 let needed = votes.first().map(|(_, count)| count.needed()).unwrap_or_default();
-                say("*Split vote* in {0}: nobody got {1}.", &[&self.term(*term), &needed])
+                self.say("*Split vote* in {0}: nobody [got|gets] {1}.", &[&self.term(*term), &needed])
             }
             Happening::Denied { voters, candidate, term, reason } => {
                 self.denied(*voters, *candidate, *term, *reason)
@@ -86,11 +150,11 @@ impl Narrator<'_> {
             Happening::SteppedDown { node, term, led, reason, .. } => {
                 self.stepped_down(*node, *term, *led, *reason)
             }
-            Happening::CannotCommit { node, entry, reach } => say(
+            Happening::CannotCommit { node, entry, reach } => self.say(
                 "{0} *can't {1}* {2}: it {3} only {4}.",
                 &[node, &self.commit(), &self.chip(entry), &reach.verb(), &reach.count],
             ),
-            Happening::FromEarlierTerm { node, entry, .. } => say(
+            Happening::FromEarlierTerm { node, entry, .. } => self.say(
                 "{0} *can't commit* {1} yet: it's from an earlier {2}.",
                 &[node, &self.chip(entry), &self.spec.term],
             ),
@@ -98,25 +162,20 @@ impl Narrator<'_> {
                 self.committed(*node, entry, *quorum, *on_disk, *is_retry)
             }
             Happening::Discarded(discard) => self.discarded(discard),
-            Happening::Retried { command, from, to, reason: Retry::Redirect, .. }
-                if self.style == Style::Program =>
-            {
-                say("{0} *redirected* {1} to {2}.", &[from, &command.client(), to])
-            }
             Happening::Retried { command, from, to, attempt, reason, .. } => {
-                retried(command, [*from, *to], *attempt, *reason)
+                self.retried(command, [*from, *to], *attempt, *reason)
             }
             Happening::Answered { command, server, outcome, is_timeout, .. } => {
-                answered(command, *server, outcome, *is_timeout)
+                self.answered(command, *server, outcome, *is_timeout)
             }
             Happening::Stalled { running } => stalled(*running, self.quorum()),
             Happening::CaughtUp { node, index, restarted, .. } => {
                 let template = match self.style {
-                    Style::Decree => "{0} *learned* the chosen value.",
-                    _ if *restarted => "{0} *caught up* to {1} after its restart.",
-                    _ => "{0} *caught up* to {1}.",
+                    Style::Decree => "{0} *[learned|learns]* the chosen value.",
+                    _ if *restarted => "{0} *[caught|catches] up* to {1} after its restart.",
+                    _ => "{0} *[caught|catches] up* to {1}.",
                 };
-                say(template, &[node, &self.index(*index)])
+                self.say(template, &[node, &self.index(*index)])
             }
             Happening::Violated(number) => self.violated(*number),
         }
@@ -184,74 +243,91 @@ impl Narrator<'_> {
 
     fn campaigned(&self, node: NodeId, term: Term, start: Start) -> Sentence {
         let template = match (start, self.style) {
-            (_, Style::Syncs) => "{0} *won the vote* and proposed {1}.",
-            (Start::Timeout, Style::Program) => "{0} *timed out* and entered {1}.",
-            (_, Style::Program) => "{0} *entered* {1}.",
-            (Start::Poll, _) => "{0} *timed out* and asked for pre-votes.",
-            (Start::Timeout, Style::Votes) => "{0} *timed out* and started an election for {1}.",
-            (Start::Backed, _) => "{0} *won the pre-vote* and started an election for {1}.",
-            (_, Style::Votes) => "{0} *started an election* for {1}.",
-            (Start::Timeout, _) => "{0} *timed out* and asked for promises in {1}.",
-            _ => "{0} *asked for promises* in {1}.",
+            (_, Style::Syncs) => "{0} *[won|wins] the vote* and [proposed|proposes] {1}.",
+            (Start::Timeout, Style::Program) => "{0} *[timed|times] out* and [entered|enters] {1}.",
+            (_, Style::Program) => "{0} *[entered|enters]* {1}.",
+            (Start::Poll, _) => "{0} *[timed|times] out* and [asked|asks] for pre-votes.",
+            (Start::Timeout, Style::Votes) => {
+                "{0} *[timed|times] out* and [started|starts] an election for {1}."
+            }
+            (Start::Backed, _) => "{0} *[won|wins] the pre-vote* and [started|starts] an election for {1}.",
+            (_, Style::Votes) => "{0} *[started|starts] an election* for {1}.",
+            (Start::Timeout, _) => "{0} *[timed|times] out* and [asked|asks] for promises in {1}.",
+            _ => "{0} *[asked|asks] for promises* in {1}.",
         };
-        say(template, &[&node, &self.term(term)])
+        self.say(template, &[&node, &self.term(term)])
     }
 
     fn elected(&self, node: NodeId, term: Term, votes: Count) -> Sentence {
         let template = match self.style {
-            Style::Votes => "{0} was *elected* leader of {1} with {2}.",
-            Style::Promises => "{0} *became the leader* of {1} with {2}.",
-            Style::Decree => "{0} *got {2}* for {1}.",
-            Style::Syncs => "{0} *established* {1} and synced its followers.",
-            Style::Program => "{0} *became the leader* of {1}.",
+            Style::Votes => "{0} [was|is] *elected* leader of {1} with {2}.",
+            Style::Promises => "{0} *[became|becomes] the leader* of {1} with {2}.",
+            Style::Decree => "{0} *[got|gets] {2}* for {1}.",
+            Style::Syncs => {
+                "{0} [*established* {1} and synced its followers|has synced its followers and becomes the leader of {1}]."
+            }
+            Style::Program => "{0} *[became|becomes] the leader* of {1}.",
         };
-        say(template, &[&node, &self.term(term), &votes.support(self.spec.support)])
+        self.say(template, &[&node, &self.term(term), &votes.support(self.spec.support)])
     }
 
     fn recovered(&self, node: NodeId, entry: &Entry, found_on: NodeSet) -> Sentence {
         let template = match self.style {
-            _ if found_on.is_empty() => "{0} *filled the gap* in {2} with a {1}.",
-            Style::Decree => "{0} *adopted* {1}, which {3} had already accepted.",
-            _ => "{0} *found* {1} in {2} and proposed it again.",
+            _ if found_on.is_empty() => "{0} *[filled|fills] the gap* in {2} with a {1}.",
+            Style::Decree => {
+                "{0} *[adopted|adopts]* {1}, [which {3} had already accepted|because it has already been accepted by {3} and may be chosen]."
+            }
+            _ => "{0} *[found|finds]* {1} in {2} and [proposed|proposes] it again.",
         };
-        say(template, &[&node, &self.chip(entry), &self.index(entry.index), &names(found_on)])
+        self.say(template, &[&node, &self.chip(entry), &self.index(entry.index), &names(found_on)])
     }
 
     fn cannot_win(&self, node: NodeId, new_term: Option<Term>, reach: Reach) -> Sentence {
         let template = match new_term {
             None => "{0} *can't win* an election: it {4} only {1}.",
-            Some(_) if self.spec.slots => "{0} *can't get a {3}*. It has reached {2}.",
-            Some(_) => "{0} *can't win* an election. It has reached {2}.",
+            Some(_) if self.spec.slots => {
+                "{0} *can't get a {3}*[. It|, but it keeps trying and] has reached {2}."
+            }
+            Some(_) => "{0} *can't win* an election[. It|, but it keeps trying and] has reached {2}.",
         };
         let term = self.term(new_term.unwrap_or_default());
-        say(template, &[&node, &reach.count, &term, &self.quorum(), &reach.verb()])
+        self.say(template, &[&node, &reach.count, &term, &self.quorum(), &reach.verb()])
     }
 
     fn denied(&self, voters: NodeSet, candidate: NodeId, term: Term, reason: Denial) -> Sentence {
         let is_one = voters.len() == 1;
         let template = match reason {
-            Denial::LogBehind => "{0} *denied* {1} {2}: {1}'s log is behind.",
-            Denial::AlreadyVoted => "{0} *denied* {1} {2}: {3} already voted in {4}.",
-            Denial::OldTerm if self.spec.slots => "{0} *refused* {1}'s {4}: {3} promised a higher one.",
-            Denial::OldTerm => "{0} *denied* {1} {2}: {4} is over.",
-            Denial::HasLeader => "{0} *denied* {1} {2}: {3} heard from a leader recently.",
+            Denial::LogBehind => "{0} *[denied|refuse{5}]* {1} {2}: {1}'s log is behind.",
+            Denial::AlreadyVoted => "{0} *[denied|refuse{5}]* {1} {2}: {3} already voted in {4}.",
+            Denial::OldTerm if self.spec.slots => {
+                "{0} *[refused|refuse{5}]* {1}'s {4}: {3} promised a higher one."
+            }
+            Denial::OldTerm => "{0} *[denied|refuse{5}]* {1} {2}: {4} is over.",
+            Denial::HasLeader => "{0} *[denied|refuse{5}]* {1} {2}: {3} heard from a leader recently.",
         };
         let (votes, they) = if is_one { ("its vote", "it") } else { ("their votes", "they") };
-        say(template, &[&names(voters), &candidate, &votes, &they, &self.term(term)])
+        self.say(
+            template,
+            &[&names(voters), &candidate, &votes, &they, &self.term(term), &verb_ending(voters)],
+        )
     }
 
     fn stepped_down(&self, node: NodeId, term: Term, led: bool, reason: StepDown) -> Sentence {
         match reason {
             StepDown::NewerTerm(newer, from) => {
                 let template = if led {
-                    "{0} *stepped down* after seeing {1} from {2}."
+                    "{0} *[stepped|steps] down* after seeing {1} from {2}."
                 } else {
-                    "{0} *gave up* {3} after seeing {1} from {2}."
+                    "{0} *[gave|gives] up* {3} after seeing {1} from {2}."
                 };
-                say(template, &[&node, &self.term(newer), &from, &self.term(term)])
+                self.say(template, &[&node, &self.term(newer), &from, &self.term(term)])
             }
-            StepDown::NoQuorum => say("{0} *stepped down* after losing contact with a majority.", &[&node]),
-            StepDown::Other => say("{0} *stepped down* as the leader of {1}.", &[&node, &self.term(term)]),
+            StepDown::NoQuorum => {
+                self.say("{0} *[stepped|steps] down* after losing contact with a majority.", &[&node])
+            }
+            StepDown::Other => {
+                self.say("{0} *[stepped|steps] down* as the leader of {1}.", &[&node, &self.term(term)])
+            }
         }
     }
 
@@ -265,19 +341,23 @@ impl Narrator<'_> {
     ) -> Sentence {
         let client = entry.content.command().map(|command| command.client().to_string()).unwrap_or_default();
         let template = match (self.style, is_retry) {
-            (Style::Decree, _) => "{1} was *chosen* in {5}, accepted by {3}.",
-            (Style::Promises, true) => "{4}'s retry of {1} was *chosen* for {2} in {5}.",
-            (Style::Promises, _) if entry.content == Content::Noop => "A {1} was *chosen* for {2} in {5}.",
-            (Style::Promises, _) => "{1} was *chosen* for {2} in {5}, accepted by {3}.",
-            (_, true) => "{0} *committed* {4}'s retry of {1} at {2}.",
-            _ if entry.content == Content::Noop => "{0} *committed* a {1} (an empty entry) at {2}.",
-            (Style::Program, _) if quorum.have == 0 => "{0} *committed* {1} at {2}.",
-            (Style::Program, _) => "{0} *committed* {1} at {2}, with copies in {3} logs.",
-            _ if !quorum.servers.less(on_disk).is_empty() => "{0} *committed* {1} at {2} after counting {3}.",
-            _ => "{0} *committed* {1} at {2}, acknowledged by {3}.",
+            (Style::Decree, _) => "{1} [was|is] *chosen* in {5}, accepted by {3}.",
+            (Style::Promises, true) => "{4}'s retry of {1} [was|is] *chosen* for {2} in {5}.",
+            (Style::Promises, _) if entry.content == Content::Noop => {
+                "A {1} [was|is] *chosen* for {2} in {5}."
+            }
+            (Style::Promises, _) => "{1} [was|is] *chosen* for {2} in {5}, accepted by {3}.",
+            (_, true) => "{0} *[committed|commits]* {4}'s retry of {1} at {2}.",
+            _ if entry.content == Content::Noop => "{0} *[committed|commits]* a {1} (an empty entry) at {2}.",
+            (Style::Program, _) if quorum.have == 0 => "{0} *[committed|commits]* {1} at {2}.",
+            (Style::Program, _) => "{0} *[committed|commits]* {1} at {2}, with copies in {3} logs.",
+            _ if !quorum.servers.less(on_disk).is_empty() => {
+                "{0} *[committed|commits]* {1} at {2} after counting {3}."
+            }
+            _ => "{0} *[committed|commits]* {1} at {2}, acknowledged by {3}.",
         };
 
-        say(
+        self.say(
             template,
             &[&node, &self.chip(entry), &self.index(entry.index), &quorum, &client, &self.term(entry.term)],
         )
@@ -286,18 +366,18 @@ impl Narrator<'_> {
     fn discarded(&self, discard: &Discard) -> Sentence {
         let Discard { node, from, count, ref entry, is_lost, .. } = *discard;
         let template = match self.style {
-            _ if is_lost && self.spec.slots => "*Chosen value lost.* {0} overwrote {1}{3}.",
-            _ if is_lost => "*Committed entry lost.* {0} dropped {1}{3}.",
-            Style::Decree => "{0} *replaced* {1} with another value.",
-            Style::Promises => "{0} *replaced* {1} in {4}{3}.",
+            _ if is_lost && self.spec.slots => "*Chosen value lost.* {0} [overwrote|overwrites] {1}{3}.",
+            _ if is_lost => "*Committed entry lost.* {0} [dropped|drops] {1}{3}.",
+            Style::Decree => "{0} *[replaced|replaces]* {1} with another value.",
+            Style::Promises => "{0} *[replaced|replaces]* {1} in {4}{3}.",
             Style::Votes | Style::Syncs | Style::Program => {
-                "{0} *truncated* its log at {2}, dropping {1}{3}."
+                "{0} *[truncated|truncates]* its log at {2}, dropping {1}{3}."
             }
         };
 
         let more = if count > 1 { format!(" and {} more", count - 1) } else { String::new() };
         let chip = Chip(&entry.content, EntryState::Discarded);
-        say(template, &[&node, &chip, &self.index(from), &more, &self.index(entry.index)])
+        self.say(template, &[&node, &chip, &self.index(from), &more, &self.index(entry.index)])
     }
 
     fn violated(&self, number: usize) -> Sentence {
@@ -306,28 +386,38 @@ impl Narrator<'_> {
         let name = invariant.map_or(violation.promise, |invariant| invariant.name);
         say("*Invariant violated* ({0}): {1}", &[&name, &stopped(violation.text.clone())])
     }
-}
 
-fn answered(command: &Command, server: NodeId, outcome: &Outcome, is_timeout: bool) -> Sentence {
-    let template = match outcome {
-        Outcome::Done(_) => "{2} *answered* {0}: {3}.",
-        Outcome::Failed => "{0}'s {1} *failed* and had no effect.",
-        _ if is_timeout => "{0} *timed out*: the outcome of {1} is unknown.",
-        Outcome::Unknown | Outcome::Pending => "{0} *gave up*: the outcome of {1} is unknown.",
-    };
-    let answer = shortened(answer_text(command.op(), outcome));
-    say(template, &[&command.client(), &op_label(command.op()), &server, &answer])
-}
+    fn answered(&self, command: &Command, server: NodeId, outcome: &Outcome, is_timeout: bool) -> Sentence {
+        let is_read = matches!(command.op(), Op::Get { .. });
+        let template = match outcome {
+            Outcome::Done(_) if is_read => "{2} *[answered|answers]* {0}[|'s read]: {3}.",
+            Outcome::Done(_) => "{2} *[answered|answers]* {0}: {3}.",
+            Outcome::Failed if self.style == Style::Decree => {
+                "{0}'s {1} [*failed* and had no effect|fails, because another value has been chosen]."
+            }
+            Outcome::Failed => "{0}'s {1} *[failed|fails]* and [had|has] no effect.",
+            _ if is_timeout && is_read => {
+                "{0} *[timed|times] out*[: the outcome of {1} is unknown| without an answer to its read]."
+            }
+            _ if is_timeout => "{0} *[timed|times] out*: the outcome of {1} is unknown.",
+            Outcome::Unknown | Outcome::Pending => "{0} *[gave|gives] up*: the outcome of {1} is unknown.",
+        };
+        let answer = shortened(answer_text(command.op(), outcome));
+        self.say(template, &[&command.client(), &op_label(command.op()), &server, &answer])
+    }
 
-fn retried(command: &Command, [from, to]: [NodeId; 2], attempt: u32, reason: Retry) -> Sentence {
-    let template = match reason {
-        Retry::Timeout => "{0} *timed out* waiting for {1} and retried with {2}{3}.",
-        Retry::Unknown => "{0} *retried* with {2} after {1} replied “outcome unknown”.",
-        Retry::Redirect => "{1} isn't the leader, so it *redirected* {0} to {2}.",
-        Retry::Refused => "{0} *retried* with {2} after {1} turned it away{3}.",
-    };
-    let attempt = if attempt > 2 { format!(" (attempt {attempt})") } else { String::new() };
-    say(template, &[&command.client(), &from, &to, &attempt])
+    fn retried(&self, command: &Command, [from, to]: [NodeId; 2], attempt: u32, reason: Retry) -> Sentence {
+        let template = match reason {
+            Retry::Timeout => "{0} *[timed|times] out* waiting for {1} and [retried|retries] with {2}{3}.",
+            Retry::Unknown => {
+                "{0} *[retried|retries]* with {2} after {1} [replied|replies] “outcome unknown”."
+            }
+            Retry::Redirect => "{1} *[redirected|redirects]* {0} to {2}.",
+            Retry::Refused => "{0} *[retried|retries]* with {2} after {1} [turned|turns] it away{3}.",
+        };
+        let attempt = if attempt > 2 { format!(" (attempt {attempt})") } else { String::new() };
+        self.say(template, &[&command.client(), &from, &to, &attempt])
+    }
 }
 
 pub(super) fn stalled(running: Count, quorum: &str) -> Sentence {
@@ -343,6 +433,22 @@ pub(super) fn stalled(running: Count, quorum: &str) -> Sentence {
 /// Lists a few servers by name, or counts them if there are many.
 pub(super) fn names(servers: NodeSet) -> String {
     if servers.len() > 4 { format!("{} servers", servers.len()) } else { servers.listed() }
+}
+
+fn entry_of(what: &Happening) -> Option<&Entry> {
+    match what {
+        Happening::Recovered { entry, .. }
+        | Happening::CannotCommit { entry, .. }
+        | Happening::FromEarlierTerm { entry, .. }
+        | Happening::Committed { entry, .. }
+        | Happening::Discarded(Discard { entry, .. }) => Some(entry),
+        _ => None,
+    }
+}
+
+/// Returns the ending of a present-tense verb whose subject is these servers.
+fn verb_ending(servers: NodeSet) -> &'static str {
+    if servers.len() == 1 { "s" } else { "" }
 }
 
 fn targets(action: &UserAction) -> NodeSet {

@@ -35,6 +35,27 @@ impl Value for Chip<'_> {
 
 /// Fills in a template. `{0}` to `{9}` are replaced by the values, and text between asterisks is emphasised.
 pub(super) fn say(template: &'static str, values: &[&dyn Value]) -> Sentence {
+    fill(template, values)
+}
+
+/// The feed reports what has happened, and a caption describes what is happening.
+#[derive(Clone, Copy)]
+pub(super) enum Tense {
+    Past,
+    Present,
+}
+
+/// Like [`say`], for a template with alternatives of the form `[past|present]`.
+pub(super) fn say_in(tense: Tense, template: &'static str, values: &[&dyn Value]) -> Sentence {
+    let spans = template.split(['[', ']']).map(|span| match (span.split_once('|'), tense) {
+        (Some((past, _)), Tense::Past) => past,
+        (Some((_, present)), Tense::Present) => present,
+        (None, _) => span,
+    });
+    fill(&spans.collect::<String>(), values)
+}
+
+fn fill(template: &str, values: &[&dyn Value]) -> Sentence {
     let mut sentence = Sentence::new();
     for (number, span) in template.split('*').enumerate() {
         let mut add = |part| match part {

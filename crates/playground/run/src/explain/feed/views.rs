@@ -1,7 +1,7 @@
 //! The feed, the headline and the causes of a key event, as the page receives them.
 
 use crate::explain::rules::OptionSetting;
-use crate::frame::RuleCite;
+use crate::frame::{ContentKind, OpName, RuleCite};
 use serde::Serialize;
 
 /// A piece of a sentence. Joining the `text` of all parts gives the whole sentence.
@@ -108,6 +108,20 @@ pub struct KeyEventView {
     pub servers: Vec<String>,
     /// A description of the event.
     pub sentence: Vec<SentencePart>,
+    /// The description in the present tense, for a step of a story.
+    pub caption: String,
+    /// The client's operation that the event is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub op: Option<OpName>,
+    /// What the event's operation or entry does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub content: Option<ContentKind>,
+    /// The index of the event's entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub index: Option<u64>,
 }
 
 /// The subject of a headline, from the most important to the least.
