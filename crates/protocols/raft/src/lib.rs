@@ -250,7 +250,7 @@ pub use message::{
 };
 pub use options::with::ServerHistory;
 pub use persistent_state::{Delta, Durable};
-pub use protocol::{Answer, ClientId, Command, Index, NodeId, Op, Reply};
+pub use protocol::{Answer, ClientId, Command, Content, Entry, Index, NodeId, Op, Reply, Term};
 pub use server::{Input, Output, Role, Server, Timer};
 pub use snapshot::Snapshot;
 pub use state::Raft;

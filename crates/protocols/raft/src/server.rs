@@ -8,7 +8,8 @@ use crate::node::{ELECTION, Fx, HEARTBEAT};
 use crate::persistent_state::{Delta, Durable};
 use crate::state::{self, Raft};
 use protocol::{
-    Answer, ClientId, Command, Index, NodeId, OutputOf, Protocol, RuleSet, Setup, Time, TimerId, WriteId,
+    Answer, ClientId, Command, Entry, Index, NodeId, OutputOf, Protocol, RuleSet, Setup, Time, TimerId,
+    WriteId,
 };
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -142,6 +143,12 @@ impl Server {
     /// The highest index that the server knows to be committed.
     pub fn commit_index(&self) -> Index {
         self.raft.commit_index
+    }
+
+    /// The server's log entries with their indices, which start at 1. Those after [`Server::commit_index`] may still
+    /// be replaced.
+    pub fn log(&self) -> impl DoubleEndedIterator<Item = (Index, &Entry)> {
+        self.raft.log.iter()
     }
 
     /// A value in this server's copy of the store, which may be stale. Submit a `get` for a linearizable read.

@@ -1,6 +1,8 @@
 //! Tests for [`Server`], the entry point without the simulator.
 
-use raft::{Answer, ClientId, Command, Durable, Input, NodeId, Op, Output, Reply, Role, Server, Timer};
+use raft::{
+    Answer, ClientId, Command, Durable, Entry, Input, NodeId, Op, Output, Reply, Role, Server, Timer,
+};
 use std::collections::VecDeque;
 use std::time::Duration;
 
@@ -81,6 +83,19 @@ fn a_committed_command_survives_a_restart_of_every_server() {
         assert_eq!((server.term(), server.leader()), (2, Some(NodeId(2))));
         assert_eq!((server.commit_index(), server.value("x")), (4, Some("2")));
     }
+}
+
+#[test]
+fn a_servers_log_can_be_printed() {
+    let mut driver = Driver::new(3);
+    driver.give(1, Input::Timeout(Timer::Election));
+    driver.give(1, increment(1));
+    driver.give(2, Input::Timeout(Timer::Election));
+
+    let log = driver.servers[2].0.log();
+    let lines: Vec<String> =
+        log.map(|(index, Entry { term, content })| format!("{index}: {content} (term {term})")).collect();
+    assert_eq!(lines, ["1: no-op (term 1)", "2: incr x (term 1)", "3: no-op (term 2)"]);
 }
 
 #[test]
