@@ -8,10 +8,12 @@ use protocol::{
 
 pub(super) const TERM_SURVIVES_CRASH: RuleInfo = RuleInfo {
     key: "term-survives-crash",
-    words: "A server saves each new term to disk.",
+    words: "A server saves each new term to disk. The term tells it which elections and leaders are out of \
+            date.",
     source: "Raft Fig. 2 (persistent state); dissertation §3.8",
     promise: "election-safety",
-    when_off: "It never saves the term. After a crash, it's back in an old term and may vote in it again.",
+    when_off: "A crash sends the server back to an old term. It can then vote again in a term that has a \
+               leader, and elect a second one.",
     needs: "a crash and a restart",
     shape: Shape { crashes: true, ..Shape::ANY },
     ..SAFETY
@@ -35,7 +37,8 @@ pub(super) const VOTE_SURVIVES_CRASH: RuleInfo = RuleInfo {
     words: "A server saves its vote to disk along with the term.",
     source: "Raft Fig. 2 (persistent state); dissertation §3.8",
     promise: "election-safety",
-    when_off: "It never saves its vote. After a crash, it may vote a second time in the same term.",
+    when_off: "A server that restarts forgets its vote and can vote again in the same term. Two candidates \
+               can then both count it in their majority.",
     needs: "a crash and a restart",
     shape: Shape { late: &["RequestVote"], crashes: true, ..Shape::ANY },
     ..SAFETY
@@ -69,8 +72,8 @@ pub(super) const DISK_BEFORE_SEND: RuleInfo = RuleInfo {
     words: "A server saves a vote or an entry to disk before telling anyone about it.",
     source: "Raft Fig. 2 (persistent state); dissertation §3.8, §10.2.1",
     promise: "persist-before-send",
-    when_off: "It sends the message immediately. If it crashes before the write finishes, the message is no \
-               longer true.",
+    when_off: "A crash can erase a vote or an entry that another server has already counted. The majority \
+               is then one short, so a confirmed write can be lost.",
     needs: "a slow disk",
     shape: Shape { slow_disk: true, ..Shape::ANY },
     ..SAFETY
@@ -113,10 +116,12 @@ rule!(
 
 pub(super) const APPLY_IN_ORDER: RuleInfo = RuleInfo {
     key: "apply-in-order",
-    words: "A server applies committed entries in log order, without skipping any.",
+    words: "A server applies committed entries in log order, without skipping any. That gives every server \
+            the same state.",
     source: "Raft Fig. 2 (all servers); §5.3",
     promise: "state-machine-safety",
-    when_off: "When it learns of several committed entries at once, it applies only the last one.",
+    when_off: "A server that learns of several committed entries at once applies only the last. Its log \
+               looks right, but its answers miss the skipped writes.",
     ..SAFETY
 };
 
@@ -147,7 +152,8 @@ pub(super) const ADOPT_HIGHER_TERM: RuleInfo = RuleInfo {
     key: "adopt-higher-term",
     words: "A server that sees a newer term in a message moves to that term. Pre-votes and ignored vote requests don't count.",
     source: "Raft Fig. 2 (all servers); §5.1",
-    when_off: "It stays in its own term and ignores messages from newer terms.",
+    when_off: "Here, the server discards messages from newer terms, so elections stall. Handling them \
+               without adopting the term would be unsafe, as it could still obey an older leader.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
@@ -173,11 +179,12 @@ rule!(
 
 pub(super) const STEP_DOWN: RuleInfo = RuleInfo {
     key: "step-down",
-    words: "A leader or candidate that sees a newer term becomes a follower.",
+    words: "A leader or candidate that sees a newer term becomes a follower. Its votes were only for the \
+            old term.",
     source: "Raft Fig. 2 (all servers); §5.1",
     promise: "election-safety",
-    when_off: "It moves to the newer term but keeps its role, so it can lead a term that it wasn't elected \
-               for.",
+    when_off: "A leader carries on in a term that it never won. That term's real winner leads too, and they \
+               can commit different entries at the same index.",
     held_grade: Grade::Turning,
     ..SAFETY
 };

@@ -11,7 +11,8 @@ pub(super) const REFUSE_STALE_LEADERS: RuleInfo = RuleInfo {
     words: "A server refuses entries from the leader of an older term, and replies with its own term.",
     source: "Raft Fig. 2 (AppendEntries 1); §5.1",
     promise: "leader-completeness",
-    when_off: "It obeys the old leader, which may overwrite entries that the new leader has committed.",
+    when_off: "A replaced leader may not know it, and its messages can arrive late. A server that obeys \
+               them can overwrite entries that the new leader has committed.",
     shape: Shape { late: &["AppendEntries"], ..Shape::ANY },
     ..SAFETY
 };
@@ -53,7 +54,8 @@ pub(super) const PREV_ENTRY_EXISTS: RuleInfo = RuleInfo {
     words: "A follower only accepts new entries if it has the entry just before them.",
     source: "Raft Fig. 2 (AppendEntries 2); §5.3",
     promise: "state-machine-safety",
-    when_off: "It adds them to the end of its log, at the wrong indexes.",
+    when_off: "A follower that has missed an entry stores the next one in its place. Servers then apply \
+               different commands at the same index.",
     ..SAFETY
 };
 
@@ -84,7 +86,8 @@ pub(super) const PREV_TERM_MATCHES: RuleInfo = RuleInfo {
             leader's.",
     source: "Raft Fig. 2 (AppendEntries 2); §5.3",
     promise: "state-machine-safety",
-    when_off: "It adds them after an entry that the leader doesn't have.",
+    when_off: "Leaders of different terms can write different entries at one index. A follower can then \
+               build on the wrong one, which violates Log Matching, and apply it.",
     ..SAFETY
 };
 
@@ -132,8 +135,8 @@ pub(super) const KEEP_WHAT_MATCHES: RuleInfo = RuleInfo {
             its log.",
     source: "Raft Fig. 2 (AppendEntries 3); §5.3",
     promise: "leader-completeness",
-    when_off: "It deletes everything after the last entry in the message, even entries that the leader has \
-               counted as stored.",
+    when_off: "A late message looks like a shorter log, so the follower deletes newer entries. The leader \
+               may already have counted those copies to commit a write.",
     shape: Shape { late: &["AppendEntries"], ..Shape::ANY },
     ..SAFETY
 };
@@ -159,10 +162,12 @@ rule!(
 
 pub(super) const DELETE_ALL_THAT_FOLLOWS: RuleInfo = RuleInfo {
     key: "delete-all-that-follows",
-    words: "A follower deletes a conflicting entry and every entry after it.",
+    words: "A follower deletes a conflicting entry and every entry after it. By Log Matching, the leader \
+            has none of them.",
     source: "Raft Fig. 2 (AppendEntries 3); §5.3",
     promise: "log-terms-never-decrease",
-    when_off: "It replaces the conflicting entries but keeps the old ones after them.",
+    when_off: "Old entries stay after newer ones, so the log looks older than it is. The follower can then \
+               vote for a candidate that lacks a committed entry.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -201,8 +206,8 @@ pub(super) const COMMIT_ONLY_WHAT_WAS_CHECKED: RuleInfo = RuleInfo {
             leader's.",
     source: "Raft Fig. 2 (AppendEntries 5); §5.3",
     promise: "state-machine-safety",
-    when_off: "It commits as far as its own log goes, which may include old entries that the leader doesn't \
-               have.",
+    when_off: "The leader's commit index describes the leader's log. A follower may still have an old \
+               leader's entry at that index, and apply the wrong command.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -273,10 +278,12 @@ const COMMIT_PART: Wording = Wording {
 
 pub(super) const KEEP_HIGHER_COMMIT: RuleInfo = RuleInfo {
     key: "keep-higher-commit",
-    words: "A running server's commit index never decreases, even if a leader's message has a lower one.",
+    words: "A running server never lowers its commit index. It needn't save the index, because it can learn \
+            it again after a restart.",
     source: "Raft Fig. 2 (commitIndex)",
     promise: "commit-never-goes-back",
-    when_off: "A follower copies the commit index from the message, even if it's lower than its own.",
+    when_off: "A new leader or a late message may know of fewer commits. A follower that copies its number \
+               treats entries that it has already applied as uncommitted.",
     refused_grade: Grade::Routine,
     ..SAFETY
 };

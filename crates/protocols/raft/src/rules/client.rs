@@ -31,8 +31,8 @@ pub(super) const RESPOND_AFTER_APPLYING: RuleInfo = RuleInfo {
     words: "A leader only confirms a write once its entry has been committed and applied.",
     source: "Raft (extended version) Fig. 2 (leaders); §5.3, §8",
     promise: "linearizability",
-    when_off: "It answers as soon as the entry is in its own log, where the next leader may still overwrite \
-               it.",
+    when_off: "Elections only protect committed entries. If the leader crashes before a majority has the \
+               write, the next leader may lack it, although the client was told it's saved.",
     held_grade: Grade::Notable,
     ..SAFETY
 };

@@ -9,7 +9,8 @@ pub(super) const TIMEOUT_STARTS_ELECTION: RuleInfo = RuleInfo {
     key: "timeout-starts-election",
     words: "A server starts an election if it hasn't heard from a leader for an election timeout.",
     source: "Raft Fig. 2 (followers, candidates); §5.2",
-    when_off: "It keeps waiting, so a cluster with no leader never gets one.",
+    when_off: "Silence is the only sign that there's no leader. If no server acts on it, the cluster never \
+               gets one and can't accept writes.",
     ..LIVENESS
 };
 
@@ -27,10 +28,11 @@ rule!(
 
 pub(super) const RANDOM_TIMEOUT: RuleInfo = RuleInfo {
     key: "random-timeout",
-    words: "Each election timeout has a random length.",
+    words: "Each election timeout has a random length. One server usually times out first, and wins before \
+            the others start.",
     source: "Raft §5.2; dissertation §3.4",
-    when_off: "Every server waits the same amount of time, so they tend to start elections together \
-               and split the vote.",
+    when_off: "Servers tend to time out together, and each votes for itself. They retry together too, so \
+               the vote can split again and again.",
     needs: "messages that all take the same time",
     ..LIVENESS
 };
@@ -48,10 +50,12 @@ rule!(
 
 pub(super) const NEW_TERM_PER_ELECTION: RuleInfo = RuleInfo {
     key: "new-term-per-election",
-    words: "A candidate starts each election by moving to the next term.",
+    words: "A candidate starts each election by moving to the next term. That gives every server a new \
+            vote.",
     source: "Raft Fig. 2 (candidates); §5.2",
     promise: "election-safety",
-    when_off: "It starts an election in its current term and takes back the vote it has already cast.",
+    when_off: "A candidate votes for itself in a term where it may have elected someone else. That term can \
+               get two leaders, and nobody can tell which is newer.",
     shape: Shape { late: &["RequestVote"], ..Shape::ANY },
     held_grade: Grade::Notable,
     ..SAFETY
@@ -85,9 +89,11 @@ const START_ON_TRANSFER: Wording = Wording {
 
 pub(super) const HEARTBEATS_RESTART_TIMER: RuleInfo = RuleInfo {
     key: "heartbeats-restart-timer",
-    words: "A message from the current leader restarts a follower's election timer.",
+    words: "A message from the current leader restarts a follower's election timer. The timer only runs out \
+            if the leader falls silent.",
     source: "Raft Fig. 2 (followers); §5.2",
-    when_off: "The timer keeps running, so followers replace a leader that's working fine.",
+    when_off: "Followers keep replacing leaders that are working fine, and writes have to wait during each \
+               election.",
     ..LIVENESS
 };
 
@@ -107,7 +113,8 @@ pub(super) const VOTING_RESTARTS_TIMER: RuleInfo = RuleInfo {
     key: "voting-restarts-timer",
     words: "A server restarts its election timer when it votes, to give the candidate time to win.",
     source: "Raft Fig. 2 (followers); §5.2",
-    when_off: "The timer keeps running, so a server may soon run against the candidate it just voted for.",
+    when_off: "A voter can time out just after voting. Its new term then forces out the candidate that it \
+               has just helped to elect.",
     ..LIVENESS
 };
 
@@ -125,9 +132,11 @@ rule!(
 
 pub(super) const YIELD_TO_LEADER: RuleInfo = RuleInfo {
     key: "yield-to-leader",
-    words: "A candidate becomes a follower when it hears from the leader of its own term.",
+    words: "A candidate becomes a follower when it hears from the leader of its own term. A term has only \
+            one winner, so it has lost.",
     source: "Raft Fig. 2 (candidates); §5.2",
-    when_off: "It ignores the leader, stays a candidate and forces another election.",
+    when_off: "The loser ignores the leader's entries until it times out. Its next election then forces a \
+               healthy leader to step down.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
@@ -156,10 +165,12 @@ rule!(
 
 pub(super) const KEEP_VOTE_ON_STEP_DOWN: RuleInfo = RuleInfo {
     key: "keep-vote-on-step-down",
-    words: "A server that becomes a follower without changing term remembers its vote in that term.",
+    words: "A server only clears its vote when it moves to a newer term. Becoming a follower in the same \
+            term doesn't free the vote.",
     source: "Raft Fig. 2 (votedFor); §5.2",
     promise: "election-safety",
-    when_off: "It forgets the vote and may vote again in the same term.",
+    when_off: "A server can take back a vote that has already been counted and give it to another \
+               candidate. Both can then win the same term.",
     needs: "the `pre-vote` option, which lets a server campaign in a term where it has voted for someone \
             else",
     shape: Shape {

@@ -11,7 +11,8 @@ pub(super) const SEND_HEARTBEATS: RuleInfo = RuleInfo {
     words: "A leader sends heartbeats (empty AppendEntries messages) when it's elected, and regularly after \
             that.",
     source: "Raft Fig. 2 (leaders); §5.2",
-    when_off: "A leader with nothing to send goes quiet, so its followers elect a new one.",
+    when_off: "Followers can't tell an idle leader from one that has crashed, so they keep replacing \
+               healthy leaders.",
     ..LIVENESS
 };
 
@@ -32,8 +33,8 @@ pub(super) const NO_OP_AT_TERM_START: RuleInfo = RuleInfo {
     words: "A new leader starts its term with an empty entry. Once that's committed, it knows that every \
             earlier entry is too.",
     source: "Raft (extended version) §8; dissertation §6.4",
-    when_off: "It may not know which entries from older terms are committed until it commits a client's \
-               command.",
+    when_off: "A leader can't commit older entries by counting copies (Figure 8). They wait for the next \
+               write, and so does any read that bypasses the log.",
     needs: "the `no-op` option",
     enabled_by: &[Enabler::on("no-op")],
     shape: Shape { options: &[("no-op", 1)], ..Shape::ANY },
@@ -60,9 +61,11 @@ rule!(
 
 pub(super) const BACK_UP_AND_RETRY: RuleInfo = RuleInfo {
     key: "back-up-and-retry",
-    words: "If a follower's log doesn't match, the leader tries again from an earlier entry.",
+    words: "If a follower's log doesn't match, the leader tries again from an earlier entry. That finds the \
+            point where the logs agree.",
     source: "Raft Fig. 2 (leaders); §5.3",
-    when_off: "It gives up on the follower, whose log stays behind for the rest of the term.",
+    when_off: "A follower that's behind refuses every new entry for the rest of the term. If the leader \
+               needs it for a majority, nothing commits.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
@@ -100,9 +103,11 @@ rule!(
 
 pub(super) const RESEND_UNTIL_STORED: RuleInfo = RuleInfo {
     key: "resend-until-stored",
-    words: "A leader keeps resending entries until the follower has stored them.",
+    words: "A leader keeps resending entries until the follower has stored them. Receiving an entry twice \
+            does no harm.",
     source: "Raft §5.3",
-    when_off: "It only sends entries once, so a lost message isn't made up for until the next command.",
+    when_off: "A lost entry isn't sent again until the next command. A write can then wait indefinitely, \
+               even after the network has recovered.",
     needs: "a network that loses messages, or a crash",
     held_grade: Grade::Notable,
     ..LIVENESS
@@ -124,10 +129,12 @@ rule!(
 
 pub(super) const CONFIRMATIONS_OF_THIS_TERM_ONLY: RuleInfo = RuleInfo {
     key: "confirmations-of-this-term-only",
-    words: "A leader ignores acknowledgements from an older term.",
+    words: "A leader ignores acknowledgements from an older term. Either server's log may have changed \
+            since then.",
     source: "Raft §5.1, §5.3",
     promise: "leader-completeness",
-    when_off: "It counts entries that the follower has since deleted.",
+    when_off: "An old reply counts for whichever entry has that index now. The leader can commit an entry \
+               that no majority has, and the next leader may lack it.",
     needs: "a leader that has lost the acknowledged entries, because they were overwritten or it crashed \
             before saving them",
     shape: Shape {
@@ -164,10 +171,12 @@ rule!(
 
 pub(super) const COUNT_WHAT_WAS_SENT: RuleInfo = RuleInfo {
     key: "count-what-was-sent",
-    words: "An acknowledgement only counts for the entries that its request covered.",
+    words: "An acknowledgement only counts for the entries that its request covered. That makes a late \
+            reply harmless.",
     source: "Raft Fig. 2 (leaders); §5.3",
     promise: "leader-completeness",
-    when_off: "It counts for the leader's whole log, even for entries that were never sent.",
+    when_off: "A late reply also counts for entries that the leader has appended since. The leader can \
+               commit a write that nobody else has, and lose it in a crash.",
     shape: Shape { late: &["AppendEntriesReply"], ..Shape::ANY },
     ..SAFETY
 };
@@ -210,7 +219,8 @@ pub(super) const COUNT_AFTER_CONFIRMATION: RuleInfo = RuleInfo {
     words: "A leader counts an entry as stored when the follower acknowledges it, not when it's sent.",
     source: "Raft Fig. 2 (matchIndex); §5.3",
     promise: "leader-completeness",
-    when_off: "An entry counts as stored as soon as it's sent, even if the message is lost.",
+    when_off: "A lost message still counts as a copy. The leader can confirm a write that nobody else has, \
+               and the next leader won't have it.",
     ..SAFETY
 };
 
@@ -257,7 +267,8 @@ pub(super) const REFUSAL_CONFIRMS_NOTHING: RuleInfo = RuleInfo {
     words: "A follower's refusal tells the leader where to try next, not what the follower has stored.",
     source: "Raft Fig. 2 (matchIndex); §5.3",
     promise: "leader-completeness",
-    when_off: "It treats the hint in a refusal as proof that the follower has every entry before it.",
+    when_off: "The hint says how long the follower's log is, but its entries may differ from the leader's. \
+               Counting them can commit a write that no majority has.",
     needs: "the `backtracking length-hint` option, where the hint is the length of the follower's log",
     shape: Shape { options: &[("backtracking", 1)], ..Shape::ANY },
     ..SAFETY
@@ -288,7 +299,8 @@ pub(super) const COUNT_ITSELF_WHEN_DURABLE: RuleInfo = RuleInfo {
     words: "A leader only counts its own copy of an entry once the entry is on its disk.",
     source: "dissertation §10.2.1",
     promise: "leader-completeness",
-    when_off: "It counts its own copy immediately, so a majority may really be one disk short.",
+    when_off: "A majority can be one disk short. If the leader crashes and loses its copy, a server without \
+               the committed entry can be elected.",
     needs: "a slow disk",
     shape: Shape { slow_disk: true, crashes: true, ..Shape::ANY },
     refused_grade: Grade::Routine,
@@ -327,7 +339,8 @@ pub(super) const COMMIT_OWN_TERM_ONLY: RuleInfo = RuleInfo {
             everything before it.",
     source: "Raft Fig. 2 (leaders); §5.4.2, Fig. 8",
     promise: "leader-completeness",
-    when_off: "It commits any entry that a majority has, even though a later leader may still overwrite it.",
+    when_off: "An old entry can be overwritten even when a majority has it, because a server whose log ends \
+               in a newer term can still be elected. This is the Raft paper's Figure 8.",
     shape: Shape { options: &[("no-op", 0)], ..Shape::ANY },
     held_grade: Grade::Turning,
     keeps_from_committing: true,
@@ -384,10 +397,11 @@ rule!(
 
 pub(super) const LOOK_PAST_OLD_TERMS: RuleInfo = RuleInfo {
     key: "look-past-old-terms",
-    words: "A leader can commit an entry from its own term without knowing whether the older entries before \
-            it are committed.",
+    words: "When a leader commits an entry from its own term, that commits all earlier entries. By Log \
+            Matching, the same majority has them too.",
     source: "Raft Fig. 2 (leaders); §5.4.2",
-    when_off: "It stops at the first entry from an older term and never commits anything again.",
+    when_off: "The leader waits for the old entry to commit first, but can't commit it by counting copies \
+               (Figure 8). Nothing ever commits again.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };

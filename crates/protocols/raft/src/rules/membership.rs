@@ -182,8 +182,8 @@ pub(super) const CATCH_UP_BEFORE_VOTING: RuleInfo = RuleInfo {
     words: "A new server starts as a learner. It receives the log, but doesn't count towards a majority \
             until it has caught up.",
     source: "dissertation §4.2.1",
-    when_off: "It counts immediately. If other servers fail, commits may stall until the new server has \
-               caught up.",
+    when_off: "The new server can make the majority larger before it's able to help. If another server \
+               fails, commits may stall until it has copied the whole log.",
     needs: "a server that joins",
     held_grade: Grade::Notable,
     ..LIVENESS

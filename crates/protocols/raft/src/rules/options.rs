@@ -6,9 +6,11 @@ use protocol::{Enabler, Grade, NodeId, Rule, RuleInfo, Shape, Term, Wording, rul
 
 pub(super) const ASK_BEFORE_STANDING: RuleInfo = RuleInfo {
     key: "ask-before-standing",
-    words: "Before starting an election, a server asks whether a majority would vote for it.",
+    words: "Before starting an election, a server asks whether a majority would vote for it. This pre-vote \
+            doesn't raise its term.",
     source: "dissertation §9.6",
-    when_off: "It starts the election immediately, and its new term forces out a leader that's working fine.",
+    when_off: "An isolated server starts a new term at every timeout. When it's back, its high term forces \
+               out a leader that's working fine.",
     needs: "the `pre-vote` option",
     enabled_by: &[Enabler::on("pre-vote")],
     shape: Shape { options: &[("pre-vote", 1)], ..Shape::ANY },
@@ -106,7 +108,8 @@ pub(super) const IGNORE_CANDIDATES_WHILE_LED: RuleInfo = RuleInfo {
     key: "ignore-candidates-while-led",
     words: "A server that has just heard from a leader ignores candidates and their terms.",
     source: "Raft §6; dissertation §4.2.3",
-    when_off: "It moves to the candidate's term, which forces its leader to step down.",
+    when_off: "A removed server gets no heartbeats, so it keeps starting elections. It can't win, but each \
+               newer term forces the leader to step down.",
     needs: "the `leader-stickiness` option",
     enabled_by: &[Enabler::on("leader-stickiness")],
     shape: Shape { options: &[("leader-stickiness", 1)], ..Shape::ANY },
@@ -187,8 +190,8 @@ pub(super) const STEP_DOWN_WITHOUT_QUORUM: RuleInfo = RuleInfo {
     key: "step-down-without-quorum",
     words: "A leader steps down if it hasn't heard from a majority for an election timeout.",
     source: "dissertation §6.2",
-    when_off: "It stays the leader even though it can't commit anything, and its heartbeats may stop the \
-               others from taking over.",
+    when_off: "A leader that can send but not receive can't commit anything. Its heartbeats still stop the \
+               others from electing a leader that could.",
     needs: "the `check-quorum` option",
     enabled_by: &[Enabler::on("check-quorum")],
     shape: Shape { options: &[("check-quorum", 1)], ..Shape::ANY },

@@ -10,11 +10,12 @@ use protocol::{
 
 pub(super) const REFUSE_STALE_CANDIDATES: RuleInfo = RuleInfo {
     key: "refuse-stale-candidates",
-    words: "A server doesn't vote in a term that's older than its own.",
+    words: "A server doesn't vote in a term that's older than its own. It no longer knows how it voted in \
+            that term.",
     source: "Raft Fig. 2 (RequestVote 1); §5.1",
     promise: "election-safety",
-    when_off: "It votes as if it were still in the older term, when it may already have voted for someone \
-               else.",
+    when_off: "A late request can get a server's second vote in an old term, and give that term a second \
+               leader.",
     shape: Shape {
         servers: &[3],
         options: &[("pre-vote", 0), ("leader-stickiness", 0)],
@@ -63,10 +64,12 @@ rule!(
 
 pub(super) const ONE_VOTE_PER_TERM: RuleInfo = RuleInfo {
     key: "one-vote-per-term",
-    words: "A server votes only once per term.",
+    words: "A server votes only once per term. Any two majorities share a server, so only one candidate can \
+            win.",
     source: "Raft Fig. 2 (RequestVote 2); §5.2",
     promise: "election-safety",
-    when_off: "It votes for every candidate that asks, so two candidates can win the same term.",
+    when_off: "Two candidates can win the same term. Each then commits entries that the other doesn't have, \
+               so clients get conflicting answers.",
     ..SAFETY
 };
 
@@ -114,8 +117,8 @@ pub(super) const UP_TO_DATE_LOG: RuleInfo = RuleInfo {
     words: "A server only votes for a candidate whose log is at least as up to date as its own.",
     source: "Raft Fig. 2 (RequestVote 2); §5.4.1",
     promise: "leader-completeness",
-    when_off: "It ignores the candidate's log, so a server that's missing committed entries can become the \
-               leader.",
+    when_off: "A server that lacks a committed entry can win, and overwrite it. Every majority includes a \
+               server with that entry, but only this check makes it refuse.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -159,7 +162,8 @@ pub(super) const COMPARE_TERM_FIRST: RuleInfo = RuleInfo {
             terms are equal.",
     source: "Raft §5.4.1",
     promise: "leader-completeness",
-    when_off: "The longer log counts as more up to date, even if its extra entries are old and uncommitted.",
+    when_off: "An old leader can pile up entries that were never committed. Its long log then beats a \
+               shorter one, and overwrites entries that were committed since.",
     needs: "at least five servers",
     shape: Shape { servers: &[5], ..Shape::ANY },
     ..SAFETY
@@ -204,10 +208,12 @@ rule!(
 
 pub(super) const VOTES_OF_THIS_TERM_ONLY: RuleInfo = RuleInfo {
     key: "votes-of-this-term-only",
-    words: "A candidate only counts votes for its current term.",
+    words: "A candidate only counts votes for its current term. An earlier voter is free to back someone \
+            else in this one.",
     source: "Raft §5.2",
     promise: "election-safety",
-    when_off: "A late vote from an older term counts in the next election too.",
+    when_off: "A late vote helps one candidate win, while the same server's new vote elects another. The \
+               term then has two leaders.",
     shape: Shape { late: &["RequestVoteReply"], ..Shape::ANY },
     ..SAFETY
 };
@@ -258,7 +264,8 @@ pub(super) const VOTES_ARE_A_SET: RuleInfo = RuleInfo {
     words: "A candidate counts servers, not messages, so a vote that arrives twice only counts once.",
     source: "Raft §5.2",
     promise: "election-safety",
-    when_off: "Every message counts, so a duplicated vote can make too few servers look like a majority.",
+    when_off: "A duplicated reply can make a minority look like a majority. The other servers can then \
+               elect a second leader in the same term.",
     needs: "at least four servers",
     shape: Shape { servers: &[4, 5], twice: &["RequestVoteReply"], ..Shape::ANY },
     ..SAFETY
@@ -304,7 +311,8 @@ pub(super) const MORE_THAN_HALF: RuleInfo = RuleInfo {
     words: "A majority is more than half of all the servers, including any that aren't responding.",
     source: "Raft §5.2, §5.3",
     promise: "election-safety",
-    when_off: "Half of the servers is enough, so the two halves can make conflicting decisions.",
+    when_off: "Two halves needn't share a server, as two majorities must. After a partition, each half can \
+               elect a leader and commit its own writes.",
     needs: "an even number of servers",
     shape: Shape { servers: &[4], ..Shape::ANY },
     held_grade: Grade::Turning,

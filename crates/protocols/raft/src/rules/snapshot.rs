@@ -61,8 +61,8 @@ pub(super) const SEND_SNAPSHOT: RuleInfo = RuleInfo {
     key: "send-snapshot",
     words: "If a leader no longer has the entry that a follower needs next, it sends its snapshot instead.",
     source: "Raft (extended version) §7, Fig. 13",
-    when_off: "It sends nothing, so the follower stays behind until a server that still has the entry \
-               becomes the leader.",
+    when_off: "The follower can't accept new entries without the ones that the leader has discarded. It \
+               stays behind, so the cluster can survive one failure fewer.",
     needs: "a snapshot and a lagging follower",
     shape: Shape { options: &[FREQUENT_SNAPSHOTS], ..Shape::ANY },
     held_grade: Grade::Notable,
