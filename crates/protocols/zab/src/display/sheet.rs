@@ -30,7 +30,7 @@ const ELECTION: SheetBox = SheetBox {
         Line::of(rules::REPORT_WHAT_IS_LOGGED, "with the last `zxid` in your log").indented().exactly(
             "In votes and in ACKEPOCH, `lastZxid` is the last `zxid` in `history`, committed or not",
         ),
-        Line::of(rules::ADOPT_A_BETTER_VOTE, "Switch to a more up-to-date candidate").exactly(
+        Line::of(rules::ADOPT_A_BETTER_VOTE, "Switch to any better candidate").exactly(
             "If a vote from this `round` has a larger (epoch, `zxid`, id) than yours, adopt it and tell \
              everyone",
         ),
@@ -80,7 +80,7 @@ const DISCOVERY: SheetBox = SheetBox {
             "With FOLLOWERINFO from a quorum, counting yourself, send LEADERINFO with `epoch` = their \
              largest `acceptedEpoch` + 1",
         ),
-        Line::fixed("Wait for a quorum to accept it").exactly(
+        Line::fixed("Wait for a quorum to accept your epoch").exactly(
             "With ACKEPOCH from a quorum, counting yourself, save `currentEpoch` = `epoch` and start \
              synchronizing",
         ),
@@ -112,7 +112,7 @@ const SYNCHRONIZATION: SheetBox = SheetBox {
                 "If its `lastZxid` isn't in your inherited or committed history, send TRUNC with the nearest \
              earlier `zxid` that is",
             ),
-        Line::of(rules::PROPOSE_TO_ALL_THAT_SYNCHRONIZE, "Send it new proposals from then on")
+        Line::of(rules::PROPOSE_TO_ALL_THAT_SYNCHRONIZE, "Propose to followers that are joining")
             .exactly("Follow NEWLEADER with every outstanding and new PROPOSAL, without waiting for its ACK"),
         Line::of(rules::NEWLEADER_QUORUM_FIRST, "Serve once a quorum has your history").exactly(
             "Once a quorum, counting yourself, has acknowledged NEWLEADER, commit your history and send \
@@ -140,7 +140,7 @@ const BROADCAST: SheetBox = SheetBox {
             "Log it with `zxid` = (`epoch`, `counter`), counting from 1 in each epoch, and send PROPOSAL \
              over FIFO channels",
         ),
-        Line::of(rules::COMMIT_ON_A_QUORUM, "Commit it once a quorum has logged it").exactly(
+        Line::of(rules::COMMIT_ON_A_QUORUM, "Commit what a quorum has logged").exactly(
             "Once a quorum has logged everything up to `zxid`, send COMMIT to the followers that have \
              acknowledged NEWLEADER",
         ),
@@ -177,8 +177,8 @@ const SNAPSHOTS: SheetBox = SheetBox {
     note: "",
     lines: &[
         Line::of(rules::SNAPSHOT_ONLY_DELIVERED, "Snapshot only what you've delivered"),
-        Line::of(rules::SNAPSHOT_COUNTS_AS_HISTORY, "Count it as part of your history"),
-        Line::of(rules::SNAP_WHAT_IS_GONE, "Send it if a follower is too far behind"),
+        Line::of(rules::SNAPSHOT_COUNTS_AS_HISTORY, "Count a snapshot as part of your history"),
+        Line::of(rules::SNAP_WHAT_IS_GONE, "Send a snapshot if the log isn't enough"),
     ],
 };
 

@@ -178,7 +178,8 @@ rule!(
 
 pub(super) const LEADER_KNOWS_MOST: RuleInfo = RuleInfo {
     key: "leader-knows-most",
-    words: "A leader steps down if a follower reports a newer history during discovery, so that another server is elected.",
+    words: "A leader steps down if a follower reports a newer history during discovery. If an oracle picked \
+            it, it adopts that history instead.",
     source: "Zab 1.0, phase 1; ZooKeeper, Leader.waitForEpochAck",
     promise: "leader-completeness",
     when_off: "It leads anyway and makes its followers delete whatever it's missing, including committed \

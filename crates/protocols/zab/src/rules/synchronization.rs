@@ -122,7 +122,7 @@ rule!(
     }
 
     const WORDING: Wording = Wording {
-        held: "{me} acknowledges {leader}'s NEWLEADER of epoch {epoch} only when the history is on its disk.",
+        held: "{me} saves {leader}'s history on disk before it acknowledges NEWLEADER for epoch {epoch}.",
         overridden: "{me} acknowledges {leader}'s NEWLEADER of epoch {epoch} without waiting for its disk.",
         ..Wording::NONE
     };
@@ -153,7 +153,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} leads epoch {epoch}, because {have} of {servers} servers have acknowledged its history.",
-        refused: "{me} does not serve clients before others acknowledge its history.",
+        refused: "{me} sends its history to each follower, and won't serve clients until a quorum has it.",
         overridden: "{me} serves clients in epoch {epoch}, although no follower has acknowledged its history \
                      yet.",
     };
