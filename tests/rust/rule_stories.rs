@@ -8,8 +8,11 @@ use tests::{Case, cases};
 
 /// A longer line would wrap in the narrowest of the sheet's three columns.
 const MAX_LINE: usize = 42;
-/// The protocols whose liveness rules have stories too, unless their box is folded.
-const WITH_LIVENESS_STORIES: [&str; 2] = ["raft", "paxos"];
+/// The rules in open boxes that have no story, because no short run shows any harm without them.
+const HARMLESS_ALONE: &[(&str, &str)] = &[
+    // Channels are FIFO, so a follower only sees a gap if its leader breaks another rule.
+    ("zab", "next-zxid-only"),
+];
 
 fn open(text: &str) -> Box<dyn Run> {
     PROTOCOLS.open_text(text).unwrap_or_else(|error| panic!("{error}")).run
@@ -77,7 +80,7 @@ fn an_event_lights_the_checks_that_passed_and_the_one_that_refused() {
 }
 
 #[test]
-fn every_safety_rule_has_a_story_and_so_has_each_core_rule_of_raft_and_paxos() {
+fn every_safety_rule_has_a_story_and_so_has_each_rule_in_an_open_box() {
     for spec in PROTOCOLS.specs() {
         let mut run = plain(spec.key);
         let core = run.sheet().columns.into_iter().flatten().flat_map(|one| one.lines);
@@ -85,7 +88,7 @@ fn every_safety_rule_has_a_story_and_so_has_each_core_rule_of_raft_and_paxos() {
         let recorded: Vec<String> = stories(spec.key).into_iter().map(|case| case.name).collect();
 
         for rule in run.rules() {
-            let is_core = WITH_LIVENESS_STORIES.contains(&spec.key) && core.contains(&rule.key);
+            let is_core = core.contains(&rule.key) && !HARMLESS_ALONE.contains(&(spec.key, rule.key));
             let has_story = recorded.iter().any(|name| name == rule.key);
             assert!(
                 has_story || !(rule.kind == "safety" || is_core),
