@@ -27,7 +27,6 @@ export function renderBar(app, screen) {
       ${hasTools ? renderSmallPlayback(app.page) : nothing}
       ${renderTime(app, bar)}
       ${renderLinks(app, screen)}
-      ${app.page.modes.wants.belowBar?.() ?? nothing}
     </section>`;
 }
 
@@ -42,6 +41,9 @@ function renderTime({ page, player, story, renderKey }, bar) {
     return html`<playground-lane-track .player=${player} .renderKey=${renderKey}></playground-lane-track>`;
   if (bar === "track")
     return html`<playground-track .player=${player} .renderKey=${renderKey}></playground-track>`;
+
+  const { steps } = page.modes.wants;
+  if (steps) return steps();
 
   const toStep = (/** @type {CustomEvent<number>} */ { detail }) =>
     page.reportErrors(page.runMode.do("step", detail));

@@ -1,6 +1,6 @@
 // What a lesson asks of the picture's arrangement, and the sizes that suit the page.
 
-import { pictureLayout } from "../../views/log-grid/picture-layout.js";
+import { logNeedsOf, pictureLayout } from "../../views/log-grid/picture-layout.js";
 
 /** @import { Survey } from "../../views/log-grid/survey.js" */
 
@@ -18,16 +18,34 @@ const sizesFor = (/** @type {Survey} */ { isAboutLogs }) => ({
   beside: { width: 340, share: isAboutLogs ? 0.5 : 0.44, maxHeight: 640 },
 });
 
-/** The column beside the sheet of rules is too narrow for a large ring, so the logs get the height instead. */
-const BESIDE_SHEET = { width: 460, roomy: 220, usual: 196, tight: 170 };
+/** A rule's story may have to fit two pictures on a laptop, or one above two captions on a phone. */
+const RULE_STORY = {
+  ring: { width: 330, roomy: 280, usual: 170, tight: 120 },
+  pitch: { roomy: 32, usual: 22, tight: 18, beside: 42, alone: 46 },
+  beside: { width: 200, share: 0.36, maxHeight: 460 },
+};
+
+/**
+ * A rule's story keeps the ring, which has the clients and the tags that name the difference between its two runs.
+ * @param {Survey} survey
+ * @param {import("../../engine/types").Info} info
+ * @param {{ width: number, height: number }} box
+ */
+export function ruleStoryLayout(survey, info, box) {
+  return pictureLayout(
+    { ...logNeedsOf(survey, info), servers: true, logs: survey.needsLogs },
+    box,
+    RULE_STORY,
+  );
+}
 
 /**
  * @param {Survey} survey
- * @param {{ rows: number, hasDiagram: boolean, isProjected: boolean, hasSheet?: boolean }} shown
+ * @param {{ rows: number, hasDiagram: boolean, isProjected: boolean }} shown
  * @param {{ width: number, height: number }} box
  * @returns {ReturnType<typeof pictureLayout>}
  */
-export function lessonLayout(survey, { rows, hasDiagram, isProjected, hasSheet }, box) {
+export function lessonLayout(survey, { rows, hasDiagram, isProjected }, box) {
   const { needsRing, needsLogs, hasLogs, longest } = survey;
   // The diagram needs the full width, and doesn't draw any entries as the ring does.
   if (hasDiagram && (needsLogs || (hasLogs && longest > 0)))
@@ -35,6 +53,5 @@ export function lessonLayout(survey, { rows, hasDiagram, isProjected, hasSheet }
 
   const logs = needsLogs || (isProjected && hasLogs && longest >= LONG_FOR_AUDIENCE);
   const logsWidth = longest > MAX_BESIDE ? box.width : 0;
-  const sizes = { ...sizesFor(survey), ...(hasSheet && { ring: BESIDE_SHEET }) };
-  return pictureLayout({ servers: needsRing, logs, logsWidth, stateWidth: 0, rows }, box, sizes);
+  return pictureLayout({ servers: needsRing, logs, logsWidth, stateWidth: 0, rows }, box, sizesFor(survey));
 }

@@ -5,4 +5,4 @@ import "../../views/player/story/step-track.js";
 import "../../views/timeline/intervals.js";
 import "../../views/timeline/track.js";
 
-export { lessonLayout } from "./lesson-layout.js";
+export { lessonLayout, ruleStoryLayout } from "./lesson-layout.js";

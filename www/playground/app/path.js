@@ -37,8 +37,7 @@ export function isInSandbox({ sandbox, modes }) {
 export function renderPath(page) {
   const { lesson, title } = currentView(page);
   const name = lesson?.name ?? experimentName(title);
-  if (!name || (page.modes.wants.sheet && !page.player.info?.struck) || [START_TITLE, FREE].includes(name))
-    return nothing;
+  if (!name || page.modes.wants.sheet || [START_TITLE, FREE].includes(name)) return nothing;
 
   // The sandbox's controls need the chapter's room.
   const { key, title: chapter } = (!page.sandbox.isOpen && lesson?.chapter) || {};

@@ -56,13 +56,13 @@ export const SCREENS = [
     when: ({ run }) => run.kind === "comparison" },
   { name: "recording", text: "story", picture: "ring", bar: "timeline", offersDiagram: true,
     when: ({ run }) => run.kind === "recording" },
-  // The sheet of rules is beside its run if there is room for both. Otherwise they take turns, and a story is a lesson.
+  // The sheet of rules is beside its run if there is room for both.
   { name: "rules", text: "headline", picture: "sandbox", bar: "track", hasSheet: true,
     when: (all) => isOnRulesPage(all) && all.run.kind !== "story" && hasRoomForSheet(all) },
   { name: "sheet", text: "headline", picture: "mode", bar: "none", hasSheet: true,
     when: (all) => isOnRulesPage(all) && all.run.kind !== "story" },
-  { name: "rule story", text: "steady", picture: "lesson", bar: "steps", hasSheet: true,
-    when: (all) => isOnRulesPage(all) && hasRoomForSheet(all) },
+  { name: "rule story", text: "steady", picture: "lesson", bar: "steps", offersDiagram: true,
+    when: isOnRulesPage },
   { name: "sandbox", text: "headline", picture: "sandbox", bar: "track",
     when: isInSandbox },
   { name: "commentary", text: "story", picture: "ring", bar: "timeline" },

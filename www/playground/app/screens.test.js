@@ -43,7 +43,7 @@ const TABLE = [
   ["free rules",                  "sheet",       "headline", "mode",    "none",     false, true],
   ["free rules roomy projected",  "sheet",       "headline", "mode",    "none",     false, false],
   ["story rules roomy",           "rule story",  "steady",   "lesson",  "steps",    false, true],
-  ["story rules portrait",        "lesson",      "steady",   "lesson",  "steps",    false, true],
+  ["story rules portrait",        "rule story",  "steady",   "lesson",  "steps",    false, true],
   ["story rules roomy +sandbox",  "sandbox",     "story",    "sandbox", "track",    false, true],
   ["recording +sandbox +diagram", "recording",   "story",    "ring",    "timeline", true,  true],
   ["comparison told",             "comparison",  "steady",   "mode",    "lanes",    false, true],

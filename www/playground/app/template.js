@@ -39,6 +39,7 @@ export function renderPage(app) {
  */
 function renderMain(app, screen) {
   if (screen.name === "sheet") return html`${app.page.modes.wants.head?.()}${app.renderNotice()}`;
+  if (screen.name === "rule story") return app.page.modes.wants.around?.(renderColumns(app, screen));
   return screen.picture === "sandbox" ? renderSandbox(app) : renderColumns(app, screen);
 }
 
@@ -121,11 +122,11 @@ export function renderStory(app) {
   };
 
   return html`
-    <playground-story ?steady=${screen.text === "steady"} ?split=${screen.name === "rule story"}
+    <playground-story ?steady=${screen.text === "steady"}
       .content=${content} .protocol=${hasGlossary ? glossary : ""}
       .naming=${info} @go=${handle} @back=${handle} @answer=${handle} @whatif=${handle} @step=${handle}>
       ${screen.hasTools ? renderWhy(app, content) : nothing}
-      ${screen.picture === "sandbox" || screen.hasSheet ? nothing : renderTools(app.page, screen)}
+      ${screen.picture === "sandbox" || screen.name === "rule story" ? nothing : renderTools(app.page, screen)}
       ${modes.wants.belowButton?.() ?? nothing}
     </playground-story>
     <p class="sr" aria-live="polite">${withNames(spokenOf(content), info)}</p>`;

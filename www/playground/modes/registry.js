@@ -10,7 +10,7 @@ export const MODES = {
   rules: {
     load: async () => (await track(import("./rules/mode.js"))).RulesMode,
     section: "rules",
-    link: /^rules(\/[a-z-]+){0,2}(\/\d+)?$/,
+    link: /^rules(\/[a-z-]+){0,2}(\/\d+|\/answer)?$/,
     suits: ({ struck }) => Boolean(struck?.lines.length),
   },
   counterexample: {

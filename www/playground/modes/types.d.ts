@@ -61,10 +61,15 @@ export interface Wants {
   sheet?: () => unknown;
   /** The text above the sandbox's cluster, in place of the live headline. */
   head?: () => unknown;
+  /** Lays out a rule's story, given its text, its picture and its bar. */
+  around?: (run: unknown) => unknown;
+  /** The steps in the bar, in place of the usual ones. */
+  steps?: () => unknown;
+  /** The earlier step that shares the screen with the run, if any. */
+  fork?: () => import("./rules/fork.js").Fork | null;
   /** Short links to this moment and to the start of the run on screen, if it has any. */
   link?: { here: string; whole: string };
   belowButton?: () => unknown;
-  belowBar?: () => unknown;
   /** Entries for the header's menu: buttons, or a group of controls that gives the menu its name. */
   menu?: ({ label: string; open(): unknown } | { label: string; render(): unknown })[];
   /** Scales the page for a lecture hall. While the mouse is `still`, the header is hidden. */

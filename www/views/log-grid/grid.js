@@ -39,7 +39,8 @@ import { MAX_COLUMNS, NAMES_WIDTH, namesWidth } from "./widths.js";
 
 /**
  * A moment to show without a player, such as one side of a comparison. The grid can't ask the engine for more.
- * @typedef {Pick<Input, "frame" | "info" | "losses" | "longest">} LogSource
+ * `isStep` is true for another step of the story on screen, which is laid out as the live one is.
+ * @typedef {Pick<Input, "frame" | "info" | "losses" | "longest"> & { isStep?: boolean }} LogSource
  */
 
 /** A narrower grid has no room to explain the commit bar in its heading, so the legend does. */
@@ -173,6 +174,11 @@ export class LogGrid extends BaseElement {
   get frame() {
     const frame = (this.source ?? this.player)?.frame ?? null;
     return frame && this.looks ? { ...frame, looks: this.looks } : frame;
+  }
+
+  /** True for one side of a comparison. */
+  get isSide() {
+    return this.source !== null && !this.source.isStep;
   }
 
   /** The label of the switch for the leader's variables. It is empty until there is a leader that has any. */
@@ -324,7 +330,7 @@ export class LogGrid extends BaseElement {
 
     const grid = { info, width, size, names: space?.names, showsGroups: servers };
     // The grids of a comparison would look unalike if only some of them had room for the state.
-    this.reserved = { survey, key, space, reserve: steps && reserveFor(steps, grid, this.source === null) };
+    this.reserved = { survey, key, space, reserve: steps && reserveFor(steps, grid, !this.isSide) };
     return this.reserved;
   }
 
@@ -398,7 +404,7 @@ export class LogGrid extends BaseElement {
       grid.rows.length >= MANY_SERVERS && "crowded",
       ring && "with-servers",
       survey && "fitted",
-      !this.source && "centred",
+      !this.isSide && "centred",
     );
     // Without a heading, the way back from scrolling has to go in the table itself.
     const lastHead = scroll && !hasHeading ? this.renderLatest("latest") : undefined;

@@ -18,7 +18,15 @@ export function withoutRoutine(frame, caption) {
   const messages = HEARTBEAT.test(caption)
     ? frame.messages
     : frame.messages.filter(({ id, routine }) => !routine || isLookedAt(id));
-  return { ...frame, messages, clients: frame.clients.map((client) => ({ ...client, retry: undefined })) };
+  return { ...withoutRetry(frame), messages };
+}
+
+/**
+ * @param {Frame} frame
+ * @returns {Frame}
+ */
+export function withoutRetry(frame) {
+  return { ...frame, clients: frame.clients.map((client) => ({ ...client, retry: undefined })) };
 }
 
 /**

@@ -19,7 +19,7 @@ const MINE = { kind: "mine", words: "Watch the manual run" };
  */
 export function searchWords({ rules, progress }) {
   const heading = `Rule off: ${rules.map(({ words }) => words).join(" ")}`;
-  const here = { ...ALONE, heading, links: [BACK], struck: null };
+  const here = { ...ALONE, heading, links: [BACK], badge: null };
 
   if (progress?.stand === "failed")
     return {

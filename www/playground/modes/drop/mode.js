@@ -1,4 +1,4 @@
-// “Which rule would you drop?”: six cards, each of which leads to the story of one of Raft's rules.
+// “Which rule would you switch off?”: six cards, each of which leads to the story of one of Raft's rules.
 
 import "./cards.js";
 import { noteCard, RULE_CARDS, seenCards } from "../../../content/main-path.js";
@@ -19,35 +19,41 @@ import { copyChallenge } from "../run/copy-links.js";
 /**
  * Each card's words, by its name: what goes wrong, and the rule that prevents it. `step` is the step of its story
  * that the thumbnail shows.
- * @type {Record<string, { step: number, summary: string, takeaway: string }>}
+ * @type {Record<string, { title: string, step: number, summary: string, takeaway: string }>}
  */
 const DETAILS = {
   "elect-anyone": {
+    title: "Elect anyone",
     step: 4,
     summary: "n3 becomes leader without ever seeing x=1.",
     takeaway: "Never vote for a server whose log is behind your own.",
   },
   "vote-twice": {
+    title: "Vote twice",
     step: 4,
     summary: "There are two leaders, and one has never seen x=1.",
     takeaway: "Vote at most once per term.",
   },
   "count-before-it-arrives": {
+    title: "Count before it arrives",
     step: 2,
     summary: "Both copies are lost, but the client is told “saved”.",
     takeaway: "Count a copy only once the follower has confirmed it.",
   },
   "write-it-down-later": {
+    title: "Write it down later",
     step: 4,
     summary: "The power fails while x=1 is only in memory.",
     takeaway: "Save an entry to disk before saying that you have it.",
   },
   "obey-an-old-leader": {
+    title: "Obey an old leader",
     step: 3,
     summary: "A stale message arrives and overwrites x=1.",
     takeaway: "Refuse messages from the leader of an earlier term.",
   },
   "believe-a-late-message": {
+    title: "Believe a late message",
     step: 3,
     summary: "The message says “no data yet”, so n2 deletes x=1.",
     takeaway: "Delete an entry only if it conflicts with one from the leader.",
@@ -57,10 +63,12 @@ const DETAILS = {
 /** The cards have an address of their own, so that the browser's Back button returns to them from a story. */
 const LINK = "six-rules";
 
-const CARDS = RULE_CARDS.map(({ name, rule }) => {
-  const text = recordedStory(FIRST, rule);
-  return { name, rule, text, title: /^title "(.*)"$/m.exec(text)?.[1] ?? "", ...DETAILS[name] };
-});
+const CARDS = RULE_CARDS.map(({ name, rule }) => ({
+  name,
+  rule,
+  text: recordedStory(FIRST, rule),
+  ...DETAILS[name],
+}));
 
 export class DropMode {
   isOpen = false;
@@ -153,7 +161,7 @@ export class DropMode {
     return {
       ...ALONE,
       heading: next > 0 ? "Without just one rule, x=1 was lost." : "",
-      headline: "Which rule would you drop?",
+      headline: "Which rule would you switch off?",
       detail: "Each one loses x=1 in a different way.",
       offer: { kind: "card", words: CARDS[next].title, lit: true },
       links: [{ kind: "challenge", words: "Challenge a friend" }, all],
@@ -170,7 +178,10 @@ export class DropMode {
   challenge() {
     const { title, rule } = CARDS[this.next];
     const link = this.page.address.withLink(`rules/${FIRST}/${rule}`);
-    return copyChallenge(this.page, `“${title}”: drop one rule and Raft loses x=1. Can you see why? ${link}`);
+    return copyChallenge(
+      this.page,
+      `“${title}”: switch off one rule and Raft loses x=1. Can you see why? ${link}`,
+    );
   }
 
   leave() {

@@ -1,5 +1,5 @@
-// The Rules page: a protocol's sheet beside a run. It opens on a short run with every rule on, and striking out a line
-// plays that rule's story. Which line is struck is read from the run itself, so a shared story opens here too.
+// The Rules page: a protocol's sheet beside a short run with every rule on. Switching off a rule replaces both with
+// its story. Which rule that is about is read from the run itself, so a shared story opens here too.
 
 import "../../app/lesson-views.js"; // loaded now, so that the first story opens as quickly as the others
 import { noteCard, RULE_CARDS } from "../../../content/main-path.js";
@@ -8,9 +8,12 @@ import { openingRun, recordedStory } from "../../../content/rule-stories.js";
 import { css, html, nothing } from "../../../ui/element.js";
 import { chooser } from "../../app/top-menu.js";
 import { VisitingMode } from "../visiting-mode.js";
+import { answerStyles } from "./answer.js";
 import { headStyles, renderHead } from "./head.js";
 import { SheetPage } from "./sheet-page.js";
-import { nextLine, rulesStyles, storyLinks, storyWords } from "./words.js";
+import { StoryPage } from "./story-page.js";
+import { storyStyles } from "./story-styles.js";
+import { nextRule, storyWords } from "./words.js";
 
 /** @import { Source } from "../../../engine/engine.js" */
 /** @import { Sheet } from "../../../views/panel/sheet/sheet.js" */
@@ -30,7 +33,7 @@ import { nextLine, rulesStyles, storyLinks, storyWords } from "./words.js";
 export class RulesMode extends VisitingMode {
   isOpen = false;
   keepsBranch = true;
-  styles = css`${headStyles}${rulesStyles}`;
+  styles = css`${headStyles}${storyStyles}${answerStyles}`;
   /** @type {Request["from"]} */
   from = undefined;
   /**
@@ -44,9 +47,12 @@ export class RulesMode extends VisitingMode {
    */
   links = new WeakMap();
   sheetPage = new SheetPage(this);
-  acts = {
+  storyPage = new StoryPage(this);
+  storyActs = {
     sheet: () => this.toSheet(),
-    line: () => this.show({ rule: nextLine(this) }),
+    rule: () => this.show({ rule: nextRule(this) }),
+    switch: () => this.storyPage.switchRule(),
+    explain: () => this.storyPage.toAnswer(),
     story: (/** @type {string} */ text) => this.show({ text }),
     own: () => this.page.modes.open("counterexample", { keys: this.keys, own: true }),
     search: () => this.page.modes.open("counterexample", { keys: this.keys, searches: true }),
@@ -55,14 +61,18 @@ export class RulesMode extends VisitingMode {
     return: () => this.page.presenter.goOn("return"),
   };
 
-  /** The keys of the rules that the run on screen strikes out. */
-  get keys() {
-    return this.page.player.info?.struck?.lines.flatMap(({ rule }) => rule ?? []) ?? [];
+  get acts() {
+    const { storyActs, storyPage } = this;
+    return storyPage.showsAnswer ? { ...storyActs, back: () => storyPage.coverWith(null) } : storyActs;
   }
 
-  /** The rule that the story on screen is about, if there is just one. */
-  get rule() {
-    return this.keys.length === 1 ? this.sheet?.lighting.rules.get(this.keys[0]) : undefined;
+  get protocol() {
+    return this.page.player.info?.protocol.key ?? FIRST;
+  }
+
+  /** The keys of the rules that the story on screen switches. */
+  get keys() {
+    return this.page.player.info?.struck?.lines.flatMap(({ rule }) => rule ?? []) ?? [];
   }
 
   /** @returns {Sheet | null} */
@@ -72,13 +82,14 @@ export class RulesMode extends VisitingMode {
 
   /** @param {Request | string} [request] or a link such as `rules/raft/up-to-date-log/3` */
   async open(request = {}) {
-    const [, protocol, rule, step] = String(request).split("/");
-    const wanted =
-      typeof request === "string" ? { protocol, rule, step: Number(step ?? 1), addsHistory: false } : request;
+    const [, protocol, rule, place = 1] = String(request).split("/");
+    const step = place === "answer" ? Number.POSITIVE_INFINITY : Number(place);
+    const wanted = typeof request === "string" ? { protocol, rule, step, addsHistory: false } : request;
 
     this.from = wanted.from;
     if (this.from === "run") await this.page.runMode.remember(true);
     await this.show(wanted);
+    if (place === "answer" && this.keys.includes(rule)) await this.storyPage.toAnswer();
   }
 
   /** Called when a story with a restored ending has opened. */
@@ -89,13 +100,7 @@ export class RulesMode extends VisitingMode {
   }
 
   /** @param {Request} request */
-  async show({
-    protocol = this.page.player.info?.protocol.key ?? FIRST,
-    rule,
-    step,
-    text,
-    addsHistory = true,
-  }) {
+  async show({ protocol = this.protocol, rule, step, text, addsHistory = true }) {
     if (!openingRun(protocol)) throw new Error(`there is no protocol “${protocol}”`);
     const story = text ?? recordedStory(protocol, rule ?? "");
     const source = story ? { text: story, step } : { text: openingRun(protocol) };
@@ -106,7 +111,7 @@ export class RulesMode extends VisitingMode {
 
     const card = RULE_CARDS.find((one) => one.rule === rule && protocol === FIRST);
     if (card) noteCard(card.name);
-    if (rule && !this.page.screen().hasSheet) this.page.runMode.bar?.focusButton();
+    if (story && addsHistory) this.page.runMode.bar?.focusButton();
   }
 
   /**
@@ -144,6 +149,7 @@ export class RulesMode extends VisitingMode {
     const { runMode, story, player } = this.page;
     const whole = this.links.get(runMode.source);
     if (!whole || !player.frame?.onStory || this.page.presenter.tries > 0) return undefined;
+    if (this.storyPage.showsAnswer) return { whole, here: `${whole}/answer` };
     return { whole, here: story.now > 0 ? `${whole}/${story.now + 1}` : whole };
   }
 
@@ -156,7 +162,9 @@ export class RulesMode extends VisitingMode {
       link: this.link,
       sheet: () => this.sheetPage.render(),
       head: () => renderHead(this),
-      belowBar: () => (page.screen().hasSheet ? this.renderLinks() : undefined),
+      around: (run) => this.storyPage.render(run),
+      steps: () => this.storyPage.renderSteps(),
+      fork: () => this.storyPage.fork,
       // The sandbox has a menu of protocols of its own.
       menu: page.sandbox.isChosen ? [] : [{ label: name, render: () => this.renderProtocols() }],
     };
@@ -172,14 +180,8 @@ export class RulesMode extends VisitingMode {
     );
   }
 
-  /** Beside the sheet, the story's own column has no room for its links. */
-  renderLinks() {
-    const { page } = this;
-    const links = storyLinks(this).map(
-      ({ kind, words }) =>
-        html`<button class="plain" @click=${() => page.reportErrors(page.runMode.do(kind))}>${words}</button>`,
-    );
-    return html`<span class="rule-links">${links}</span>`;
+  onFrame() {
+    this.storyPage.onFrame();
   }
 
   /**
@@ -187,7 +189,7 @@ export class RulesMode extends VisitingMode {
    * @returns {Content}
    */
   words(content) {
-    return this.keys.length > 0 ? storyWords(this, content) : content;
+    return storyWords(this, content);
   }
 
   close() {

@@ -3,51 +3,59 @@
 import { RULE_CARDS, seenCards } from "../../../content/main-path.js";
 import { FIRST } from "../../../content/protocols.js";
 import { recordedStory } from "../../../content/rule-stories.js";
-import { css } from "../../../ui/element.js";
-import { struckState } from "../../../views/player/story/struck.js";
+import { html } from "../../../ui/element.js";
+import { capital } from "../../../ui/format.js";
+import { windowSize } from "../../../ui/media-queries.js";
+import { isRestored, struckState } from "../../../views/player/story/struck.js";
 
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 /** @import { RulesMode } from "./mode.js" */
 
 const WAYS_BACK = { run: "Back to your run", quiz: "Back to the quiz", drop: "Show all six" };
+export const ANSWER = { kind: "explain", words: "Answer" };
+export const NEXT_RULE = { kind: "rule", words: "Next rule" };
 
-export const rulesStyles = css`
-  .rule-links {
-    display: flex;
-    gap: 16px;
-    white-space: nowrap;
-  }
-`;
-
-/**
- * Returns the line to try next: a card that the user hasn't seen if this is one, and otherwise the next line that has
- * a recorded story.
- * @param {RulesMode} mode
- */
-export function nextLine({ page, keys, sheet }) {
-  const protocol = page.player.info?.protocol.key ?? "";
-  const isCard = protocol === FIRST && RULE_CARDS.some(({ rule }) => keys.includes(rule));
-  const unseen = RULE_CARDS.find(({ name }) => !seenCards().includes(name));
-  if (isCard && unseen) return unseen.rule;
-
-  const { columns = [], folded = [] } = sheet?.lighting.sheet ?? {};
-  const all = [...columns.flat(), ...folded].flatMap(({ lines }) => lines.flatMap(({ rule }) => rule ?? []));
-  const here = all.indexOf(keys[0]);
-  return [...all.slice(here + 1), ...all.slice(0, here)].find((rule) => recordedStory(protocol, rule));
+/** @param {RulesMode} mode */
+export function wayBack({ from }) {
+  return from ? { kind: "origin", words: WAYS_BACK[from] } : { kind: "sheet", words: "All rules" };
 }
 
 /**
- * Returns the links that every step of a story has.
- * @param {RulesMode} mode
- * @returns {Content["links"]}
+ * @param {import("../types").Page} page
+ * @param {Content["links"][number]} link
  */
-export function storyLinks({ from, keys, sheet }) {
-  const isSafety = keys.some((key) => sheet?.lighting.rules.get(key)?.kind === "safety");
-  const searches = [
-    { kind: "own", words: "Break it yourself" },
-    { kind: "search", words: "Search for another run" },
-  ];
-  return [...(from ? [{ kind: "origin", words: WAYS_BACK[from] }] : []), ...(isSafety ? searches : [])];
+export function renderLink({ runMode, reportErrors }, { kind, words }, className = "plain") {
+  return html`<button class=${className} @click=${() => reportErrors(runMode.do(kind))}>${words}</button>`;
+}
+
+/** @param {RulesMode} mode */
+export function boxesOf({ sheet }) {
+  const { columns = [], folded = [] } = sheet?.lighting.sheet ?? {};
+  return [...columns.flat(), ...folded];
+}
+
+const unseenCard = () => RULE_CARDS.find(({ name }) => !seenCards().includes(name));
+
+/**
+ * True once the user has been through the six cards, which Build Raft follows on the main path.
+ * @param {RulesMode} mode
+ */
+export const isPathDone = ({ from }) => from === "drop" && !unseenCard();
+
+/**
+ * Returns the rule to try next: a card that the user hasn't seen if this is one, and otherwise the next rule on the
+ * sheet that has a story.
+ * @param {RulesMode} mode
+ */
+export function nextRule(mode) {
+  const { protocol, keys } = mode;
+  const isCard = protocol === FIRST && RULE_CARDS.some(({ rule }) => keys.includes(rule));
+  const unseen = unseenCard();
+  if (isCard && unseen) return unseen.rule;
+
+  const all = boxesOf(mode).flatMap(({ lines }) => lines.flatMap(({ rule }) => rule ?? []));
+  const here = all.indexOf(keys[0]);
+  return [...all.slice(here + 1), ...all.slice(0, here)].find((rule) => recordedStory(protocol, rule));
 }
 
 /**
@@ -57,22 +65,40 @@ export function storyLinks({ from, keys, sheet }) {
  * @returns {Content}
  */
 export function storyWords(mode, content) {
-  const { story, player, screen, modes } = mode.page;
-  const { hasSheet, name } = screen();
-  if (name === "sandbox") return content;
+  const { story, player, screen } = mode.page;
+  const { info, frame } = player;
+  if (!info?.struck || !frame || screen().name !== "rule story") return content;
 
-  const toSheet = { kind: "sheet", words: "All rules" };
-  const ownLinks = hasSheet ? [] : [toSheet, ...(modes.isProjected ? [] : storyLinks(mode))];
-  const struck = player.info && player.frame && struckState(player.info, player.frame);
+  const { showsAnswer, answers } = mode.storyPage;
+  const { label } = struckState(info, frame) ?? {};
+  const isEnding = isRestored(info, frame);
+  const badge =
+    label && html`<strong part=${isEnding ? "restored" : "changed"}>${capital(label)}</strong> · `;
+  const words = { ...content, badge, links: linksOf(mode, content) };
+
+  if (showsAnswer) {
+    const onward = isPathDone(mode) ? { kind: "build", words: "Build Raft" } : NEXT_RULE;
+    const text = answers.map((answer) => answer.words).join(" ");
+    return { ...words, text, answers: [], offer: { ...onward, lit: true } };
+  }
+  // On the way to the ending's first step, the last caption is still the other run's failure.
+  if (isEnding && content.isPast && story.step.line < info.struck.restoresAt) return { ...words, text: "" };
+
+  const isAtEnd = story.onStory && story.isOver && !player.moving;
+  return isAtEnd ? { ...words, offer: { ...ANSWER, words: "See the answer", lit: true } } : words;
+}
+
+/**
+ * Returns the links next to the main button, which include those that a small screen has no other place for.
+ * @param {RulesMode} mode
+ * @param {Content} content
+ */
+function linksOf(mode, { links }) {
+  const { story, screen } = mode.page;
   // The analysis of a failure needs the whole width, which the sandbox has.
-  const links = [...ownLinks, ...content.links.filter(({ kind }) => kind !== "late")];
-  const words = { ...content, links, struck, showsStruckLines: !hasSheet };
-  if (!story.onStory || player.moving || !story.isOver) return words;
+  if (!story.onStory) return links.filter(({ kind }) => kind !== "late");
 
-  // The six cards are followed by Build Raft on the main path.
-  const isPathDone = mode.from === "drop" && RULE_CARDS.every(({ name }) => seenCards().includes(name));
-  const onward = isPathDone
-    ? { kind: "build", words: "Build Raft" }
-    : { kind: "line", words: "Try another line" };
-  return { ...words, offer: { ...onward, lit: true } };
+  const solution = links.filter(({ kind }) => kind === "proceed");
+  if (windowSize() === "portrait") return [...solution, ANSWER, wayBack(mode)];
+  return screen().bar === "steps" ? solution : [...solution, ANSWER];
 }

@@ -70,7 +70,7 @@ const styles = css`
 `;
 
 export class StepTrack extends BaseElement {
-  static properties = { steps: { attribute: false }, now: { attribute: false } };
+  static properties = { steps: { attribute: false }, now: { attribute: false }, parts: { attribute: false } };
   static styles = [base, styles];
 
   constructor() {
@@ -79,18 +79,24 @@ export class StepTrack extends BaseElement {
     this.steps = [];
     /** The index of the current step, or −1 before the first. */
     this.now = -1;
+    /**
+     * The CSS part names of some segments, by index.
+     * @type {Record<number, string>}
+     */
+    this.parts = {};
   }
 
   render() {
     const { steps, now } = this;
     const segments = steps.map((_, n) => {
       const className = n === now ? "now" : n < now ? "past" : "";
-      return html`<span class=${className} title="Step ${n + 1}" @click=${() => this.choose(n)}></span>`;
+      return html`<span class=${className} part=${this.parts[n] ?? ""} title="Step ${n + 1}"
+        @click=${() => this.choose(n)}></span>`;
     });
 
     return html`
       <div role="slider" tabindex="0" aria-label="Steps" aria-valuemin="1" aria-valuemax=${steps.length}
-        aria-valuenow=${Math.max(1, now + 1)} @keydown=${this.onKey}>${segments}</div>`;
+        aria-valuenow=${Math.min(Math.max(1, now + 1), steps.length)} @keydown=${this.onKey}>${segments}</div>`;
   }
 
   /** @param {KeyboardEvent} event */

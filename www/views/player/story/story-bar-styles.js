@@ -5,7 +5,6 @@
 import { css } from "../../../ui/element.js";
 import { chipStyles } from "../chips.js";
 import { captionStyles } from "./caption-styles.js";
-import { struckStyles } from "./struck.js";
 
 const columnStyles = css`
   :host {
@@ -406,47 +405,4 @@ const steadyStyles = css`
   }
 `;
 
-/** A split bar gives its text and its buttons to the page's grid, which puts the picture between them. */
-const splitStyles = css`
-  :host([split]) {
-    display: contents;
-  }
-  :host([split][steady]) .said {
-    grid-area: words;
-    gap: 0;
-    padding: 0 16px 4px 34px;
-    font-size: var(--s1);
-    line-height: 1.35;
-  }
-  :host([split][steady]) .said .text b {
-    margin-bottom: 3px;
-    --s3: clamp(18px, 2.6cqh, 24px);
-    font-size: var(--s3);
-    line-height: 1.28;
-  }
-  :host([split][steady]) .acts {
-    grid-area: acts;
-    flex-wrap: nowrap;
-    align-content: center;
-    gap: 16px;
-    margin: 0;
-    padding: 0 16px 0 34px;
-    overflow: auto hidden;
-    border-top: 1px solid var(--line);
-    font-size: var(--s1);
-    scrollbar-width: none;
-    white-space: nowrap;
-  }
-  :host([split]) .go:not(.plain) {
-    flex: 0 0 184px;
-    gap: 8px;
-    min-height: 44px;
-    padding: 0;
-    font-size: var(--s2);
-  }
-  :host([split]) hr {
-    display: none;
-  }
-`;
-
-export const barStyles = css`${columnStyles}${steadyStyles}${splitStyles}${struckStyles}${chipStyles}${captionStyles}`;
+export const barStyles = css`${columnStyles}${steadyStyles}${chipStyles}${captionStyles}`;

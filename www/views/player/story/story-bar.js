@@ -16,7 +16,6 @@ import { captionParts, steadyParts } from "./caption-parts.js";
 import { captionStyles } from "./caption-styles.js";
 import { slotStyles } from "./slot-styles.js";
 import { barStyles } from "./story-bar-styles.js";
-import { renderStruckLines } from "./struck.js";
 import { WordTip } from "./word-tip.js";
 
 /** @import { Offer } from "./offer.js" */
@@ -49,8 +48,7 @@ import { WordTip } from "./word-tip.js";
  * @property {string} [outcome] the correct answer, when it is revealed to an audience
  * @property {string} [note] a note shown with the links
  * @property {Offer} offer
- * @property {import("./struck.js").StruckState | null} [struck] the lines that the story strikes out
- * @property {boolean} [showsStruckLines] true to show them above the caption, because the sheet isn't on screen
+ * @property {unknown} [badge] shown before the step number
  * @property {boolean} [isAlone] true to hide the back button and the tools
  */
 
@@ -226,14 +224,11 @@ export class StoryBar extends BaseElement {
 
     const step = renderStep(content, (line) => this.emit("step", line));
     const lastAction = content.lastAction ? html`<span>${content.lastAction}</span>` : nothing;
-    const { struck, showsStruckLines } = content;
-    const struckLabel = struck ? html`<span> · ${struck.label}</span>` : nothing;
 
     // `.lead` is hidden while it is `:empty`, so it must not contain whitespace.
     return html`
-      <div class="said">
-        ${struck && showsStruckLines ? renderStruckLines(struck) : nothing}
-        <div class="lead">${step}${lastAction}${struckLabel}</div>
+      <div class="said" part="said">
+        <div class="lead">${content.badge || nothing}${step}${lastAction}</div>
         ${this.renderText(content)}
         ${this.renderVerdict(content)}
       </div>
@@ -260,7 +255,7 @@ export class StoryBar extends BaseElement {
     const { above, title, below, question, size } = (this.steady ? steadyParts : captionParts)(content);
     const titleStates = isCommandLost ? () => /** @type {const} */ ({ state: "discarded" }) : stateOfCommand;
     // Each term only gets a tooltip at its first mention, so the title is marked before the lines around it.
-    const heading = html`<b class=${size}>${marked(title, titleStates)}</b>`;
+    const heading = html`<b class=${size} part="title">${marked(title, titleStates)}</b>`;
     const before = above ? html`<span>${marked(above)}</span> ` : nothing;
     const after = below ? html` <span>${marked(below)}</span>` : nothing;
     const small = detail.length > 0 ? html` <small>${marked(detail)}</small>` : nothing;
@@ -289,11 +284,11 @@ export class StoryBar extends BaseElement {
       <button class="back plain" title="${backLabel} (←)" @click=${goBack}>${backLabel}</button>`;
 
     return html`
-      <div class="acts">
+      <div class="acts" part="acts">
         ${answers.length ? this.renderAnswers(answers) : nothing}
         ${this.renderButton(offer, className)}
-        ${answers.length ? nothing : html`<hr>`}
-        <div class="links">
+        ${answers.length ? nothing : html`<hr part="break">`}
+        <div class="links" part="links">
           ${note ? html`<p class="note">${note}</p>` : nothing}
           <slot name="play"></slot>
           ${hasBack ? back : nothing}
@@ -317,7 +312,7 @@ export class StoryBar extends BaseElement {
   renderButton(offer, className) {
     const arrow = html`<svg viewBox="0 0 16 16" aria-hidden="true">${FORWARD_ARROW}</svg>`;
     return html`
-      <button class="go ${className}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace}
+      <button class="go ${className}" part="go" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace}
         @click=${() => this.press()}>${offer.words}${className === "plain" ? nothing : arrow}</button>`;
   }
 

@@ -1,4 +1,4 @@
-// Words for a story that strikes out a line of its protocol's sheet, and ends by restoring it.
+// Words for a story that switches off a rule, and ends by restoring it.
 
 import { css, html, nothing } from "../../../ui/element.js";
 
@@ -56,7 +56,7 @@ export function struckState(info, frame) {
 
 /**
  * Renders the story's lines as the sheet shows them, for a screen without the sheet.
- * @param {StruckState} state
+ * @param {Pick<StruckState, "lines" | "isOn">} state
  */
 export function renderStruckLines({ lines, isOn }) {
   return lines.map(({ qualifies, text }) => {
