@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { loadEngine } from "../../scripts/build/engine.mjs";
 import { recordedStory } from "../../www/content/rule-stories.js";
-import { disguised } from "../../www/playground/modes/quiz/mode.js";
+import { disguised, quizRules } from "../../www/playground/modes/quiz/mode.js";
 import { hideAnswer } from "../../www/playground/search/hide-answer.js";
 
 const { Run } = await loadEngine();
@@ -39,6 +39,14 @@ async function answers(run, cover) {
   }
   return all;
 }
+
+test("the quiz only asks about the safety rules in the open boxes", () => {
+  const run = Run.fromText(recordedStory("raft", "up-to-date-log"));
+  const keys = quizRules(run.rules(), run.sheet()).map(({ key }) => key);
+  expect(keys).toContain("up-to-date-log");
+  expect(keys).not.toContain("joint-consensus");
+  expect(keys).not.toContain("random-timeout");
+});
 
 const CASES = [
   ["raft", "up-to-date-log"],

@@ -18,6 +18,15 @@ export function recordedStory(protocol, rule) {
 }
 
 /**
+ * Returns the question that a rule's story answers, if it has a story.
+ * @param {string} protocol
+ * @param {string} rule
+ */
+export function questionOf(protocol, rule) {
+  return /^title "(.*)"$/m.exec(recordedStory(protocol, rule))?.[1];
+}
+
+/**
  * Returns a short run with every rule on.
  * @param {string} protocol
  */

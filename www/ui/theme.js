@@ -37,7 +37,8 @@ export function onTheme(listener) {
 }
 
 function apply() {
-  sheet.replaceSync(`:root{color-scheme:${theme()};${colourRules(theme())}}${pageSizeRules()}`);
+  const onPaper = `@media print{:root{color-scheme:light;${colourRules("light")}}}`;
+  sheet.replaceSync(`:root{color-scheme:${theme()};${colourRules(theme())}}${onPaper}${pageSizeRules()}`);
   for (const listener of listeners) listener();
 }
 

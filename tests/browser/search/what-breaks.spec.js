@@ -20,7 +20,7 @@ const press = (page, name) => bar(page).getByRole("button", { name, exact: true 
 const ask = (page, name) => page.getByRole("tabpanel").getByRole("button", { name }).click();
 const searchAgain = (page) => page.getByRole("button", { name: "Search for another run" }).click();
 
-/** Strikes out a line in the Rules tab. */
+/** Switches off a rule in the Rules tab. */
 async function switchOff(page, rule) {
   await inspect(page, "Rules");
   await line(page, rule).click();
@@ -56,7 +56,7 @@ test("a search with two rules off ends in a drafted story, which leads back to t
   await expectDraftedStory(page, rules);
 
   await page.getByRole("button", { name: "Back to your run" }).click();
-  await expect(page.getByRole("tabpanel")).toContainText("2 lines changed");
+  await expect(page.getByRole("tabpanel")).toContainText("2 rules switched");
 });
 
 test("What breaks? in the first story opens the story of the rule that is off", async ({ page }) => {

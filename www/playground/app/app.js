@@ -114,9 +114,14 @@ export class App extends RunElement {
     this.page.modes.openFromAddress();
   }
 
-  /** The mode that replaces the run, if any. It is printed as it appears on screen. */
+  /** The mode that replaces the run, if any. */
   get replacingMode() {
     return this.page.modes.replacingMode;
+  }
+
+  /** True if the page should print what it shows, instead of a picture of the run. */
+  get cover() {
+    return this.screen.hasSheet || Boolean(this.replacingMode);
   }
 
   /** The steps of the current story, for printing. */

@@ -1,5 +1,4 @@
-// The layouts of the screens that have the sheet of rules. It has the same place beside the opening run and beside a
-// story, so striking out a line doesn't move it.
+// The layouts of the screens that have the sheet of rules.
 
 import { css } from "../../ui/element.js";
 
@@ -12,39 +11,33 @@ export const sheetScreenStyles = css`
     z-index: 1;
   }
 
-  :host([sheet]:is([screen="rules"], [screen="rule story"])) {
+  :host([screen="rules"]) {
     --sheet-width: clamp(890px, 70vw, 1180px);
-    --beside-sheet: clamp(124px, 19vh, 168px);
-    grid-template:
-      "bar bar" auto
-      "words sheet" var(--beside-sheet)
-      "stage sheet" minmax(0, 1fr)
-      "acts run" 68px
-      / minmax(0, 1fr) var(--sheet-width);
+    --beside-sheet: clamp(140px, 19vh, 168px);
+    grid-template: "bar bar" auto "stage sheet" minmax(0, 1fr) "acts run" 68px / minmax(0, 1fr) auto;
   }
-  :host(:is([screen="rules"], [screen="rule story"])) > playground-sheet {
+  playground-sheet[columns="2"],
+  main:has(~ playground-sheet[columns="2"]) {
+    --sheet-width: clamp(680px, 53vw, 860px);
+  }
+  :host([screen="rules"]) > playground-sheet {
     --row: clamp(24px, 4vh - 2px, 34px);
     --air: clamp(2px, 1.6vh - 8.5px, 6px);
     --sheet-gap: clamp(7px, 2vh - 6px, 14px);
     --sheet-type: clamp(13px, 0.96vw, 15px);
+    width: calc(var(--sheet-width) - 18px);
     margin-right: 18px;
     padding: 0 16px 4px 0;
   }
   :host([screen="rules"]) main.sandboxed {
     grid-area: 2 / 1 / -1 / -1;
   }
-  :host([screen="rule story"]) main > .picture {
-    margin: 0 12px 8px 22px;
-  }
-  :host([screen="rule story"]) .steps {
-    padding-left: 0;
-  }
   /* The causes cover part of the sheet, so that the picture that they explain stays in view. */
   :host([sheet]) > playground-why {
     grid-area: sheet;
     z-index: 2;
     align-self: stretch;
-    width: calc((100% - 34px) / 3);
+    width: 300px;
     height: auto;
     margin-bottom: 8px;
     padding: 0 16px 12px;
@@ -64,9 +57,30 @@ export const sheetScreenStyles = css`
   :host([screen="sheet"]) > playground-sheet {
     padding: 0 clamp(12px, 3vw, 34px) 16px;
   }
-  :host([screen="sheet"]) > .rules-head {
-    grid-area: words;
-    min-height: 0;
-    padding: 4px clamp(16px, 3vw, 34px) 8px;
+
+  .printed-title {
+    display: none;
+  }
+  @media print {
+    /* A size container doesn't grow with its content, so the paper would stay blank. */
+    :host {
+      container-type: normal;
+    }
+    :host([sheet]) > :not(playground-sheet) {
+      display: none !important;
+    }
+    :host([sheet]) > playground-sheet {
+      width: auto;
+      margin: 0;
+      padding: 0;
+    }
+    .printed-title {
+      display: block;
+      margin-bottom: 6px;
+    }
+    .printed-title b {
+      margin-right: 6px;
+      font-size: var(--s3);
+    }
   }
 `;

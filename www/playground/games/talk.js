@@ -310,7 +310,7 @@ function finaleOf(play) {
   const { subject, score } = session;
   return {
     headline: `You found ${subject.name}'s ${rules(subject.rounds.length)} with ${score}.`,
-    detail: "The Rules page has the whole protocol on one sheet. Strike out a rule there to see what breaks.",
+    detail: "The Rules page has the whole protocol on one sheet. Switch off a rule there to see what breaks.",
     button: [
       "See all the rules",
       () => location.assign(playgroundAt(`#rules/${subject.name.toLowerCase()}`)),

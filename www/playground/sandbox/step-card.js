@@ -96,7 +96,7 @@ function renderRule({ words, source }, showLine) {
     <div class="rule">
       <h3 class="sr">Rule</h3>
       ${words} <span class="dim">${renderCitation(source)}</span>
-      <button class="plain" @click=${showLine}>Show its line</button>
+      <button class="plain" @click=${showLine}>Show the rule</button>
     </div>`;
 }
 

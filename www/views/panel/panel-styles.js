@@ -115,6 +115,7 @@ export const panelStyles = css`
     padding: 0;
   }
   .body[data-tab="rules"] {
+    container-type: size;
     display: grid;
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     padding: 0;

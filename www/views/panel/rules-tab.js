@@ -1,4 +1,4 @@
-// The Rules tab: the protocol's options, and its sheet. Striking out a line replays the user's own run without it.
+// The Rules tab: the protocol's options, and its sheet. Switching off a rule replays the user's own run without it.
 
 import "./sheet/sheet.js";
 import { html, nothing } from "../../ui/element.js";
@@ -17,7 +17,7 @@ export function rulesTab(view, send) {
   const { player, frame, options, rule } = view;
 
   /** @param {CustomEvent<RuleView>} event */
-  const strike = ({ detail: { key, on, kind, inactiveWithout: setting } }) => {
+  const toggle = ({ detail: { key, on, kind, inactiveWithout: setting } }) => {
     // Switching a rule that the run's options don't use would do nothing, so the first press brings it into use.
     const isAtDefault = on !== (kind === "extra");
     const act =
@@ -26,14 +26,14 @@ export function rulesTab(view, send) {
   };
 
   return html`
-    <playground-sheet greysInactive .player=${player} .frame=${frame} .renderKey=${options} .current=${rule}
-      @strike=${strike}>
+    <playground-sheet inSandbox .player=${player} .frame=${frame} .renderKey=${options} .current=${rule}
+      @press=${toggle}>
       <details class="options">
         <summary>Options <span class="dim">${options.length}</span></summary>
         <ul aria-label="Options">${options.map((option) => renderOption(option, send))}</ul>
       </details>
     </playground-sheet>
-    ${renderStruck(view, send)}`;
+    ${renderSwitched(view, send)}`;
 }
 
 /**
@@ -42,7 +42,7 @@ export function rulesTab(view, send) {
  * @param {PanelView} view
  * @param {Sender} send
  */
-function renderStruck({ frame, info, rules, options, openedOptions, hasTools }, send) {
+function renderSwitched({ frame, info, rules, options, openedOptions, hasTools }, send) {
   const switched = rules.filter(({ on, kind }) => on === (kind === "extra"));
   if (switched.length === 0) return nothing;
 
@@ -58,6 +58,6 @@ function renderStruck({ frame, info, rules, options, openedOptions, hasTools }, 
   return html`
     <div class="switched-rules">
       ${hasKind("liveness") ? meterTemplate(frame, info.byHand, send) : nothing}
-      <p><b>${counted(keys.length, "line")} changed</b> ${hasTools ? links : nothing}</p>
+      <p><b>${counted(keys.length, "rule")} switched</b> ${hasTools ? links : nothing}</p>
     </div>`;
 }

@@ -310,7 +310,7 @@ export const tabStyles = css`
 
   playground-sheet {
     --ground: var(--raised);
-    padding: 0 calc(var(--inset) - 6px) 12px;
+    padding: 0 calc(var(--inset) - 6px);
   }
   .options {
     margin-bottom: 10px;

@@ -14,7 +14,7 @@ export async function sandboxTools(app) {
   const findCounterexample = async () => {
     if (off.length > 0) return modes.open("counterexample", { keys: off.map(({ key }) => key) });
     await sandbox.reveal("rules");
-    page.notify("Strike out a line, then press “Show what breaks” to see a run that needs it.", true);
+    page.notify("Switch off a rule, then press “Show what breaks” to see a run that needs it.", true);
   };
 
   const compare = () => {

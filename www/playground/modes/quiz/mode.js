@@ -12,7 +12,7 @@ import { shuffled } from "../../search/shuffle.js";
 import { withoutStory } from "../../share/story/script.js";
 import { VisitingMode } from "../visiting-mode.js";
 
-/** @import { Frame, Harm, RuleView } from "../../../engine/types" */
+/** @import { Frame, Harm, RuleView, SheetView } from "../../../engine/types" */
 /** @import { Offer } from "../../../views/player/story/offer.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
@@ -34,6 +34,16 @@ const AFTER_ANY_STORY = 3_600_000_000;
  */
 export function disguised(text) {
   return `${withoutStory(text).replace(/^title .*$/m, 'title "Spot the rule"')}stop\n`;
+}
+
+/**
+ * Returns the safety rules of the basic algorithm. The others belong to extensions that the user may never have met.
+ * @param {RuleView[]} rules
+ * @param {SheetView} sheet
+ */
+export function quizRules(rules, { columns }) {
+  const basic = columns.flat().flatMap(({ lines }) => lines.map(({ rule }) => rule));
+  return rules.filter(({ key, kind }) => kind === "safety" && basic.includes(key));
 }
 
 export class RuleQuiz extends VisitingMode {
@@ -58,13 +68,13 @@ export class RuleQuiz extends VisitingMode {
     return this.view !== null;
   }
 
-  /** Asks about a random safety rule. */
+  /** Asks about a random safety rule from the sheet's open boxes. */
   async open() {
     const { page } = this;
     this.close();
 
     const protocol = page.player.info?.protocol.key ?? "";
-    const rules = (await page.engine.do("rules")).filter(({ kind }) => kind === "safety");
+    const rules = quizRules(await page.engine.do("rules"), await page.engine.do("sheet"));
     const fresh = rules.filter(({ key }) => !this.asked.has(key));
     if (fresh.length === 0) this.asked.clear();
 

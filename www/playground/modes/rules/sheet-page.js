@@ -1,10 +1,23 @@
 // The sheet on the Rules page, and where each of its rules leads.
 
 import "../../../views/panel/sheet/sheet.js";
+import { lessonTeaching } from "../../../content/rule-lessons.js";
+import { recordedStory } from "../../../content/rule-stories.js";
 import { html } from "../../../ui/element.js";
+import { freshCluster } from "../../sandbox/fresh-cluster.js";
 
 /** @import { RuleView } from "../../../engine/types" */
 /** @import { RulesMode } from "./mode.js" */
+
+/**
+ * Returns the scenario of a fresh cluster with a rule switched, and with the option that the rule needs.
+ * @param {string} protocol
+ * @param {RuleView} rule as a run with the default options has it
+ */
+export function clusterSwitching(protocol, { key, kind, inactiveWithout: setting }) {
+  const option = setting ? `option ${setting.option} ${setting.value}\n` : "";
+  return `${freshCluster(protocol)}${option}${kind === "extra" ? "with" : "without"} ${key}\n`;
+}
 
 export class SheetPage {
   /** The rule that the address names, if it has no story. */
@@ -21,17 +34,51 @@ export class SheetPage {
     this.selected = key;
     page.redraw();
     if (key && !(await page.engine.do("rules")).some((rule) => rule.key === key))
-      throw new Error(`this protocol has no rule “${key}”`);
+      throw new Error(`${page.player.info?.protocol.name} has no rule “${key}”`);
+  }
+
+  get protocol() {
+    return this.mode.page.player.info?.protocol.key ?? "";
+  }
+
+  /** True once the user has moved the run beside the sheet. */
+  get followsRun() {
+    const { player, sandbox, screen } = this.mode.page;
+    const hasMoved = player.isPlaying || player.frame?.position !== player.info?.openAt?.position;
+    return screen().name === "rules" && (hasMoved || Boolean(sandbox.stepper.card));
+  }
+
+  /**
+   * A switch promises a story, so any other rule gets a link.
+   * @param {string} key
+   */
+  linkOf = (key) => {
+    if (recordedStory(this.protocol, key)) return "";
+    return lessonTeaching(this.protocol, key) ? "Lesson" : "Sandbox";
+  };
+
+  /** @param {RuleView} rule */
+  async follow(rule) {
+    const { mode, protocol } = this;
+    if (recordedStory(protocol, rule.key)) return mode.show({ rule: rule.key });
+
+    const { page } = mode;
+    const lesson = lessonTeaching(protocol, rule.key);
+    if (lesson) return page.lesson.open(lesson);
+
+    if (await page.openText(clusterSwitching(protocol, rule), true))
+      await page.sandbox.reveal("rules", { rule: rule.key });
   }
 
   render() {
-    const { page, keys } = this.mode;
+    const { page, keys, sheet } = this.mode;
     const { player, reportErrors, redraw } = page;
-    const strike = (/** @type {CustomEvent<RuleView>} */ { detail }) =>
-      reportErrors(this.mode.show({ rule: detail.key }));
+    const follow = (/** @type {CustomEvent<RuleView>} */ { detail }) => reportErrors(this.follow(detail));
     return html`
-      <playground-sheet role="region" aria-label="Rules" .player=${player} .frame=${player.frame}
-        .renderKey=${player.isPlaying} .current=${keys[0] ?? this.selected} ?unlit=${page.screen().name === "sheet"}
-        @strike=${strike} @change=${redraw}></playground-sheet>`;
+      <playground-sheet role="region" aria-label="Rules" columns=${sheet?.columns.length ?? 0}
+        .player=${player} .frame=${player.frame} .renderKey=${player.isPlaying} .current=${keys[0] ?? this.selected}
+        .linkOf=${this.linkOf} ?unlit=${!this.followsRun} @press=${follow} @change=${redraw}>
+        <p class="printed-title"><b>${player.info?.protocol.name}</b> After ${sheet?.lighting.sheet?.source}</p>
+      </playground-sheet>`;
   }
 }

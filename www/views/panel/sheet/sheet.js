@@ -1,30 +1,19 @@
-// <playground-sheet> shows a protocol's rules on one sheet, and lights the lines that a run applies. Pressing a line
-// emits `strike` with its rule, and `change` follows any news from the engine. The sheet is one tab stop, and the arrow
-// keys move between its lines.
+// <playground-sheet> shows a protocol's rules on one sheet, and lights the lines that a run applies. Pressing a rule
+// emits `press`, and `change` follows any news from the engine or a change of the line that the user points at. The
+// sheet is one tab stop, and the arrow keys move between its lines.
 
-import { BaseElement, define, html, nothing, svg } from "../../../ui/element.js";
+import { renderCitation } from "../../../content/citations.js";
+import { BaseElement, define, html, nothing } from "../../../ui/element.js";
 import { withNames } from "../../../ui/names.js";
 import { base, controls } from "../../../ui/styles.js";
 import { lineText, withVariables } from "../../player/story/struck.js";
+import { sheetLayouts } from "./layouts.js";
 import { Lighting } from "./lighting.js";
+import { idOf, renderLine, renderSign } from "./line.js";
 import { sheetStyles } from "./styles.js";
-import { renderTip, showTip } from "./tip.js";
 
 /** @import { Frame, SheetBoxView, SheetLineView } from "../../../engine/types" */
 /** @import { Player } from "../../player/player.js" */
-
-const SIGNS = {
-  start: svg`<path class="start" d="M3.5 2.5v7L9 6z"></path>`,
-  progress: svg`<path d="M3 1.5h6v1L3 9.5v1h6v-1L3 2.5z"></path>`,
-  held: svg`<path d="M2 6.5l2.8 2.8L10 3"></path>`,
-  refused: svg`<circle cx="6" cy="6" r="4.5"></circle><path d="M4 6h4"></path>`,
-  overridden: svg`<path d="M6 1.5v5.5M6 10.3v.2"></path>`,
-};
-const SPOKEN = { held: "Passed.", refused: "Refused.", overridden: "Would have refused." };
-
-/** @param {keyof typeof SIGNS | ""} name */
-const renderSign = (name) =>
-  html`<span class="sign">${name && html`<svg viewBox="0 0 12 12" aria-hidden="true">${SIGNS[name]}</svg>`}</span>`;
 
 export class Sheet extends BaseElement {
   static properties = {
@@ -32,13 +21,14 @@ export class Sheet extends BaseElement {
     frame: { attribute: false },
     renderKey: { attribute: false },
     current: { attribute: false },
-    greysInactive: { type: Boolean },
+    linkOf: { attribute: false },
+    inSandbox: { type: Boolean },
     unlit: { type: Boolean },
-    tipped: { state: true },
+    pointed: { state: true },
     tabStop: { state: true },
   };
 
-  static styles = [base, controls, sheetStyles];
+  static styles = [base, controls, sheetStyles, sheetLayouts];
 
   lighting = new Lighting(() => {
     this.requestUpdate();
@@ -56,42 +46,86 @@ export class Sheet extends BaseElement {
     this.renderKey = 0;
     /** The rule whose line is marked, because the screen is about it. */
     this.current = "";
-    /** True to grey the rules that the run's options don't use. */
-    this.greysInactive = false;
-    /** True if the run isn't on screen, so that lit lines would mean nothing. */
+    /**
+     * Returns the label of the link that replaces a rule's switch, or an empty string.
+     * @type {(key: string) => string}
+     */
+    this.linkOf = () => "";
+    /** True to add the footer and the rules that the protocol doesn't have, and to grey those that the run doesn't use. */
+    this.inSandbox = false;
+    /** True if the run isn't on screen or hasn't moved, so that lit lines would mean nothing. */
     this.unlit = false;
-    /** The rule whose tooltip is showing. */
-    this.tipped = "";
-    /** The rule or the folded box that last had the focus. */
+    /** The line that the user last hovered over or focused. It outlasts the hover, so that its source can be clicked. */
+    this.pointed = "";
+    /** The line or the folded box that last had the focus. */
     this.tabStop = "";
   }
 
-  willUpdate() {
+  /** @param {Map<string, any>} changed */
+  willUpdate(changed) {
     if (this.player) this.lighting.follow(this.player);
+
+    const hasMoved = changed.has("frame") && changed.get("frame")?.position !== this.frame?.position;
+    const isReading = this.inSandbox || (this.player?.isPlaying && this.matches(":hover"));
+    if ((hasMoved && !isReading) || changed.has("current")) this.point("");
+    if (changed.has("current") && this.current) this.tabStop = this.current;
+  }
+
+  get columns() {
+    return this.lighting.sheet?.columns.filter((boxes) => boxes.length > 0) ?? [];
+  }
+
+  /** The folded boxes to show. The Rules page only has a box of extra rules if the address names one of them. */
+  get folded() {
+    const { sheet, rules } = this.lighting;
+    const isWanted = (/** @type {SheetLineView} */ { rule }) =>
+      this.inSandbox || rule === this.current || rules.get(rule ?? "")?.kind !== "extra";
+    return sheet?.folded.filter(({ lines }) => lines.some(isWanted)) ?? [];
+  }
+
+  get lines() {
+    return [...this.columns.flat(), ...this.folded].flatMap((box) => box.lines);
+  }
+
+  /** @param {string} id */
+  find(id) {
+    return { line: this.lines.find((line) => idOf(line) === id), rule: this.lighting.rules.get(id) };
   }
 
   render() {
-    const { sheet, rules } = this.lighting;
-    if (!sheet) return nothing;
+    const { columns, folded, lines } = this;
+    if (lines.length === 0) return nothing;
 
-    const open = sheet.columns.flat();
-    const lines = [...open, ...sheet.folded].flatMap((box) => box.lines);
-    const isKnown = rules.has(this.tabStop) || sheet.folded.some(({ title }) => title === this.tabStop);
-    const stop = isKnown ? this.tabStop : lines.find(({ rule }) => rule)?.rule;
-    const [left, middle, right] = sheet.columns.map((boxes) => boxes.map((box) => this.renderBox(box, stop)));
+    const stops = [...lines.map(idOf), ...folded.map(({ title }) => title)];
+    const stop = stops.includes(this.tabStop) ? this.tabStop : stops[0];
+    const key = renderKey(lines);
+    const last = html`<div class="folded">${folded.map((box) => this.renderFolded(box, stop))}</div>`;
+    /** @type {(boxes: SheetBoxView[], n: number) => unknown} */
+    const renderColumn = (boxes, n) => html`
+      <div class="column">
+        ${boxes.map((box) => this.renderBox(box, stop))}
+        ${n === columns.length - 2 ? key : nothing}
+        ${n === columns.length - 1 ? last : nothing}
+      </div>`;
 
     return html`
-      <div class="index">${open.map((box) => this.renderIndexEntry(box))}</div>
+      <div class="index" ?hidden=${!this.inSandbox}>${columns.flat().map((box) => this.renderIndexEntry(box))}</div>
       <slot></slot>
-      <div class="columns" @keydown=${this.onKey} @pointerleave=${this.hideTip} @focusout=${this.onBlur}>
-        <div class="column">${left}</div>
-        <div class="column">${middle}${renderKey(lines)}</div>
-        <div class="column">
-          ${right}
-          <div class="folded">${sheet.folded.map((box) => this.renderFolded(box, stop))}</div>
-        </div>
-        ${renderTip(rules.get(this.tipped))}
-      </div>`;
+      <label class="exact"><input type="checkbox"> Show the exact conditions</label>
+      <div class="columns" data-count=${columns.length} @keydown=${this.onKey}>${columns.map(renderColumn)}</div>
+      ${key}
+      ${this.inSandbox ? html`<div class="footer">${this.renderFooter()}</div>` : nothing}`;
+  }
+
+  renderFooter() {
+    const { line, rule } = this.find(this.pointed || this.current);
+    if (!line) return html`<p class="dim">Point at a rule to see its exact condition and its source.</p>`;
+
+    const setting = rule?.inactiveWithout;
+    return html`
+      <p>${withVariables(line.condition || (rule?.words ?? lineText(line)))}</p>
+      ${setting ? html`<p class="dim">Needs the option “${setting.option} ${setting.value}”.</p>` : nothing}
+      <p class="dim source">${rule ? renderCitation(rule.source) : "This can't be switched off."}</p>`;
   }
 
   /** Brings the current line into view when a link, rather than a press, has made it the current one. */
@@ -142,7 +176,7 @@ export class Sheet extends BaseElement {
 
   /**
    * @param {SheetBoxView} box
-   * @param {unknown} stop the tab stop
+   * @param {string} stop the tab stop
    */
   renderBox(box, stop) {
     return html`<div class="box"><h2>${this.renderHeading(box)}</h2>${this.renderLines(box, stop)}</div>`;
@@ -150,96 +184,51 @@ export class Sheet extends BaseElement {
 
   /**
    * @param {SheetBoxView} box
-   * @param {unknown} stop
+   * @param {string} stop
    */
   renderFolded(box, stop) {
+    const isReference = box.lines.every(({ rule }) => !rule);
     return html`
-      <details class="box">
+      <details class="box ${isReference ? "reference" : ""}">
         <summary tabindex=${box.title === stop ? 0 : -1} @focus=${() => (this.tabStop = box.title)}>
           ${this.renderHeading(box)} <span class="count">${box.lines.length}</span>
         </summary>
-        ${this.renderLines(box, stop)}
+        ${isReference ? renderReference(box) : this.renderLines(box, stop)}
       </details>`;
   }
 
   /**
    * @param {SheetBoxView} box
-   * @param {unknown} stop
+   * @param {string} stop
    */
   renderLines({ title, lines }, stop) {
-    return html`<ul aria-label=${title}>${lines.map((line) => html`<li>${this.renderLine(line, stop)}</li>`)}</ul>`;
+    return html`<ul aria-label=${title}>${lines.map((line) => renderLine(this, line, stop))}</ul>`;
   }
 
   /**
-   * @param {SheetLineView} line
-   * @param {unknown} stop
-   */
-  renderLine(line, stop) {
-    const rule = this.lighting.rules.get(line.rule ?? "");
-    const indent = line.qualifies ? "indented" : "";
-    const words = html`<span class="number">${line.number}</span><span class="words">${withVariables(line.text)}</span>`;
-    if (!rule) return html`<p class="line ${indent}">${words}</p>`;
-
-    const { key, kind, on } = rule;
-    const { verdict } = this.lit.find((lit) => lit.key === key) ?? {};
-    const sign =
-      verdict ?? (line.isGoodStart ? "start" : kind === "liveness" || kind === "option" ? "progress" : "");
-    const inactive = this.greysInactive && rule.inactiveWithout ? "inactive" : "";
-    const tip = (/** @type {Event} */ event) => this.onPoint(key, event);
-
-    return html`
-      <button class="line ${indent} ${inactive} ${kind === "extra" ? "extra" : ""}" role="switch" aria-checked=${on}
-        aria-label=${lineText(line)} aria-description=${`${rule.words} ${verdict ? SPOKEN[verdict] : ""}`.trim()}
-        aria-current=${key === this.current ? "true" : nothing} tabindex=${key === stop ? 0 : -1}
-        data-rule=${key} data-verdict=${verdict ?? nothing}
-        @click=${() => this.onPress(rule)} @focus=${tip} @pointerenter=${tip}>
-        ${words}${renderSign(sign)}<span class="switch"></span>
-      </button>`;
-  }
-
-  /** @param {import("../../../engine/types").RuleView} rule */
-  onPress(rule) {
-    this.hideTip();
-    this.emit("strike", rule);
-  }
-
-  /**
-   * Shows a line's tooltip for a mouse or the keyboard. A tap presses the line instead.
-   * @param {string} key
+   * Follows a mouse or the keyboard. A tap presses the line instead.
+   * @param {string} id
    * @param {Event} event
    */
-  async onPoint(key, event) {
-    const line = /** @type {HTMLElement} */ (event.currentTarget);
-    if (event.type === "focus") this.tabStop = key;
-    if (event instanceof PointerEvent ? event.pointerType !== "mouse" : !line.matches(":focus-visible"))
-      return;
-
-    this.tipped = key;
-    await this.updateComplete;
-    if (this.tipped === key) showTip(this.tip, line);
+  onPoint(id, event) {
+    const line = /** @type {HTMLElement} */ (event.target);
+    if (event.type === "focusin") this.tabStop = id;
+    if (event instanceof PointerEvent ? event.pointerType === "mouse" : line.matches(":focus-visible"))
+      this.point(id);
   }
 
-  /** @param {FocusEvent} event */
-  onBlur({ relatedTarget }) {
-    if (!this.tip.contains(/** @type {Node | null} */ (relatedTarget))) this.hideTip();
-  }
-
-  hideTip() {
-    if (this.tipped) this.tip.hidePopover();
-    this.tipped = "";
-  }
-
-  get tip() {
-    return /** @type {HTMLElement} */ (this.renderRoot.querySelector(".tip"));
+  /** @param {string} id */
+  point(id) {
+    if (id === this.pointed) return;
+    this.pointed = id;
+    this.emit("change");
   }
 
   /** @param {KeyboardEvent} event */
   onKey(event) {
     const { key } = event;
     const here = /** @type {HTMLElement} */ (event.target);
-    const all = /** @type {NodeListOf<HTMLElement>} */ (
-      this.renderRoot.querySelectorAll("button.line, summary")
-    );
+    const all = /** @type {NodeListOf<HTMLElement>} */ (this.renderRoot.querySelectorAll(".line, summary"));
     const stops = [...all].filter(
       (stop) => stop.localName === "summary" || !stop.closest("details:not([open])"),
     );
@@ -255,15 +244,27 @@ export class Sheet extends BaseElement {
       Home: stops[0],
       End: stops.at(-1),
     };
-    const closesTip = key === "Escape" && this.tipped !== "";
-    if (!(key in targets) && key !== " " && key !== "Enter" && !closesTip) return;
+    const stopsPointing = key === "Escape" && this.pointed !== "";
+    if (!(key in targets) && key !== " " && key !== "Enter" && !stopsPointing) return;
 
     // The same keys are the player's shortcuts.
     event.stopPropagation();
-    if (closesTip) this.hideTip();
+    if (stopsPointing) this.point("");
     if (key in targets) event.preventDefault();
     targets[key]?.focus();
   }
+}
+
+/**
+ * Renders a box that has no rules, such as the variables, as names with their descriptions.
+ * @param {SheetBoxView} box
+ */
+function renderReference({ lines }) {
+  const entries = lines.map(
+    ({ text, condition }) =>
+      html`<div><dt>${withVariables(text)}</dt> <dd>${withVariables(condition)}</dd></div>`,
+  );
+  return html`<dl>${entries}</dl>`;
 }
 
 /**
@@ -271,11 +272,11 @@ export class Sheet extends BaseElement {
  * @param {SheetLineView[]} lines
  */
 function renderKey(lines) {
-  const start = html`<p>${renderSign("start")} A good line to start with</p>`;
+  const start = html`<p>${renderSign("start")} A good rule to start with</p>`;
   return html`
     <div class="key">
       ${lines.some(({ isGoodStart }) => isGoodStart) ? start : nothing}
-      <p>${renderSign("progress")} Not needed for safety</p>
+      <p>${renderSign("progress")} Needed for progress</p>
     </div>`;
 }
 

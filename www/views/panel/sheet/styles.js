@@ -1,22 +1,16 @@
-// The sheet's styles. The number of columns depends on its width alone. Lighting or striking a line only changes
-// colours and signs, so nothing moves.
+// The sheet's styles. Lighting or switching a rule only changes colours and signs, so nothing moves.
 
 import { css } from "../../../ui/element.js";
 
 export const sheetStyles = css`
   :host {
+    --on: var(--now);
+    --footer: 6.2em;
     container-type: inline-size;
     overflow: hidden auto;
     overscroll-behavior: contain;
     scrollbar-width: thin;
     font-size: var(--sheet-type, var(--s1));
-  }
-  .columns,
-  .column {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-content: start;
-    gap: var(--sheet-gap, 10px);
   }
   .box {
     padding: var(--air, 3px) 0;
@@ -59,7 +53,7 @@ export const sheetStyles = css`
   .line,
   button.line {
     display: grid;
-    grid-template-columns: 12px minmax(0, 1fr) 13px 22px;
+    grid-template-columns: 12px minmax(0, 1fr) 13px minmax(22px, auto);
     align-items: center;
     width: 100%;
     min-height: var(--row, 26px);
@@ -69,8 +63,11 @@ export const sheetStyles = css`
     background: none;
     line-height: 1.2;
     text-align: left;
-    scroll-margin: 64px;
     transition: background-color 300ms;
+  }
+  .line,
+  summary {
+    scroll-margin: 64px 0 var(--footer);
   }
   .line:focus-visible,
   summary:focus-visible {
@@ -85,8 +82,11 @@ export const sheetStyles = css`
   p.line .words {
     grid-column: 2 / -1;
   }
-  .indented .words {
-    padding-left: 12px;
+  .indented {
+    --indent: 12px;
+  }
+  .words {
+    padding-left: var(--indent, 0);
   }
   .sign svg {
     display: block;
@@ -101,7 +101,6 @@ export const sheetStyles = css`
     fill: var(--dim);
   }
 
-  /* Each line that can be pressed ends in a small switch. */
   .switch {
     justify-self: end;
     width: 18px;
@@ -120,20 +119,57 @@ export const sheetStyles = css`
     forced-color-adjust: none;
   }
   [aria-checked="true"] .switch {
-    background: var(--edge);
+    border-color: var(--on);
+    background: var(--on);
   }
   [aria-checked="true"] .switch::after {
     translate: 7px;
     background: var(--raised);
   }
-  @media (hover: hover) {
-    button.line:hover:enabled {
-      background: var(--press);
-    }
-    button.line:not(.extra, [aria-current]):hover .words {
-      text-decoration-line: line-through;
-      text-decoration-color: var(--edge);
-    }
+  .inactive .switch {
+    --on: var(--edge);
+  }
+  .link {
+    margin-left: 3px;
+    color: var(--dim);
+    text-decoration-line: underline;
+    text-underline-offset: 2px;
+  }
+  .pointed,
+  li:has([aria-current]) {
+    background: var(--press);
+  }
+
+  .exact {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    width: fit-content;
+    min-height: var(--row, 26px);
+    margin-bottom: 4px;
+    accent-color: var(--on);
+  }
+  .condition {
+    display: none;
+    padding: 0 9px 8px calc(21px + var(--indent, 0px));
+    color: var(--dim);
+    line-height: 1.3;
+  }
+  .exact:has(:checked) ~ .columns .condition {
+    display: block;
+  }
+  dl > div {
+    padding: 0.25em 9px;
+    line-height: 1.3;
+  }
+  dt {
+    display: inline;
+    margin-right: 0.3em;
+    font-weight: 600;
+  }
+  dd {
+    display: inline;
+    color: var(--dim);
   }
 
   button.line[aria-checked="false"]:not(.extra) .words {
@@ -189,8 +225,9 @@ export const sheetStyles = css`
     rotate: 135deg;
   }
   .key {
-    display: grid;
-    gap: 3px;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px 14px;
     padding: 0 10px;
     color: var(--dim);
   }
@@ -200,7 +237,7 @@ export const sheetStyles = css`
     gap: 6px;
   }
 
-  /* In one column, an index shows which boxes are lit, because the sheet never scrolls by itself. */
+  /* In the sandbox, an index shows which boxes are lit, because the sheet never scrolls by itself. */
   .index {
     position: sticky;
     top: 0;
@@ -222,38 +259,23 @@ export const sheetStyles = css`
     background: var(--votes);
     color: var(--ink);
   }
-  .index + .columns .key {
-    order: 1;
+
+  .footer {
+    position: sticky;
+    bottom: 0;
+    height: var(--footer);
+    padding: 7px 6px 0;
+    overflow: hidden auto;
+    border-top: 1px solid var(--line);
+    background: var(--ground);
+    line-height: 1.3;
+  }
+  .footer .source {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
 
-  .tip {
-    position: fixed;
-    inset: auto;
-    margin: 0;
-    padding: 10px 12px;
-    border: 1px solid var(--line);
-    border-radius: 10px;
-    background: var(--raised);
-    box-shadow: 0 6px 20px rgb(0 0 0 / 16%);
-    color: var(--ink);
-    font-size: var(--s1);
-    line-height: 1.4;
-  }
-  .tip small {
-    display: block;
-    margin-top: 4px;
-    color: var(--dim);
-    font-size: inherit;
-  }
-
-  @container (width >= 720px) {
-    .columns {
-      grid-template-columns: repeat(3, minmax(0, 1fr));
-    }
-    .index {
-      display: none;
-    }
-  }
   @media (pointer: coarse) {
     :host {
       --row: 40px;
