@@ -1,8 +1,5 @@
-// Draws a story without a browser: each step as a card like the embedded figure, all steps as a strip, and the
-// frames of its animation.
+// Draws a story without a browser: each step as a card like the embedded figure, and the frames of its animation.
 
-import { counted } from "../../ui/format.js";
-import { withNames } from "../../ui/names.js";
 import { mentionsInHeadline } from "../log-grid/mentions.js";
 import { logNeedsOf, pictureLayout } from "../log-grid/picture-layout.js";
 import { reserveFor } from "../log-grid/reserve.js";
@@ -13,7 +10,7 @@ import { BAND_PADDING, bandShapes } from "./band.js";
 import { logShapes } from "./logs.js";
 import { stageShapes } from "./stage.js";
 import { EDGE, placed, sheet } from "./still.js";
-import { note, paragraph, SMALL, STRONG } from "./words.js";
+import { SMALL } from "./words.js";
 
 /** @import { Box } from "../draw/geometry.js" */
 /** @import { Preset } from "../stage/presets.js" */
@@ -55,7 +52,6 @@ const STAGE_ABOVE = 250;
 /** The limits on the distance between log rows, and the room for their heading and legend. In pixels. */
 const PITCH = { min: 26, max: 42 };
 const AROUND_ROWS = 118;
-const STRIP = { columns: 2, gap: 20 };
 
 /** The number of frames that lead up to each step, and how long each is shown in milliseconds. */
 export const APPROACH_FRAMES = 5;
@@ -122,40 +118,11 @@ export function cardsOf(steps, appearance = {}) {
 }
 
 /**
- * Returns one picture of all the steps, below the story's title.
- * @param {StepMoments[]} steps
- * @param {Appearance} [appearance]
- * @returns {Shape} an `svg`
- */
-export function stripOf(steps, appearance = {}) {
-  const card = cardOf(steps, appearance);
-  const { columns, gap } = STRIP;
-  const width = columns * (card.width + gap) + gap;
-
-  const { info } = steps[0].moment;
-  const face = { width: width - 2 * gap, size: STRONG, colour: "ink", bold: true };
-  const name = withNames(info.title, info);
-  const title = paragraph(name, gap, gap, face);
-  const about = `${info.protocol.name}, ${counted(info.servers, "server")}, ${counted(steps.length, "step")}`;
-  const top = title.bottom + SMALL + gap;
-
-  const cards = steps.map((_, n) => {
-    const x = gap + (n % columns) * (card.width + gap);
-    const y = top + Math.floor(n / columns) * (card.height + gap);
-    return placed(`step ${n}`, x, y, cardShapes(steps, n, card));
-  });
-
-  const height = top + Math.ceil(steps.length / columns) * (card.height + gap);
-  const shapes = [...title.shapes, note("about", gap, title.bottom + SMALL, about, "dim"), ...cards];
-  return sheet(width, height, name, shapes, appearance.colours ?? "auto");
-}
-
-/**
  * @param {StepMoments[]} steps
  * @param {Appearance} appearance
  * @returns {Card}
  */
-function cardOf(steps, appearance) {
+export function cardOf(steps, appearance) {
   const { width = 640, servers = true, messages = false, isBare = false } = appearance;
   const { info } = steps[0].moment;
   const frames = steps.map(({ moment }) => moment.frame);
@@ -215,7 +182,7 @@ function placesOf(needs, width) {
  * @param {Card} card
  * @returns {Shape[]}
  */
-function cardShapes(steps, n, card, isNumbered = true) {
+export function cardShapes(steps, n, card, isNumbered = true) {
   if (card.appearance.isBare) return pictureShapes(steps[n], n, card);
 
   const size = { x: 0.5, y: 0.5, width: card.width - 1, height: card.height - 1 };
