@@ -2,8 +2,8 @@
 // run as SVG or PNG, or its story as a GIF. `--diagram` draws the message diagram instead of the servers.
 //
 // RUN is a scenario file, a link or a lesson name. FILE must end in .svg, .png or .gif; without it, the SVG goes to
-// standard output. WHERE is a story step (`3`) or a time (`1.2s`). It defaults to the scenario's opening
-// moment if it has one, and otherwise to the end.
+// standard output. WHERE is a story step (`3`) or a time (`1.2s`). It defaults to the step in a rule's
+// short link, then to the scenario's opening moment, and otherwise to the end.
 //
 // This is a Node script rather than a `consensus` command so that it can use the page's own drawing code.
 
@@ -20,10 +20,11 @@ await main(async (args) => {
   const { run, file, where, appearance } = readPicture(args);
   await buildEngines(["engine"]);
 
-  const opened = await openRun(sourceOf(run));
+  const source = sourceOf(run);
+  const opened = await openRun(source);
   if (file.endsWith(".gif")) return writeFileSync(here(file), await gifOf(opened, appearance));
 
-  const svg = await svgOf(opened, where, appearance);
+  const svg = await svgOf(opened, where ?? source.step?.toString(), appearance);
   if (!file) process.stdout.write(svg);
   else writeFileSync(here(file), file.endsWith(".png") ? await pngOf(svg) : svg);
 });

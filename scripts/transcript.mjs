@@ -20,8 +20,9 @@ await main(async (args) => {
       `usage: npm run -s transcript -- RUN [${Object.keys(FORMS).join("|")}] [--at STEP|TIME] [--address LINK]`,
     );
   await buildEngines(["engine"]);
-  const run = await openRun(sourceOf(what));
-  const { headline } = momentOf(run, values.at);
+  const source = sourceOf(what);
+  const run = await openRun(source);
+  const { headline } = momentOf(run, values.at ?? source.step?.toString());
   const finding = headline ? `${headline.title} ${detailsOf(headline)}`.trim() : "";
   const ask = async (calls) => calls.map(([method, given = []]) => run[method](...given));
   process.stdout.write(await transcript(ask, form, { address: values.address ?? "", finding }));

@@ -2,9 +2,11 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { resolveRuleLink } from "../../www/content/rule-link.js";
 import { animationOf, pictureOf } from "../../www/package/cli/picture.js";
 import { FACES, fileOf, Rasteriser } from "../../www/package/cli/raster.js";
 import { loadEngine } from "../build/engine.mjs";
+import * as stories from "../build/rule-stories.mjs";
 import { at, UserError } from "../tools.mjs";
 
 export { momentOf } from "../../www/package/cli/picture.js";
@@ -25,8 +27,9 @@ const LESSONS = at("www", "lessons");
 export const here = (file) => path.resolve(process.env.INIT_CWD ?? ".", file);
 
 /**
- * Interprets an argument as a file, a lesson name or a link, in that order.
+ * Interprets an argument as a file, a lesson name, a rule's short link or any other link, in that order.
  * @param {string} what
+ * @returns {({ text: string } | { link: string }) & { step?: number }}
  */
 export function sourceOf(what) {
   if (existsSync(here(what))) return { text: readFileSync(here(what), "utf8") };
@@ -34,7 +37,13 @@ export function sourceOf(what) {
     (file) => path.basename(String(file)) === `${what}.scenario`,
   );
   if (lesson) return { text: readFileSync(path.join(LESSONS, String(lesson)), "utf8") };
-  return { link: what.replace(/^[^#]*#/, "") };
+
+  const link = what.replace(/^[^#]*#/, "");
+  try {
+    return link.startsWith("rules/") ? resolveRuleLink(link, stories) : { link };
+  } catch ({ message }) {
+    throw new UserError(`${what}: ${message}`);
+  }
 }
 
 /**

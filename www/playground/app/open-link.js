@@ -13,7 +13,7 @@ import { pageOfLink } from "../../side-products/links.js";
 const READY = [
   /^[a-z\d-]*[a-z](\/\d+)?$/, // a lesson, or a mode's name
   /^([a-z\d-]+\.)?\d[\w-]{8,}$/, // a run
-  /^rules\/[\w/-]+$/, // a protocol's sheet, or a rule's story
+  /^rules(\/[a-z\d-]+)+$/, // a protocol's sheet, or a rule's story
   /^text\d*=/,
   /^plan\/[\w=,./-]*$/,
 ];

@@ -2,6 +2,7 @@
 
 import { FIRST } from "../../content/protocols.js";
 import { lesson, lessonNamed } from "../../content/scenarios.js";
+import { track } from "../../ui/pending.js";
 import { freshCluster } from "../sandbox/fresh-cluster.js";
 import { dedent, fragmentOf, inlineSource } from "./inline.js";
 
@@ -32,11 +33,19 @@ export async function sourceOf(element) {
 }
 
 /**
- * Resolves a link fragment to a run or a program, or to a step of the lesson it names.
+ * Resolves a link fragment to a run or a program, or to a step of the lesson or the rule's story that it names.
  * @param {string} fragment
  * @returns {Promise<Source>}
  */
 export async function runOf(fragment) {
+  if (fragment.startsWith("rules/")) {
+    const [{ resolveRuleLink }, stories] = await Promise.all([
+      track(import("../../content/rule-link.js")),
+      track(import("../../content/rule-stories.js")),
+    ]);
+    return resolveRuleLink(fragment, stories);
+  }
+
   const named = await lessonNamed(fragment);
   return named ? { text: await lesson(named.key), step: named.step } : { link: fragment };
 }

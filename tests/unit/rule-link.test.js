@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { sourceOf } from "../../scripts/picture/stills.mjs";
+import { openingRun, recordedStory } from "../../www/content/rule-stories.js";
+import { runOf } from "../../www/playground/embed/attributes.js";
+import { stepsOf } from "../../www/views/player/story/story.js";
+import { Run } from "./engines.js";
+
+const text = recordedStory("raft", "up-to-date-log");
+const last = stepsOf(Run.fromText(text).info()).length;
+
+test.each([
+  ["rules/raft/up-to-date-log", { text }],
+  ["rules/raft/up-to-date-log/3).", { text, step: 3 }],
+  ["rules/raft/up-to-date-log/99", { text, step: last }],
+  ["rules/raft/up-to-date-log/answer", { text, step: last }],
+  ["rules/multi-paxos", { text: openingRun("multi-paxos") }],
+])("%s means the same in a figure and in a command", async (link, expected) => {
+  expect(await runOf(link)).toEqual(expected);
+  expect(sourceOf(`https://playground.example/#${link}`)).toEqual(expected);
+});
+
+test.each(["rules/raft/nonsense", "rules/raft/never-delete", "rules/nonsense", "rules/../starts/raft"])(
+  "%s has no story",
+  async (link) => {
+    await expect(runOf(link)).rejects.toThrow("no rule has a story");
+    expect(() => sourceOf(link)).toThrow("no rule has a story");
+  },
+);
