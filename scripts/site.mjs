@@ -1,7 +1,7 @@
 // `npm run site -- [--address https://example.org/playground/] [--out FOLDER]`: builds a static site that
-// works on any host and under any path. It adds lesson pages, preview images, licence notices and offline
-// support to the built playground. With --one-file, it writes a single HTML file instead, which opens from
-// disk.
+// works on any host and under any path. It adds lesson and question pages, preview images, licence notices and
+// offline support to the built playground. With --one-file, it writes a single HTML file instead, which opens
+// from disk.
 //
 // Link previews need absolute URLs, so pages only get a preview image if --address is given.
 
@@ -43,7 +43,7 @@ await main(async (args) => {
   const { isOne, ...site } = read(args);
   await build();
   if (isOne) return writeOne(site);
-  say("generating the lesson pages and their pictures");
+  say("generating a page for each lesson and each rule's question");
   // Imported late because it needs the npm packages, which the build installs.
   const { makeSite } = await import("./site/make.mjs");
   await makeSite(site);

@@ -15,9 +15,10 @@ import { course, hour, moved, readingHtml } from "../build/course.mjs";
 import { loadEngine } from "../build/engine.mjs";
 import { momentOf, openRun } from "../picture/stills.mjs";
 import { at, readText } from "../tools.mjs";
-import { page, previewOf } from "./pages.mjs";
+import { altText, page, previewOf, truncate } from "./pages.mjs";
 
 /** @import { Site } from "./make.mjs" */
+/** @import { Question } from "./questions.mjs" */
 /** @import { Frame } from "../../www/engine/types" */
 /** @import { Step } from "../../www/views/player/story/story.js" */
 
@@ -26,16 +27,19 @@ const OPENER = "lesson.js";
 const FOLDER = "lessons";
 /** The width of a step's picture, in pixels. */
 const WIDTH = 560;
-/** Search engines truncate descriptions at about this many characters. */
-const MAX_DESCRIPTION = 160;
 
 /**
  * Writes every lesson's page, and a forwarding page for each lesson that has moved.
+ * @param {Question[]} questions
  * @param {Site} site
  */
-export async function writeLessons(site) {
+export async function writeLessons(questions, site) {
   const all = course().flatMap(({ key, title, reading, lessons }) =>
-    lessons.map((one) => ({ ...one, chapter: { key, title, reading } })),
+    lessons.map((one) => ({
+      ...one,
+      chapter: { key, title, reading },
+      questions: questions.filter(({ answer }) => answer.lesson?.key === one.key),
+    })),
   );
   const cards = hour().flatMap(({ key }) => all.filter((one) => one.key === key));
   for (const lesson of all) {
@@ -57,14 +61,14 @@ export async function writeLessons(site) {
 }
 
 /** @typedef {{ key: string, title: string, reading: string }} Chapter */
-/** @typedef {{ key: string, title: string, name: string, chapter: Chapter }} Lesson */
+/** @typedef {{ key: string, title: string, name: string, chapter: Chapter, questions: Question[] }} Lesson */
 
 /**
  * @param {Lesson} lesson
  * @param {Lesson | undefined} next
  * @param {Site} site
  */
-async function writeLesson({ key, title, name, chapter }, next, site) {
+async function writeLesson({ key, title, name, chapter, questions }, next, site) {
   const text = readText(at("www", "lessons", chapter.key, `${key}.scenario`));
   const run = await openRun({ text });
   const steps = stepsOf(run.info());
@@ -95,7 +99,7 @@ async function writeLesson({ key, title, name, chapter }, next, site) {
     file: `${FOLDER}/${key}.html`,
     picture: `${FOLDER}/${key}/preview.png`,
   };
-  const body = bodyOf({ key, title, name, chapter, next, items });
+  const body = bodyOf({ key, title, name, chapter, questions, next, items });
   writeFileSync(path.join(site.out, about.file), page(about, body, "../", site, [OPENER]));
 }
 
@@ -106,14 +110,6 @@ async function writeLesson({ key, title, name, chapter }, next, site) {
  */
 function stepText({ line, text }, { said }) {
   return said.find((one) => one.line === line)?.text ?? text;
-}
-
-/**
- * Shortens a description at a word boundary.
- * @param {string} text
- */
-function truncate(text) {
-  return text.length > MAX_DESCRIPTION ? `${text.slice(0, text.lastIndexOf(" ", MAX_DESCRIPTION))} …` : text;
 }
 
 /**
@@ -134,21 +130,8 @@ function itemOf(step, frame, picture) {
         </li>`;
 }
 
-/**
- * Describes a step's picture for screen readers.
- * @param {Frame} frame
- */
-function altText({ nodes }) {
-  return nodes
-    .map(({ name, up, role, cells }) => {
-      const log = cells.map(({ text }) => text).join(", ");
-      return `${name}: ${up ? role : "down"}${log && `, log ${log}`}`;
-    })
-    .join("; ");
-}
-
 /** @param {Lesson & { next: Lesson | undefined, items: string[] }} lesson */
-function bodyOf({ key, title, name, chapter, next, items }) {
+function bodyOf({ key, title, name, chapter, questions, next, items }) {
   const claim = title === name ? "" : `\n      <p class="lead">${escaped(title)}.</p>`;
   const reading = chapter.reading && `      <p class="small">Reading: ${readingHtml(chapter.reading)}</p>\n`;
   const onward = next
@@ -159,10 +142,25 @@ function bodyOf({ key, title, name, chapter, next, items }) {
       <h1>${escaped(name)}</h1>${claim}
       <consensus-playground link="${key}" height="480"><a href="../#${key}">Play this lesson</a></consensus-playground>
       <p class="open"><a class="go" href="../#${key}">Open it in the playground</a></p>
-${reading}      <h2>Step by step</h2>
+${reading}${questionList(questions)}      <h2>Step by step</h2>
       <ol class="steps">
 ${items.join("\n")}
       </ol>
       <p class="next">${onward}</p>
     </main>`;
+}
+
+/**
+ * Renders links to the questions about a lesson's rules. Paxos and Multi-Paxos share some, so a mixed list says which
+ * is which.
+ * @param {Question[]} questions
+ */
+function questionList(questions) {
+  if (questions.length === 0) return "";
+
+  const items = questions.map(({ address, title, protocol }) => {
+    const note = protocol === questions[0].protocol ? "" : ` (${escaped(protocol.name)})`;
+    return `<li><a href="../${address}.html">${escaped(title)}</a>${note}</li>`;
+  });
+  return `      <h2>Related questions</h2>\n      <ul class="related">${items.join("\n")}</ul>\n`;
 }

@@ -11,6 +11,7 @@ import { notices } from "./notices.mjs";
 import { workOffline } from "./offline.mjs";
 import { ONE_FILE, oneFile } from "./one-file/build.mjs";
 import { describeAppPages, writeStyles } from "./pages.mjs";
+import { allQuestions, writeQuestions } from "./questions.mjs";
 
 /**
  * The output folder, and the URL where it will be served (empty if unknown).
@@ -47,7 +48,9 @@ export function beginSite(site) {
 export async function makeSite(site) {
   beginSite(site);
   const file = await oneFile(site.address);
-  await writeLessons(site);
+  const questions = await allQuestions();
+  await writeLessons(questions, site);
+  await writeQuestions(questions, site);
   writeAbout(site, file.length);
   writeNotFound(site);
   await describeAppPages(site);

@@ -12,7 +12,8 @@ const STARTER = "offline.js";
  */
 const WITHOUT_WORKER = ["embed.html", "404.html"];
 /** Files that are cached only once they have been requested. */
-const CACHED_ON_DEMAND = /^404\.html$|\/preview\.png$|^preview\.png$|\/\d+\.svg$|\.md$|^_headers$|^\./;
+const CACHED_ON_DEMAND =
+  /^404\.html$|^rules\/|\/preview\.png$|^preview\.png$|\/\d+\.svg$|\.md$|^_headers$|^\./;
 
 /** @param {import("./make.mjs").Site} site */
 export function workOffline({ out }) {

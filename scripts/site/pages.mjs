@@ -22,6 +22,8 @@ import { at } from "../tools.mjs";
 export const NAME = "Consensus Playground";
 /** The layout size of a link preview image, in pixels. The PNG is rendered at twice this size. */
 const PREVIEW = { width: 600, height: 315 };
+/** Search engines truncate descriptions at about this many characters. */
+const MAX_DESCRIPTION = 160;
 
 /**
  * A page's title, description and preview.
@@ -110,6 +112,27 @@ ${body}
 }
 
 /**
+ * Shortens a description at a word boundary.
+ * @param {string} text
+ */
+export function truncate(text) {
+  return text.length > MAX_DESCRIPTION ? `${text.slice(0, text.lastIndexOf(" ", MAX_DESCRIPTION))} …` : text;
+}
+
+/**
+ * Describes a step's picture for screen readers.
+ * @param {import("../../www/engine/types").Frame} frame
+ */
+export function altText({ nodes }) {
+  return nodes
+    .map(({ name, up, role, cells }) => {
+      const log = cells.map(({ text }) => text).join(", ");
+      return `${name}: ${up ? role : "down"}${log && `, log ${log}`}`;
+    })
+    .join("; ");
+}
+
+/**
  * Draws a link preview image, with a headline below the servers. Unlike a card, it has a fixed size.
  * @param {import("../../www/views/pictures/still.js").PictureInput} moment
  * @param {string} claim the headline
@@ -128,10 +151,14 @@ export function previewOf(moment, claim) {
  * @param {Site} site
  */
 export function writeStyles({ out }) {
-  const sheets = [at("www", "ui", "header.css"), at("scripts", "site", "site.css")];
+  const sheets = [
+    at("www", "ui", "header.css"),
+    at("scripts", "site", "site.css"),
+    at("scripts", "site", "question.css"),
+  ];
   const own = sheets.map((file) => readFileSync(file, "utf8")).join("\n");
   const font = readFileSync(path.join(FONT_FOLDER, "font.css"), "utf8").replace("inter.woff2", fontPath());
-  const dark = `@media (prefers-color-scheme: dark) { :root { ${colourRules("dark")} } }`;
+  const dark = `@media screen and (prefers-color-scheme: dark) { :root { ${colourRules("dark")} } }`;
   const small = `@media (max-width: 1099px) { :root { ${sizeRules("small")} } }`;
   writeFileSync(
     path.join(out, "site.css"),
