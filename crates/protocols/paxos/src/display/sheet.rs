@@ -17,7 +17,7 @@ const STATE: SheetBox = SheetBox {
             .exactly("On restart, read `promised` from disk"),
         Line::of(rules::ACCEPTED_SURVIVES_CRASH, "What you accepted survives a crash")
             .exactly("On restart, read `accepted` from disk: both the ballot and the value"),
-        Line::of(rules::WRITE_BEFORE_ANSWER, "Save both before answering")
+        Line::of(rules::WRITE_BEFORE_ANSWER, "Save your state before answering")
             .exactly("Send Promise or Accepted only once `promised` and `accepted` are on disk"),
     ],
 };
@@ -89,7 +89,7 @@ const LEARNERS: SheetBox = SheetBox {
         Line::of(rules::COUNT_PER_BALLOT, "in one and the same ballot").indented().exactly(
             "On Accepted(`b`, `v`), add the sender to `acceptedBy[b]` only, even if other ballots have `v`",
         ),
-        Line::of(rules::ANSWER_AFTER_DECISION, "Answer the client only after that")
+        Line::of(rules::ANSWER_AFTER_DECISION, "Answer the client once a value is chosen")
             .exactly("Reply once `chosen` is set: success if it's this client's value, otherwise failure"),
     ],
 };

@@ -17,7 +17,7 @@ const STATE: SheetBox = SheetBox {
             .exactly("On restart, read `promised` from disk"),
         Line::of(rules::ACCEPTED_SURVIVES_CRASH, "What you accepted survives a crash")
             .exactly("On restart, read each `accepted[slot]` from disk: both the ballot and the value"),
-        Line::of(rules::WRITE_BEFORE_ANSWER, "Save both before answering")
+        Line::of(rules::WRITE_BEFORE_ANSWER, "Save your state before answering")
             .exactly("Send Promise or Accepted only once `promised` and `accepted` are on disk"),
     ],
 };
@@ -113,7 +113,7 @@ const LEADING: SheetBox = SheetBox {
             "On hearing of a leader or decision with a ballot above yours, step down and send no more \
              heartbeats",
         ),
-        Line::of(rules::BACK_OFF, "and wait a random time")
+        Line::of(rules::BACK_OFF, "then wait a random time")
             .indented()
             .exactly("After stepping down, wait a random election timeout before starting a new ballot"),
         Line::of(rules::UNKNOWN_IS_NOT_FAILED, "but never say a proposal failed").indented().exactly(
@@ -155,7 +155,7 @@ const REPLICAS: SheetBox = SheetBox {
             "Execute a command only if its sequence number is above its client's last. Repeat the result \
              for a retry",
         ),
-        Line::of(rules::ANSWER_AFTER_EXECUTION, "Answer the client only after that")
+        Line::of(rules::ANSWER_AFTER_EXECUTION, "Answer a command only after executing it")
             .exactly("Reply with the result once the command's slot and all earlier ones have been executed"),
     ],
 };
@@ -168,10 +168,10 @@ const SNAPSHOTS: SheetBox = SheetBox {
         Line::of(rules::SNAPSHOT_KEEPS_SESSIONS, "with each client's last command").indented(),
         Line::of(rules::PROMISE_OUTLIVES_SNAPSHOT, "Keep your promise when you drop slots"),
         Line::of(rules::REPORT_SNAPSHOT, "Say in a promise which slots are gone"),
-        Line::of(rules::SEND_SNAPSHOT, "Send the snapshot if asked for those slots"),
-        Line::of(rules::IGNORE_OLD_SNAPSHOTS, "Ignore one that brings nothing new"),
-        Line::of(rules::KEEP_LATER_SLOTS, "Keep later slots when you install one"),
-        Line::of(rules::ACCEPT_INSIDE_SNAPSHOT, "Acknowledge proposals inside it"),
+        Line::of(rules::SEND_SNAPSHOT, "Send a snapshot if a wanted slot is gone"),
+        Line::of(rules::IGNORE_OLD_SNAPSHOTS, "Ignore a snapshot that brings nothing new"),
+        Line::of(rules::KEEP_LATER_SLOTS, "Keep the slots after a received snapshot"),
+        Line::of(rules::ACCEPT_INSIDE_SNAPSHOT, "Acknowledge proposals in your snapshot"),
     ],
 };
 
