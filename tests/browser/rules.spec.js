@@ -10,17 +10,19 @@ import {
   line,
   open,
   openFree,
+  proceed,
+  ruleSwitch,
   share,
   step,
   stepToOffer,
   violatedInvariants,
 } from "./support/cluster.js";
-import { playToStop, settled } from "./support/playback.js";
+import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
 const RULE = "one-vote-per-term";
 const STORY = `#rules/raft/${RULE}`;
-const PHONE = { width: 390, height: 800 };
+const PHONE = { width: 390, height: 664 };
 
 const app = (page) => page.locator("consensus-app");
 const sheet = (page) => page.locator("playground-sheet");
@@ -31,45 +33,81 @@ async function press(page, ...keys) {
   await settled(page);
 }
 
-/** Returns the rectangle of every line and heading on the sheet. */
-function layoutOf(page) {
-  return sheet(page)
-    .locator(".line, .words, h2, summary")
-    .evaluateAll((parts) => parts.map((part) => JSON.stringify(part.getBoundingClientRect())));
-}
+const region = (page, name) => page.getByRole("region", { name, exact: true });
+const pictures = (page) => page.locator("playground-stage:visible");
 
-test("striking out a line plays its failure and then its restored ending, and nothing on the sheet moves", async ({
+test("a story plays its failure, the fork and the answer, and its question and buttons never move", async ({
   page,
 }) => {
+  const fixed = [region(page, "Question"), button(page, "All rules"), goOn(page)];
+  const layoutOf = () => Promise.all(fixed.map((part) => part.boundingBox()));
   await page.setViewportSize({ width: 1366, height: 650 });
-  await open(page, "?play=rules");
-  const layout = await layoutOf(page);
-  expect(layout).not.toEqual([]);
-
-  await line(page, RULE).click();
-  await expect(line(page, RULE)).not.toBeChecked();
-  await expect(line(page, RULE), "the line hasn't mattered yet").not.toHaveAttribute("data-verdict");
-  expect(await layoutOf(page)).toEqual(layout);
+  await open(page, STORY);
+  const layout = await layoutOf();
 
   await stepToOffer(page, "Switch the rule on");
-  await expect(line(page, RULE)).toHaveAttribute("data-verdict", "overridden");
+  const failure = await bar(page).locator(".text b").innerText();
   expect(await violatedInvariants(page)).toContain("Election Safety");
-  expect(await layoutOf(page)).toEqual(layout);
+  expect(await layoutOf()).toEqual(layout);
 
-  await stepToOffer(page, "Try another line");
-  await expect(line(page, RULE)).toBeChecked();
-  expect(await violatedInvariants(page)).toEqual([]);
-  expect(await layoutOf(page)).toEqual(layout);
+  await stepToOffer(page, "See the answer");
+  await expect(ruleSwitch(page)).toBeChecked();
+  await expect(region(page, "Without the rule")).toContainText(failure);
+  const [live, earlier] = await pictures(page).all();
+  await expect(earlier).toHaveAttribute("violated");
+  await expect(live).not.toHaveAttribute("violated");
+  expect({ ...(await earlier.boundingBox()), x: 0 }).toEqual({ ...(await live.boundingBox()), x: 0 });
+  expect(await layoutOf()).toEqual(layout);
+
+  await proceed(page);
+  await settled(page);
+  await expect(region(page, "Answer")).toContainText("Election Safety");
+  expect(await layoutOf()).toEqual(layout);
 });
 
-test("on a phone, the focus moves to a line's story and returns to the line", async ({ page }) => {
+test("the answer leads back to its step, and survives the browser's history and a reload", async ({
+  page,
+}) => {
+  await open(page, `${STORY}/2`);
+  await button(page, "Answer").click();
+  await expect(page).toHaveURL(/\/answer$/);
+  await press(page, "ArrowLeft");
+  await expect(page).toHaveURL(/\/2$/);
+
+  await button(page, "Answer").click();
+  await button(region(page, "Question"), "Next rule").click();
+  await settled(page);
+  for (const [move, answers] of [
+    ["goBack", 1],
+    ["reload", 1],
+    ["goForward", 0],
+  ]) {
+    await page[move]();
+    await settled(page);
+    await expect(region(page, "Answer"), move).toHaveCount(answers);
+  }
+});
+
+test("on a phone, the fork's captions flip one picture in place", async ({ page }) => {
   await page.setViewportSize(PHONE);
+  await open(page, `${STORY}/99`);
+  const place = await pictures(page).boundingBox();
+
+  await region(page, "Without the rule").click();
+  await expect(pictures(page)).toHaveAttribute("violated");
+  await expect(ruleSwitch(page)).not.toBeChecked();
+  expect(await pictures(page).boundingBox()).toEqual(place);
+
+  await page.getByRole("radio", { checked: true }).press("ArrowDown");
+  await expect(pictures(page)).not.toHaveAttribute("violated");
+});
+
+test("the focus moves to a rule's story and returns to the rule", async ({ page }) => {
   await open(page, "?play=rules");
   await line(page, RULE).focus();
   await press(page, "Space");
   await expect(sheet(page)).toBeHidden();
   await expect(goOn(page)).toBeFocused();
-  await expect(bar(page).getByRole("deletion")).toHaveText("Vote for only one candidate per term");
 
   await button(page, "All rules").press("Enter");
   await expect(line(page, RULE)).toBeFocused();
@@ -84,6 +122,11 @@ test("axe reports no violations on the Rules page or in the tab, in light or dar
   await line(page, RULE).click();
   await stepToOffer(page, "Switch the rule on");
   expect(await violationsInAnyLight(page), "a story's failure").toEqual([]);
+  await stepToOffer(page, "See the answer");
+  expect(await violationsInAnyLight(page), "the fork").toEqual([]);
+  await proceed(page);
+  await settled(page);
+  expect(await violationsInAnyLight(page), "the answer").toEqual([]);
 
   await inspect(page, "Rules");
   await page.locator("summary", { hasText: /^\s*Options/ }).click();
@@ -92,6 +135,8 @@ test("axe reports no violations on the Rules page or in the tab, in light or dar
   await page.setViewportSize(PHONE);
   await open(page, "?play=rules");
   expect(await violationsInAnyLight(page), "a phone").toEqual([]);
+  await open(page, `${STORY}/99`);
+  expect(await violationsInAnyLight(page), "the fork on a phone").toEqual([]);
 });
 
 for (const [address, rule] of [
@@ -113,20 +158,20 @@ test("the browser's Back button returns from a story to the six cards, and a rel
   await settled(page);
   await page.reload();
   await button(page, "Leave the sandbox").click();
-  await expect(line(page, RULE)).not.toBeChecked();
+  await expect(ruleSwitch(page)).not.toBeChecked();
 
   await settled(page);
   await page.goBack();
-  await expect(bar(page)).toContainText("Which rule would you drop?");
+  await expect(bar(page)).toContainText("Which rule would you switch off?");
   await page.reload();
-  await expect(bar(page)).toContainText("Which rule would you drop?");
+  await expect(bar(page)).toContainText("Which rule would you switch off?");
 });
 
-test("a shared link to the restored ending opens there, and its story still starts with the rule struck", async ({
+test("a shared link to the restored ending opens there, and its story still starts with the rule off", async ({
   page,
 }) => {
   await open(page, STORY);
-  await stepToOffer(page, "Try another line");
+  await stepToOffer(page, "See the answer");
   const ending = await frameText(page);
   const short = await (await share(page)).getByRole("textbox", { name: "Opens at this moment" }).inputValue();
   const whole = await app(page).evaluate(({ engine }) => engine.do("link", true));
@@ -134,12 +179,12 @@ test("a shared link to the restored ending opens there, and its story still star
   for (const hash of [new URL(short).hash, `#${whole}`]) {
     await page.goto("about:blank");
     await open(page, hash);
-    await expect(line(page, RULE)).toBeChecked();
-    await expect(bar(page)).toContainText("with the rule");
+    await expect(ruleSwitch(page)).toBeChecked();
+    await expect(bar(page)).toContainText("With the rule");
     expect(await frameText(page)).toBe(ending);
 
-    await line(page, RULE).click();
-    await expect(line(page, RULE)).not.toBeChecked();
+    await ruleSwitch(page).click();
+    await expect(ruleSwitch(page)).not.toBeChecked();
     await expect(step(page)).toHaveText(/^Step 1 /);
   }
 });

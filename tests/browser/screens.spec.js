@@ -8,7 +8,7 @@ import { expect, test } from "./support/playground.js";
 const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 800 };
 const LESSON = "#a-leader-makes-six-messy-logs-its-own/3";
-const RULE_STORY = "#rules/raft/commit-own-term-only/4";
+const RULE_STORY = "#rules/raft/commit-own-term-only";
 
 const button = (page, name) => page.getByRole("button", { name }).first();
 const play = (page) => key(page, /^(Play|Pause)/);
@@ -58,19 +58,15 @@ const EXAMPLES = {
     { address: "?play=rules", sizes: [PHONE], controls: (page) => [line(page, "term-survives-crash")] },
     { address: "?present&play=rules", sizes: [LAPTOP], controls: corners },
   ],
-  "rule story": [
-    {
-      address: RULE_STORY,
-      sizes: [LAPTOP],
-      controls: (page) => [
-        goOn(page),
-        play(page),
-        steps(page),
-        button(page, "Search for another run"),
-        ...corners(page),
-      ],
-    },
-  ],
+  "rule story": [4, 8, "answer"].map((place) => ({
+    address: `${RULE_STORY}/${place}`,
+    controls: (page) => [
+      goOn(page),
+      button(page, /^Back$/),
+      button(page, /^Answer/),
+      button(page, "All rules"),
+    ],
+  })),
   sandbox: [
     {
       address: "?play=free",
@@ -85,14 +81,7 @@ const EXAMPLES = {
       controls: (page) => [goOn(page), play(page), playhead(page)],
     },
   ],
-  lesson: [
-    { address: LESSON, controls: (page) => [goOn(page), play(page), steps(page)] },
-    {
-      address: RULE_STORY,
-      sizes: [PHONE],
-      controls: (page) => [goOn(page), steps(page), button(page, "All rules")],
-    },
-  ],
+  lesson: [{ address: LESSON, controls: (page) => [goOn(page), play(page), steps(page)] }],
   "first story": [
     { address: "", controls: (page) => [goOn(page), play(page), playhead(page), server(page, "n1")] },
   ],

@@ -42,16 +42,14 @@ test("a first-time visitor sees the servers, one button and Share, and other con
 
 test("the main button leads from the first story through the six rules to Build Raft", async ({ page }) => {
   await begin(page);
-  for (const name of ["Crash n1", "Next", "Switch the rule off", "Drop another rule", "Vote twice"])
+  for (const name of ["Crash n1", "Next", "Switch the rule off", "Switch off another rule", "Vote twice"])
     await accept(page, name);
   const rules = new Set();
-  for (const name of [...Array(4).fill("Try another line"), "Build Raft"]) {
+  for (const name of [...Array(4).fill("Next rule"), "Build Raft"]) {
     await settled(page);
-    const steps = page.getByLabel("Story step");
-    await steps.selectOption({ index: (await steps.locator("option").count()) - 1 });
+    await page.getByRole("button", { name: "Answer", exact: true }).click();
     await playToOffer(page, name);
-    const [rule] = /The rule: .*/.exec(await caption(page).innerText());
-    rules.add(rule);
+    rules.add(await page.getByRole("region", { name: "Question" }).getByRole("heading").innerText());
     await proceed(page);
   }
   expect(rules.size).toBe(5);

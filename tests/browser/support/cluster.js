@@ -47,6 +47,9 @@ export const client = (page, status) =>
   page.getByRole("button", { name: new RegExp(`^client (c1 )?.*${status}`) });
 /** A rule's line on the sheet. */
 export const line = (page, rule) => page.locator(`playground-sheet [data-rule="${rule}"]`);
+/** The switches below the question of a rule's story. */
+export const ruleSwitch = (page, options) =>
+  page.getByRole("region", { name: "Question" }).getByRole("switch", options);
 export const item = (page, name) =>
   page
     .getByRole("menuitem", { name })
@@ -80,7 +83,7 @@ export async function accept(scope, label) {
 export async function stepToOffer(scope, label) {
   await playToStop(scope);
   while ((await goOn(scope).innerText()).trim() !== label) {
-    await expect(goOn(scope), `the way to “${label}”`).toHaveText(/^\s*(Next|Switch the rule ons?)\s*$/);
+    await expect(goOn(scope), `the way to “${label}”`).toHaveText(/^\s*(Next|Switch the rules? on)\s*$/);
     await proceed(scope);
     await playToStop(scope);
   }

@@ -96,7 +96,7 @@ export class RunMode {
     const { lesson, story, presenter } = this.page;
     if (!lesson.isFirst || this.returnPoint) return {};
 
-    const cards = { kind: "cards", words: "Drop another rule", lit: true };
+    const cards = { kind: "cards", words: "Switch off another rule", lit: true };
     if (tone === "failure" && !story.onStory)
       return offer.kind === "return"
         ? { offer: cards, links: [offer, ...links] }

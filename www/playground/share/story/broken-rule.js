@@ -19,8 +19,8 @@ const BATCH = 32;
 /** The key events that set the scene. */
 const SET_UP = ["elected", "recovered"];
 
-/** @param {number} lines how many lines are struck out */
-const invitation = (lines) => `invite "Restore the ${lines === 1 ? "line" : "lines"}" replay\n`;
+/** @param {number} rules how many rules are off */
+const invitation = (rules) => `invite "Switch the ${rules === 1 ? "rule" : "rules"} on" replay\n`;
 
 /**
  * @param {Scratch} engine
@@ -206,11 +206,9 @@ async function ending(engine, firstHalf, decisive, rule) {
   const { caption, looks } = await ruleAt(engine, position, rule);
   const ruleStep = replay && caption ? `${replay}${[captionLine(caption), ...looks].join("\n")}\nstop\n` : "";
 
-  const [, frame, { headline }] = /** @type {[unknown, Frame, Feed]} */ (
-    await engine.all([atEnd, ["frame"], ["feed", [0, 0]]])
-  );
+  const [, frame] = /** @type {[unknown, Frame]} */ (await engine.all([atEnd, ["frame"]]));
   // Some faults, such as a damaged disk, break a guarantee whatever the servers do.
   const { holds, of } = frame.checks;
   const verdict = holds === of ? "Every guarantee is kept." : `${holds} of ${of} guarantees are kept.`;
-  return `${ruleStep}replay\n${captionLine(`${verdict} ${headline.title}`)}\n${expectations(frame)}stop\n`;
+  return `${ruleStep}replay\n${captionLine(verdict)}\n${expectations(frame)}stop\n`;
 }
