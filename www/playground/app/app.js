@@ -17,6 +17,7 @@ import { pageTitle } from "../../views/player/captions.js";
 import { plainText } from "../../views/player/commands.js";
 import { toFirstStep } from "../../views/player/controls.js";
 import { noticeStyles, RunElement } from "../../views/run/run-element.js";
+import { withoutRetry } from "../../views/stage/quiet.js";
 import { iconStyles } from "../sandbox/icons.js";
 import { playbackStyles } from "../sandbox/playback.js";
 import { Address } from "./address.js";
@@ -394,6 +395,15 @@ export class App extends RunElement {
     if (!this.showsStage) return null;
     firstScreen.noteCuts();
     return { pointOfView, hintsAtCuts: firstScreen.hintsAtCuts };
+  }
+
+  /**
+   * A rule's story leaves out the Retry buttons, which look like the tags that name the difference between its runs.
+   * @param {import("../../engine/types").Frame} frame
+   */
+  pictureOf(frame) {
+    const picture = super.pictureOf(frame);
+    return frame.onStory && this.screen.name === "rule story" ? withoutRetry(picture) : picture;
   }
 
   /**
