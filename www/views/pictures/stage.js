@@ -1,5 +1,6 @@
 // Draws the page's stage as shapes that don't need a stylesheet.
 
+import { isBeforeFailure } from "../player/story/struck.js";
 import { explainViolation } from "../player/violation.js";
 import { computeLayout } from "../stage/layout.js";
 import { picture } from "../stage/picture.js";
@@ -41,5 +42,5 @@ export function stageShapes(moment, width, height, hasLogGrid) {
   const drawn = picture(scene).filter((shape) => !isQuiet || !isIdleClient(shape));
   /** @type {Shape[]} */
   const shapes = [{ key: "floor", tag: "rect", attrs: { width, height, class: "floor" } }, ...drawn];
-  return { shapes: asOnStage(shapes, frame), height };
+  return { shapes: asOnStage(shapes, isBeforeFailure(info, frame) ? {} : frame), height };
 }
