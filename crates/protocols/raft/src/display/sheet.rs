@@ -96,7 +96,7 @@ const REQUEST_VOTE: SheetBox = SheetBox {
             "Refuse if (`lastLogTerm`, `lastLogIndex`) < (your last term, your last index), comparing \
              terms first",
         ),
-        Line::of(rules::COMPARE_TERM_FIRST, "judged by last term, then length").indented().exactly(
+        Line::of(rules::COMPARE_TERM_FIRST, "comparing last term, then length").indented().exactly(
             "It's behind if `lastLogTerm` < your last term, or if those are equal and `lastLogIndex` < \
              your last index",
         ),
@@ -206,10 +206,10 @@ const LEADERS: SheetBox = SheetBox {
             "When follower `f` replies with `success`, raise `matchIndex[f]`, and raise `nextIndex[f]` \
              to `matchIndex[f]` + 1",
         ),
-        Line::of(rules::CONFIRMATIONS_OF_THIS_TERM_ONLY, "that's from this term")
+        Line::of(rules::CONFIRMATIONS_OF_THIS_TERM_ONLY, "if it's from this term")
             .indented()
             .exactly("Ignore a reply unless you're still the leader and its `term` = `currentTerm`"),
-        Line::of(rules::REFUSAL_CONFIRMS_NOTHING, "that isn't a refusal")
+        Line::of(rules::REFUSAL_CONFIRMS_NOTHING, "if it isn't a refusal")
             .indented()
             .exactly("If `success` is false, don't raise `matchIndex[f]`, whatever hint the reply carries"),
         Line::of(rules::COUNT_WHAT_WAS_SENT, "as far as its request reached").indented().exactly(
@@ -317,13 +317,13 @@ const SNAPSHOTS: SheetBox = SheetBox {
         Line::of(rules::SNAPSHOT_ONLY_APPLIED, "Snapshot only what you've applied"),
         Line::of(rules::SNAPSHOT_KEEPS_SESSIONS, "with each client's last command").indented(),
         Line::of(rules::SNAPSHOT_KEEPS_MEMBERS, "with the list of members").indented(),
-        Line::of(rules::SEND_SNAPSHOT, "Send it if the next entry is gone").exactly(
+        Line::of(rules::SEND_SNAPSHOT, "Send a snapshot if the entries are gone").exactly(
             "If `nextIndex[f]` would fall to the snapshot's last index or below, send follower `f` \
              InstallSnapshot",
         ),
-        Line::of(rules::IGNORE_OLD_SNAPSHOTS, "Ignore one that brings nothing new"),
+        Line::of(rules::IGNORE_OLD_SNAPSHOTS, "Ignore a snapshot with nothing new"),
         Line::of(rules::WAIT_FOR_ALL_PARTS, "Wait for every chunk").numbered("4"),
-        Line::of(rules::DISCARD_CONFLICTING_LOG, "Discard a log that doesn't match it").numbered("7"),
+        Line::of(rules::DISCARD_CONFLICTING_LOG, "Discard your log if a snapshot conflicts").numbered("7"),
         Line::of(rules::MATCH_INSIDE_SNAPSHOT, "Assume that entries inside it match"),
     ],
 };
