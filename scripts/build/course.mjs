@@ -5,13 +5,14 @@
 import { fileURLToPath } from "node:url";
 import { escaped } from "../../www/ui/escape.js";
 import { readText } from "../tools.mjs";
+import { questionOf, rulesWithStories } from "./rule-stories.mjs";
 
 const lessons = new URL("../../www/lessons/", import.meta.url);
 /** The first story, which the page needs immediately. */
 const OPENING = "virtual:opening";
 /** The chapters and lesson titles, loaded on demand. */
 const COURSE = "virtual:course";
-/** The text of every lesson, for search. */
+/** The text of every lesson and the question of every rule, for search. */
 const TEXTS = "virtual:course-texts";
 
 /** The key of the chapter of puzzles. */
@@ -159,6 +160,14 @@ function texts() {
   return Object.fromEntries(all);
 }
 
+/** Returns the questions that the rules' stories answer, by protocol and rule. */
+function questions() {
+  const all = protocols().flatMap(({ key }) =>
+    rulesWithStories(key).map((rule) => [`${key}/${rule}`, questionOf(key, rule)]),
+  );
+  return Object.fromEntries(all);
+}
+
 /**
  * Renders a chapter's reading with a link to each paper. Throws if a paper isn't in www/lessons/papers.txt.
  * @param {string} reading references separated by semicolons, each a paper's name and optionally its sections
@@ -245,7 +254,9 @@ export const coursePlugin = {
       this.addWatchFile(firstStoryFile());
       return `export const opening = ${JSON.stringify(readText(firstStoryFile()))};`;
     }
-    if (id === `\0${TEXTS}`) return `export const texts = ${JSON.stringify(texts())};`;
+    if (id === `\0${TEXTS}`)
+      return `export const texts = ${JSON.stringify(texts())};
+export const questions = ${JSON.stringify(questions())};`;
     if (id !== `\0${COURSE}`) return undefined;
     this.addWatchFile(fileURLToPath(new URL("course.txt", lessons)));
     return courseModule();

@@ -6,6 +6,8 @@ declare module "virtual:opening" {
 declare module "virtual:course-texts" {
   /** Each lesson's searchable text, by lesson key. */
   export const texts: Record<string, { keywords: string[]; sentences: string[]; settings: string[] }>;
+  /** The title of each rule's story, by keys such as `raft/up-to-date-log`. */
+  export const questions: Record<string, string>;
 }
 declare module "virtual:course" {
   /**

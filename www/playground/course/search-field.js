@@ -83,11 +83,9 @@ function element(tag, properties, ...children) {
  * @param {Result[]} results
  */
 function groupsOf(results) {
-  return Object.entries(HEADINGS).flatMap(([kind, heading]) => {
+  return [...new Set(results.map(({ kind }) => kind))].flatMap((kind) => {
     const cards = results.filter((result) => result.kind === kind).map(cardOf);
-    return cards.length
-      ? [element("h2", {}, heading), element("ul", { className: "results" }, ...cards)]
-      : [];
+    return [element("h2", {}, HEADINGS[kind]), element("ul", { className: "results" }, ...cards)];
   });
 }
 

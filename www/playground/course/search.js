@@ -2,10 +2,11 @@
 // and spelling, so words are normalised, matched by prefix and, if they appear nowhere, by similarity.
 
 import { chapters } from "virtual:course";
-import { texts } from "virtual:course-texts";
+import { questions, texts } from "virtual:course-texts";
 import MiniSearch from "minisearch";
 import { loadGlossary, SHARED } from "../../content/glossary.js";
 import { PROTOCOLS } from "../../content/protocols.js";
+import { lessonTeaching } from "../../content/rule-lessons.js";
 import { loadWorkshopEntries } from "../../side-products/pages.js";
 import RULES from "./rules.txt?raw";
 
@@ -15,6 +16,7 @@ import RULES from "./rules.txt?raw";
  * @property {"term" | "lesson" | "program" | "rule"} kind
  * @property {string} key a lesson's key, an address within write.html, or the route that opens a rule
  * @property {string} name
+ * @property {boolean} [isSentence] true for a rule without a question, which is named by what it requires
  * @property {string} note the chapter, protocol or source
  * @property {string[]} keywords phrases that say what the item is about
  * @property {string[]} sentences
@@ -23,17 +25,20 @@ import RULES from "./rules.txt?raw";
 
 /** @typedef {Item & { excerpt: string }} Result */
 
-/** How much a match in each field counts. A rule's name is a whole sentence, so it's indexed as text. */
+/** How much a match in each field counts. A name that is a whole sentence is indexed as text. */
 const BOOSTS = { title: 5, keywords: 4, text: 1 };
 /** Results that score less than this fraction of the best result of their kind are dropped. */
 const CUTOFF = 0.08;
 const MAX_RESULTS = { term: 3, lesson: 12, program: 4, rule: 6 };
 const STOP_WORDS = new Set(
-  "a an and are between can do does for how i in is it of on or the to what when why with work".split(" "),
+  "a an and are be between can do does for how i in is it must of on or the to what when why with work".split(
+    " ",
+  ),
 );
 
 /** The ways to ask for a comparison, which are all indexed as “versus”. */
 const VERSUS = /^(vs|compar(e|ed|ing|isons?)|differences?)$/;
+const SYNONYMS = new Map(Object.entries({ fig: "figure", late: "delayed" }));
 
 /** @param {string} text */
 const wordsOf = (text) => text.replace(/['’]/g, "").match(/[\p{L}\d]+/gu) ?? [];
@@ -58,7 +63,7 @@ function normalise(word) {
   const lower = word.toLowerCase().replace(/(linear|serial|synchron|random)is/, "$1iz");
   if (VERSUS.test(lower)) return "versus";
   const singular = lower.replace(/(?<=..)ies$/, "y").replace(/(?<=ss|sh|ch|x)es$|(?<=..[^su])s$/, "");
-  return STOP_WORDS.has(lower) || STOP_WORDS.has(singular) ? null : singular;
+  return STOP_WORDS.has(lower) || STOP_WORDS.has(singular) ? null : (SYNONYMS.get(singular) ?? singular);
 }
 
 /**
@@ -76,9 +81,9 @@ export class SearchIndex {
     this.items = items;
     this.index = new MiniSearch({ fields: Object.keys(BOOSTS), tokenize: tokensOf, processTerm: normalise });
     this.index.addAll(
-      items.map(({ kind, name, keywords, sentences, more = "" }, id) => ({
+      items.map(({ kind, name, keywords, sentences, more = "", isSentence }, id) => ({
         id,
-        title: kind === "rule" ? "" : name,
+        title: isSentence ? "" : name,
         // Each phrase is also a compound, so that an exact phrase outranks its words.
         keywords: keywords.map((phrase) => wordsOf(phrase).join("-")).join(" "),
         text: kind === "term" ? "" : [name, ...sentences, more].join(" "),
@@ -94,11 +99,15 @@ export class SearchIndex {
   search(query) {
     const complete = this.matches(query, "AND");
     const matches = complete.length > 0 ? complete : this.matches(query, "OR");
-    const results = Object.entries(MAX_RESULTS).flatMap(([kind, max]) => {
+
+    // Definitions come first, and then the kind with the best match, so that an answer isn't buried under lessons.
+    /** @type {Set<Item["kind"]>} */
+    const kinds = new Set(["term", ...matches.map(({ id }) => this.items[id].kind)]);
+    const results = [...kinds].flatMap((kind) => {
       const ofKind = matches.filter(({ id }) => this.items[id].kind === kind);
       return ofKind
         .filter(({ score }) => score >= CUTOFF * ofKind[0].score)
-        .slice(0, max)
+        .slice(0, MAX_RESULTS[kind])
         .map(({ id, terms }) => ({ ...this.items[id], excerpt: excerptOf(this.items[id], terms) }));
     });
     return { results, isPartial: complete.length === 0 };
@@ -198,16 +207,20 @@ function ruleItems() {
   return RULES.trimEnd()
     .split("\n")
     .map((line) => {
-      const [protocol, key, name, whenOff, source] = line.split("\t");
+      const [protocol, key, words, whenOff, source] = line.split("\t");
       const { name: protocolName } = PROTOCOLS.find((one) => one.key === protocol) ?? {};
+      const question = questions[`${protocol}/${key}`];
+      // The lesson knows the textbook's terms for the rule's topic.
+      const topics = texts[lessonTeaching(protocol, key) ?? ""]?.keywords ?? [];
       return {
         kind: "rule",
         key: `rule/${protocol}/${key}`,
-        name,
+        name: question ?? words,
+        isSentence: !question,
         note: `${protocolName} · ${key}`,
         keywords: [key],
-        sentences: [`Without it: ${whenOff}`],
-        more: `${protocolName} ${source}`,
+        sentences: [question ? words : `Without it: ${whenOff}`],
+        more: [protocolName, source, question ? whenOff : "", ...topics].join(" "),
       };
     });
 }

@@ -16,6 +16,7 @@ const index = new SearchIndex([
   lesson("three", ["ReadIndex", "linearizability"], "The leader has an entry.", "An election may follow."),
   lesson("four", ["log replication", "partition"], "Please release the timers."),
 ]);
+const course = await courseIndex();
 const keys = (query, from = index) => from.search(query).results.map(({ key }) => key);
 
 test.each([
@@ -65,8 +66,7 @@ test("a lesson's keywords, sentences and settings are extracted from its file", 
   });
 });
 
-test("the course's index covers the lessons, the glossary and the rules", async () => {
-  const course = await courseIndex();
+test("the course's index covers the lessons, the glossary and the rules", () => {
   const kinds = course.search("PreVote").results.map(({ kind }) => kind);
   expect(new Set(kinds)).toEqual(new Set(["term", "lesson", "rule"]));
   expect(keys("Figure 8", course)).toContain("a-majority-is-not-enough-for-an-entry-of-an-older-term");
@@ -82,8 +82,8 @@ test.each([
   "linearizability",
   "membership",
   "log compaction",
-])("“%s” finds a lesson", async (query) => {
-  const { results, isPartial } = (await courseIndex()).search(query);
+])("“%s” finds a lesson", (query) => {
+  const { results, isPartial } = course.search(query);
   expect(isPartial).toBe(false);
   expect(results.map(({ kind }) => kind)).toContain("lesson");
 });
@@ -93,8 +93,8 @@ test.each([
   ["failure detector", "the-zab-paper-and-primary-order"],
   ["sequential consistency", "a-local-read-may-be-old-and-sync-makes-it-new"],
   ["ACK-E", "four-phases-lead-from-looking-to-serving"],
-])("“%s” finds a definition and the lesson that shows it", async (query, key) => {
-  const { results } = (await courseIndex()).search(query);
+])("“%s” finds a definition and the lesson that shows it", (query, key) => {
+  const { results } = course.search(query);
   expect(results.map(({ kind }) => kind)).toContain("term");
   expect(
     results
@@ -106,15 +106,15 @@ test.each([
 
 test.each(["raft vs paxos", "Paxos vs. Raft", "raft versus zab", "difference between Raft and Paxos"])(
   "“%s” finds the chapter that compares the protocols",
-  async (query) => {
-    const { results, isPartial } = (await courseIndex()).search(query);
+  (query) => {
+    const { results, isPartial } = course.search(query);
     expect(isPartial).toBe(false);
     expect(results.find(({ kind }) => kind === "lesson")?.note).toMatch(/^Comparing the protocols/);
   },
 );
 
-test("an excerpt never gives away a puzzle's solution or the answer to a chapter's question", async () => {
-  const { items } = await courseIndex();
+test("an excerpt never gives away a puzzle's solution or the answer to a chapter's question", () => {
+  const { items } = course;
   const puzzles = items.filter(({ note }) => note.startsWith("Puzzles"));
   expect(puzzles).not.toEqual([]);
   for (const { key, sentences } of puzzles) expect(sentences.join(), key).not.toContain("solution");
@@ -127,6 +127,30 @@ test.each([
   ["3f+1", "lesson/pbft-three-servers"],
   ["viewstamped", "lesson/viewstamped-view-change"],
   ["implement raft", "workshop/elect"],
-])("“%s” leads to Write your own", async (query, part) => {
-  expect(keys(query, await courseIndex())).toContain(part);
+])("“%s” leads to Write your own", (query, part) => {
+  expect(keys(query, course)).toContain(part);
+});
+
+// These are shortened from questions on Stack Overflow and in issue trackers.
+test.each([
+  ["How does Figure 8's rule help?", "raft/commit-own-term-only"],
+  ["Accepting without a Prepare?", "paxos/accepting-is-promising"],
+  ["Do late replies spoil matchIndex?", "raft/count-what-was-sent"],
+  ["When is votedFor cleared?", "raft/keep-vote-on-step-down"],
+  ["Why a no-op?", "raft/no-op-at-term-start"],
+  ["Must commitIndex be saved?", "raft/keep-higher-commit"],
+  ["What stops an isolated server's term climbing?", "raft/ask-before-standing"],
+  ["Why fill gaps with no-ops?", "multi-paxos/fill-holes"],
+])("“%s” finds the question that answers it", (query, rule) => {
+  const best = course.search(query).results.find(({ kind }) => kind === "rule");
+  expect(best).toMatchObject({ key: `rule/${rule}`, name: expect.stringMatching(/\?$/) });
+});
+
+test("definitions come first, and then the kind of result with the best match", () => {
+  const first = (query, count) => course.search(query).results.slice(0, count);
+  const terms = first("matchIndex, commitIndex or lastApplied?", 3).map(({ name }) => name);
+  expect(terms.sort()).toEqual(["commitIndex", "lastApplied", "matchIndex"]);
+
+  expect(first("Do late replies spoil matchIndex?", 2)).toMatchObject([{ kind: "term" }, { kind: "rule" }]);
+  expect(first("split vote", 2)).toMatchObject([{ kind: "term" }, { kind: "lesson" }]);
 });
