@@ -12,7 +12,8 @@ import { pictureFile } from "../../www/views/pictures/markup.js";
 import { cardOf, cardShapes } from "../../www/views/pictures/story.js";
 import { storyMoments } from "../../www/views/pictures/story-moments.js";
 import { pairedSteps } from "../../www/views/pictures/strip.js";
-import { STORY } from "../../www/views/stage/presets.js";
+import { isBeforeFailure } from "../../www/views/player/story/struck.js";
+import { explainViolation } from "../../www/views/player/violation.js";
 import { course, protocols } from "../build/course.mjs";
 import { loadEngine } from "../build/engine.mjs";
 import { openingRun, questionOf, recordedStory } from "../build/rule-stories.mjs";
@@ -30,14 +31,13 @@ import { altText, page, truncate } from "./pages.mjs";
  * @property {string} title
  * @property {string} address the story's short link. With `.html`, it's also the page's path
  * @property {string} box the title of the rule's box on the sheet
- * @property {import("../../www/engine/types").SheetLineView} line
  * @property {Answer} answer
  */
 
 /** The path from a question's page to the site root. */
 const UP = "../../";
-/** The width at which a picture is laid out, in pixels. */
-const WIDTH = 560;
+/** Each picture is laid out at both widths, because a phone would shrink the wide one's labels to 7 pixels. */
+const WIDTHS = { wide: 640, narrow: 400 };
 
 const citationParts = citationSplitter(readText(at("www", "lessons", "papers.txt")));
 
@@ -57,13 +57,12 @@ export async function allQuestions() {
     run.free();
 
     return [...sheet.columns.flat(), ...sheet.folded].flatMap(({ title: box, lines }) =>
-      lines.flatMap((line) => {
-        const { rule } = line;
+      lines.flatMap(({ rule }) => {
         const title = rule && questionOf(protocol.key, rule);
         if (!title) return [];
 
         const answer = ruleAnswer(rules.get(rule), context);
-        return { protocol, rule, title, address: `rules/${protocol.key}/${rule}`, box, line, answer };
+        return { protocol, rule, title, address: `rules/${protocol.key}/${rule}`, box, answer };
       }),
     );
   });
@@ -104,8 +103,7 @@ export async function writeQuestions(questions, site) {
  * @param {StepMoments[]} steps
  * @param {Question} next
  */
-function bodyOf(question, steps, next) {
-  const { protocol, title, address, box, answer } = question;
+function bodyOf({ protocol, title, address, box, answer }, steps, next) {
   const sheet = `${UP}#rules/${protocol.key}`;
   return `    <main class="question">
       <p class="chapter"><a href="${sheet}">${escaped(protocol.name)}'s rules</a> › ${escaped(box)}</p>
@@ -118,7 +116,7 @@ function bodyOf(question, steps, next) {
           <p class="lead">${escaped(answer.whenOff)}</p>
           <p class="open"><a class="go" href="${UP}#${address}">Play the story</a></p>
         </div>
-        <dl>${factsOf(question)}</dl>
+        <dl>${factsOf(answer)}</dl>
       </div>
       ${storyOf(steps)}
       <p class="next">
@@ -130,19 +128,16 @@ function bodyOf(question, steps, next) {
 
 /**
  * Renders the rows beside the answer, leaving out those that the rule has nothing for.
- * @param {Question} question
+ * @param {Answer} answer
  */
-function factsOf({ line, answer: { protects, condition, source, lesson } }) {
-  const withVariables = (text) => escaped(text).replace(/`(.+?)`/g, "<var>$1</var>");
-  const qualified = line.qualifies && `${withVariables(line.qualifies)}, `;
+function factsOf({ protects, condition, source, lesson }) {
   const citation = citationParts(source).map(({ text, address, title = text }) =>
     address ? `<a href="${escaped(address)}" title="${escaped(title)}">${escaped(text)}</a>` : escaped(text),
   );
 
   return [
-    ["In short", `${qualified}<span class="on">${withVariables(line.text)}</span>`],
     ["Protects", protects && `<b>${escaped(protects.name)}.</b> ${escaped(protects.words)}`],
-    ["Condition", withVariables(condition)],
+    ["Condition", escaped(condition).replace(/`(.+?)`/g, "<var>$1</var>")],
     ["Source", citation.join("")],
     ["Lesson", lesson && `<a href="${UP}lessons/${lesson.key}.html">${escaped(lesson.name)}</a>`],
   ]
@@ -158,11 +153,11 @@ function factsOf({ line, answer: { protects, condition, source, lesson } }) {
 function storyOf(steps) {
   const [[fork, ending]] = pairedSteps(steps[0].moment.info);
   const start = steps.slice(0, fork).map(({ caption }) => `<li>${escaped(caption)}</li>`);
-  const card = cardOf(steps, { width: WIDTH, preset: STORY, isBare: true });
+  const cards = Object.entries(WIDTHS).map(([name, width]) => [name, cardOf(steps, { width, isBare: true })]);
 
   /** Renders an outcome's first and last steps with their pictures, and the steps between them as text. */
   const outcome = (first, last) => {
-    const figure = (n) => figureOf(steps, n, card);
+    const figure = (n) => figureOf(steps, n, cards);
     if (first === last) return figure(first);
 
     const between = steps.slice(first + 1, last).map(({ caption }) => `<p>${escaped(caption)}</p>`);
@@ -180,18 +175,21 @@ function storyOf(steps) {
  * Renders a step's caption and picture. The picture is inline, so that it has the page's font and colours.
  * @param {StepMoments[]} steps
  * @param {number} n
- * @param {import("../../www/views/pictures/story.js").Card} card
+ * @param {[string, import("../../www/views/pictures/story.js").Card][]} cards the layouts, each with its class
  */
-function figureOf(steps, n, card) {
+function figureOf(steps, n, cards) {
   const { caption, moment } = steps[n];
+  const { frame, info } = moment;
   const [lead] = sentencesOf(caption);
-  const attrs = {
-    viewBox: `0 0 ${card.width} ${card.height}`,
-    role: "img",
-    "aria-label": altText(moment.frame),
-  };
-  return `<figure>
+  const isFailure = explainViolation({ frame })?.picture?.isHarmed && !isBeforeFailure(info, frame);
+
+  const pictures = cards.map(([name, card]) => {
+    const viewBox = `0 0 ${card.width} ${card.height}`;
+    const attrs = { class: name, viewBox, role: "img", "aria-label": altText(frame) };
+    return pictureFile({ tag: "svg", attrs, children: cardShapes(steps, n, card) });
+  });
+  return `<figure${isFailure ? ' class="failure"' : ""}>
           <figcaption><b>${escaped(lead)}</b>${escaped(caption.slice(lead.length))}</figcaption>
-          ${pictureFile({ tag: "svg", attrs, children: cardShapes(steps, n, card) })}
+          ${pictures.join("")}
         </figure>`;
 }

@@ -3,8 +3,10 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "@playwright/test";
-import { course, moved } from "../../../scripts/build/course.mjs";
+import { course, moved, protocols } from "../../../scripts/build/course.mjs";
+import { recordedStory, rulesWithStories } from "../../../scripts/build/rule-stories.mjs";
 import { beginSite, makeSite } from "../../../scripts/site/make.mjs";
+import { escaped } from "../../../www/ui/escape.js";
 import { share } from "../support/cluster.js";
 import { loadedFonts } from "../support/fonts.js";
 import { freshTest as test } from "../support/kept-page.js";
@@ -68,6 +70,39 @@ test("every lesson has a page with a picture of each step", () => {
     expect([steps.length > 0, pictures.length], page).toEqual([true, steps.length]);
     for (const file of pictures) expect(existsSync(path.join(lessons, file)), file).toBe(true);
   }
+});
+
+test("every rule's story has a page with all its captions and no dead links", () => {
+  for (const { key } of protocols()) {
+    const pages = path.join(folder, "some", "path", "rules", key);
+    for (const rule of rulesWithStories(key)) {
+      const html = readFileSync(path.join(pages, `${rule}.html`), "utf8").replaceAll("</b>", "");
+      const captions = recordedStory(key, rule).match(/(?<=^caption ")[^"{\\]+/gm);
+      const links = html.match(/(?<=href=")\.[^"#?]+/g);
+
+      expect(
+        captions.filter((caption) => !html.includes(escaped(caption))),
+        rule,
+      ).toEqual([]);
+      expect(
+        links.filter((link) => !existsSync(path.join(pages, link))),
+        rule,
+      ).toEqual([]);
+    }
+  }
+});
+
+test("a lesson leads to its question, whose page shows both outcomes and opens the story", async ({
+  page,
+}) => {
+  await page.goto(at("lessons/a-majority-is-not-enough-for-an-entry-of-an-older-term.html"));
+  await page.locator(".related").getByRole("link").click();
+  await expect(page.locator(".answer")).toContainText("Leader Completeness");
+  await expect(page.locator(".fork").getByRole("img")).toHaveCount(4);
+  await expect(page.locator(".failure")).toContainText("x=1 is lost");
+
+  await page.getByRole("link", { name: "Play the story" }).click();
+  await expect(page).toHaveURL(at("#rules/raft/commit-own-term-only"));
 });
 
 test("a lesson page has a title, description and image for link previews", () => {
