@@ -34,7 +34,7 @@ const ELECTION: SheetBox = SheetBox {
             "If a vote from this `round` has a larger (epoch, `zxid`, id) than yours, adopt it and tell \
              everyone",
         ),
-        Line::of(rules::EPOCH_BEFORE_ZXID, "judged by `currentEpoch`, then `zxid`")
+        Line::of(rules::EPOCH_BEFORE_ZXID, "ranked by `currentEpoch`, then `zxid`")
             .indented()
             .exactly("The larger `currentEpoch` wins. Compare `lastZxid` only if the epochs are equal"),
         Line::of(rules::LARGER_ID_BREAKS_TIES, "with ties going to the larger id")

@@ -24,7 +24,7 @@ pub(crate) static ZAB: ProtocolSpec = ProtocolSpec {
     key: "zab",
     name: "ZAB",
     term: "epoch",
-    index: "place",
+    index: "index",
     committed: "committed",
     support: "acknowledgement",
     leads: "leads",
