@@ -36,14 +36,19 @@ export function opText(op) {
 }
 
 /**
- * Returns the sign for an operation's outcome. Once an invariant is violated, any answer may be part of the harm,
- * even if the checker can't single it out, so none gets a tick.
+ * Returns the sign for an operation's outcome. An answer that may be harmful gets no tick, even if the checker can't
+ * single it out: any answer once an invariant is violated, or one that was given before its entry was committed.
  * @param {OpView} op
- * @param {Pick<Frame, "harm">} frame
+ * @param {Frame} frame
  */
-export function signOf({ isWrong, outcome }, { harm }) {
+export function signOf({ isWrong, outcome, chip }, { harm, off, nodes }) {
   if (isWrong) return SIGNS.failed;
-  return harm && outcome === "ok" ? "" : SIGNS[outcome];
+  if (outcome !== "ok") return SIGNS[outcome];
+
+  const copies =
+    off.length > 0 ? nodes.flatMap(({ cells }) => cells.filter((cell) => cell.chip === chip)) : [];
+  const isPremature = copies.length > 0 && !copies.some(({ chosen }) => chosen);
+  return harm || isPremature ? "" : SIGNS.ok;
 }
 
 /**
@@ -59,14 +64,14 @@ export function answersOf(op) {
 /**
  * Describes an operation's state in several lengths, longest first.
  * @param {OpView | undefined} op
- * @param {Pick<Frame, "off" | "extra" | "harm">} frame
- * @param {Pick<Info, "protocol">} info
+ * @param {Frame} frame
+ * @param {Pick<Info, "protocol" | "struck">} info
  * @returns {string[]}
  */
-export function statesOf(op, { off, extra, harm }, { protocol }) {
+export function statesOf(op, frame, { protocol, struck }) {
   if (!op) return ["no requests yet", "idle"];
   const { kind, outcome, replyKind, tries, isWrong } = op;
-  const sign = signOf(op, { harm });
+  const sign = signOf(op, frame);
 
   if (outcome === "pending")
     return tries > 1 ? [`pending · attempt ${tries}`, "retrying…", sign] : ["pending", sign];
@@ -76,10 +81,11 @@ export function statesOf(op, { off, extra, harm }, { protocol }) {
   if (replyKind !== "done" && isWrong) return [`wrong: ${answerText(op)}`, "wrong answer", sign];
   if (replyKind !== "done") return [`${answerText(op)} ${sign}`, `→ ${op.reply} ${sign}`, sign];
 
-  // If the rules have been changed, a reply doesn't prove that anything was committed.
-  const isProof = !isWrong && off.length + extra.length === 0 && kind === "set";
+  // If the rules have been changed, a reply doesn't prove that anything was committed. A restored ending uses the
+  // same word, or it would look like a difference between the two runs.
+  const isProof = !isWrong && !struck && frame.off.length + frame.extra.length === 0 && kind === "set";
   const done = `${isProof ? protocol.committed : "acknowledged"} ${sign}`;
-  return [...(tries > 1 ? [`${done} attempt ${tries}`] : []), done, `OK ${sign}`, sign];
+  return [...(tries > 1 ? [`${done} attempt ${tries}`] : []), done, `OK ${sign}`, sign || "OK"];
 }
 
 /**

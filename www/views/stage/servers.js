@@ -234,7 +234,8 @@ function voteShapes({ up, supporters = [] }, { radius }) {
 }
 
 /**
- * Draws the icon for a disk with pending writes. It is red if the disk is slow or hung.
+ * Draws the icon for a disk with pending writes, on the left edge so that it clears the term.
+ * It is red if the disk is slow or hung.
  * @param {NodeFrame} node
  * @param {number} radius
  * @returns {Shape[]}
@@ -242,18 +243,18 @@ function voteShapes({ up, supporters = [] }, { radius }) {
 function diskShapes({ up, disk }, radius) {
   if (!up || !disk || (!disk.faulty && disk.state === "works")) return [];
 
-  const offset = round(radius * 0.74);
+  const offset = round(radius * 1.12);
   const halfWidth = round(radius * 0.15);
   const halfHeight = round(radius * 0.11);
 
   const rim = `a${halfWidth} ${round(halfWidth * 0.42)} 0 0 `;
-  const start = `M${-offset - halfWidth} ${-offset - halfHeight}`;
+  const start = `M${-offset - halfWidth} ${-halfHeight}`;
   const top = `${start}${rim}1 ${2 * halfWidth} 0${rim}1 ${-2 * halfWidth} 0`;
   const drum = `${top}v${2 * halfHeight}${rim}0 ${2 * halfWidth} 0v${-2 * halfHeight}`;
 
   const kind = disk.faulty ? "disk faulty" : "disk";
   return [
-    part("disk", "circle", { cx: -offset, cy: -offset, r: round(radius * 0.3), class: kind }),
+    part("disk", "circle", { cx: -offset, cy: 0, r: round(radius * 0.3), class: kind }),
     part("drum", "path", { d: drum }),
   ];
 }
