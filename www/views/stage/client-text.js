@@ -36,19 +36,15 @@ export function opText(op) {
 }
 
 /**
- * Returns the sign for an operation's outcome. An answer that may be harmful gets no tick, even if the checker can't
- * single it out: any answer once an invariant is violated, or one that was given before its entry was committed.
+ * Returns the sign for an operation's outcome. After a violation, and in a rule's story, an answer may be harmful
+ * although the checker can't single it out, so none gets a tick.
  * @param {OpView} op
- * @param {Frame} frame
+ * @param {Pick<Frame, "harm">} frame
+ * @param {Pick<Info, "struck">} info
  */
-export function signOf({ isWrong, outcome, chip }, { harm, off, nodes }) {
+export function signOf({ isWrong, outcome }, { harm }, { struck }) {
   if (isWrong) return SIGNS.failed;
-  if (outcome !== "ok") return SIGNS[outcome];
-
-  const copies =
-    off.length > 0 ? nodes.flatMap(({ cells }) => cells.filter((cell) => cell.chip === chip)) : [];
-  const isPremature = copies.length > 0 && !copies.some(({ chosen }) => chosen);
-  return harm || isPremature ? "" : SIGNS.ok;
+  return outcome === "ok" && (harm || struck) ? "" : SIGNS[outcome];
 }
 
 /**
@@ -71,15 +67,18 @@ export function answersOf(op) {
 export function statesOf(op, frame, { protocol, struck }) {
   if (!op) return ["no requests yet", "idle"];
   const { kind, outcome, replyKind, tries, isWrong } = op;
-  const sign = signOf(op, frame);
+  const sign = signOf(op, frame, { struck });
 
   if (outcome === "pending")
     return tries > 1 ? [`pending · attempt ${tries}`, "retrying…", sign] : ["pending", sign];
   if (outcome === "failed") return [`failed ${sign}`, sign];
   if (outcome === "unknown") return ["outcome unknown", "unknown", sign];
 
-  if (replyKind !== "done" && isWrong) return [`wrong: ${answerText(op)}`, "wrong answer", sign];
-  if (replyKind !== "done") return [`${answerText(op)} ${sign}`, `→ ${op.reply} ${sign}`, sign];
+  if (replyKind !== "done") {
+    const [answer, short] = answersOf(op);
+    const longest = isWrong ? [`wrong: ${answer}`] : [];
+    return [...longest, `${answer} ${sign}`, `${short} ${sign}`, sign || short];
+  }
 
   // If the rules have been changed, a reply doesn't prove that anything was committed. A restored ending uses the
   // same word, or it would look like a difference between the two runs.

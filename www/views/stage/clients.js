@@ -191,11 +191,11 @@ function cardOf(lines, { client: { w, h }, sizes: { small, text } }) {
  * @param {OpView[]} ops
  * @param {Scene} scene
  */
-function replyParts(ops, { frame, layout }) {
+function replyParts(ops, { frame, info, layout }) {
   const { box, left, room, size, middleOf } = cardOf(ops.length, layout);
   const lines = ops.flatMap((op, n) => {
     const y = middleOf(n) + size * 0.36;
-    const sign = signOf(op, frame);
+    const sign = signOf(op, frame, info);
     const answerAttrs = { class: `answer ${op.isWrong ? "wrong" : op.outcome}` };
     const answer = fitted(answersOf(op), (room - textWidth(sign, size) - 2) / BOLD, size);
     return [
