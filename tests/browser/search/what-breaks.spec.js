@@ -8,8 +8,8 @@ import {
   line,
   open,
   openFree,
-  path,
   proceed,
+  ruleSwitch,
   stepToOffer,
   violatedInvariants,
 } from "../support/cluster.js";
@@ -18,7 +18,11 @@ import { expect, test } from "../support/playground.js";
 
 const press = (page, name) => bar(page).getByRole("button", { name, exact: true }).click();
 const ask = (page, name) => page.getByRole("tabpanel").getByRole("button", { name }).click();
-const searchAgain = (page) => page.getByRole("button", { name: "Search for another run" }).click();
+
+async function searchAgain(page) {
+  await page.getByRole("button", { name: "Answer", exact: true }).click();
+  await page.getByRole("button", { name: "Search for another run" }).click();
+}
 
 /** Switches off a rule in the Rules tab. */
 async function switchOff(page, rule) {
@@ -30,13 +34,13 @@ async function switchOff(page, rule) {
 
 /** Waits for the story that a search has drafted, and plays it through its failure to its restored ending. */
 async function expectDraftedStory(page, rules) {
-  await playUntil(page, path(page), "Raft without");
-  await stepToOffer(page, rules.length === 1 ? "Switch the rule on" : "Switch the rule ons");
-  for (const rule of rules) await expect(line(page, rule)).not.toBeChecked();
+  await playUntil(page, page.getByRole("region", { name: "Question" }), "Raft without");
+  await stepToOffer(page, rules.length === 1 ? "Switch the rule on" : "Switch the rules on");
+  await expect(ruleSwitch(page, { checked: false })).toHaveCount(rules.length);
   expect(await violatedInvariants(page)).not.toEqual([]);
 
-  await stepToOffer(page, "Try another line");
-  for (const rule of rules) await expect(line(page, rule)).toBeChecked();
+  await stepToOffer(page, "See the answer");
+  await expect(ruleSwitch(page, { checked: true })).toHaveCount(rules.length);
   expect(await violatedInvariants(page)).toEqual([]);
 }
 

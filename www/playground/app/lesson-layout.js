@@ -19,11 +19,11 @@ const sizesFor = (/** @type {Survey} */ { isAboutLogs }) => ({
 });
 
 /** A rule's story may have to fit two pictures on a laptop, or one above two captions on a phone. */
-const RULE_STORY = {
+const ruleStorySizes = (/** @type {{ width: number }} */ { width }) => ({
   ring: { width: 330, roomy: 280, usual: 170, tight: 120 },
   pitch: { roomy: 32, usual: 22, tight: 18, beside: 42, alone: 46 },
-  beside: { width: 200, share: 0.36, maxHeight: 460 },
-};
+  beside: { width: 200, share: 0.36, maxHeight: 0.7 * width },
+});
 
 /**
  * A rule's story keeps the ring, which has the clients and the tags that name the difference between its two runs.
@@ -35,7 +35,7 @@ export function ruleStoryLayout(survey, info, box) {
   return pictureLayout(
     { ...logNeedsOf(survey, info), servers: true, logs: survey.needsLogs },
     box,
-    RULE_STORY,
+    ruleStorySizes(box),
   );
 }
 

@@ -149,6 +149,11 @@ const anySize = css`
       margin-right: 1em;
     }
   }
+  @container (width >= 1240px) and (height >= 800px) {
+    .rule-answer {
+      --headline: calc(0.9 * var(--s4));
+    }
+  }
 `;
 
 const small = css`

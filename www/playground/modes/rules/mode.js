@@ -1,5 +1,5 @@
 // The Rules page: a protocol's sheet beside a short run with every rule on. Switching off a rule replaces both with
-// its story. Which rule that is about is read from the run itself, so a shared story opens here too.
+// its story. The rule is read from the run itself, so a shared story opens here too.
 
 import "../../app/lesson-views.js"; // loaded now, so that the first story opens as quickly as the others
 import { noteCard, RULE_CARDS } from "../../../content/main-path.js";

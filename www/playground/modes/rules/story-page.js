@@ -14,7 +14,7 @@ import { ANSWER, boxesOf, NEXT_RULE, renderLink, wayBack } from "./words.js";
 
 export class StoryPage {
   /**
-   * What the user has chosen to see in place of the run, and at which frame. Any move through the run uncovers it.
+   * What the user has chosen to see in place of the run, and at which moment. Any move through the run uncovers it.
    * @type {{ kind: "answer" | "earlier", source: unknown, moment: string } | null}
    */
   cover = null;
@@ -98,6 +98,7 @@ export class StoryPage {
     const forkView = windowSize() === "roomy" ? "fork" : "flip";
     const view = showsAnswer ? "answer" : fork ? forkView : "run";
     const isFlipped = view === "flip" && this.cover?.kind === "earlier";
+    const isCrowded = (fork?.frame.nodes.length ?? 0) > 3;
 
     /** @type {(kind: "earlier" | null, label?: string) => unknown} */
     const radio = (kind, label) =>
@@ -113,7 +114,8 @@ export class StoryPage {
 
     // The page draws the run on its first stage, so the earlier step has to come after it.
     return html`
-      <div class="rule-story" data-view=${view} ?data-flipped=${isFlipped} @click=${view === "flip" ? this.onClick : nothing}>
+      <div class="rule-story" data-view=${view} ?data-flipped=${isFlipped} ?data-crowded=${isCrowded}
+        @click=${view === "flip" ? this.onClick : nothing}>
         <section class="question" aria-label="Question">${this.renderQuestion(isFlipped)}</section>
         <section class="panes" aria-label=${view === "flip" ? "Picture to show" : nothing}>
           ${earlierPane}

@@ -105,7 +105,11 @@ const views = css`
     min-height: 0;
   }
   .rule-story > :is(playground-story, .panes) {
+    --s2: inherit; /* other screens shrink the story bar's type to make room for “Why?” */
     display: contents;
+  }
+  .rule-story playground-stage {
+    background: none;
   }
   .pane {
     grid-area: 2 / 2 / -2 / -2;
@@ -238,11 +242,14 @@ const captions = css`
   .rule-story ::part(restored) {
     color: var(--now);
   }
+  .earlier-caption,
+  :is([data-view="fork"], [data-view="flip"]) > ::part(said) {
+    --s2: clamp(14px, 1.8cqh, 20px);
+    --s3: clamp(18px, 2.4cqh, 26px);
+  }
   /* The minimum height holds nearly every caption, so the pictures stay still from one pair to the next. */
   [data-view="fork"] > .earlier-caption,
   [data-view="fork"] > ::part(said) {
-    --s2: clamp(14px, 1.8cqh, 20px);
-    --s3: clamp(18px, 2.4cqh, 26px);
     min-height: calc(32px + 5.2em);
     max-height: 30cqh;
     padding: 8px 18px 0;
@@ -366,9 +373,6 @@ const portrait = css`
     border-radius: 14px;
     background: var(--ground);
   }
-  .rule-story playground-stage {
-    border-radius: 14px;
-  }
   .pane {
     grid-area: words;
   }
@@ -381,6 +385,15 @@ const portrait = css`
     --s2: 15px;
     --s3: 17px;
     min-height: 9.8em;
+  }
+  /* A large cluster needs the room of the caption that isn't selected, so only its label is left. */
+  @container (height < 740px) {
+    [data-crowded]:not([data-flipped]) > .earlier-caption,
+    [data-crowded][data-flipped] > ::part(said) {
+      height: 31px;
+      min-height: 0;
+      overflow: hidden;
+    }
   }
   .rule-story > ::part(acts) {
     flex-direction: row-reverse;
@@ -402,6 +415,7 @@ const portrait = css`
   .rule-story > .steps {
     grid-area: words;
     place-self: start end;
+    height: 31px;
     margin: 0;
     padding: 0;
     background: none;
@@ -413,13 +427,12 @@ const portrait = css`
   }
 `;
 
-/** Two pictures need smaller type than one. */
+/** Two pictures need smaller type than one, also in a presentation, which is magnified anyway. */
 const forkSizes = css`
   @container (width < 1800px) {
     [data-view="fork"] .picture { ${unsafeCSS(sizeRules("small"))} }
   }
-  :host([projected]) :is(.question, .rule-answer) { ${unsafeCSS(sizeRules("page"))} }
-  :host([projected]) .rule-story { margin-top: 48px; }
+  :host([projected]) .rule-story { ${unsafeCSS(sizeRules("page"))} margin-top: 48px; font-size: var(--s2); }
 `;
 
 export const storyStyles = css`
