@@ -1,4 +1,4 @@
-// Measures the time from striking out a line on the Rules page until the first step of its story is on screen.
+// Measures the time from switching off a rule on the Rules page until the first step of its story is on screen.
 
 import { atMost } from "./measure.mjs";
 
@@ -19,13 +19,13 @@ export async function measureRules(table, page, address) {
     await page.goto(`${address}#rules/${protocol}`);
     await page.locator("playground-sheet button.line").first().waitFor();
     await page.locator("consensus-app").evaluate((app) => app.settled());
-    times.push(...(await page.locator("consensus-app").evaluate(strikeEveryLine)));
+    times.push(...(await page.locator("consensus-app").evaluate(switchEveryRule)));
   }
 
   times.sort((a, b) => a.seconds - b.seconds);
   const { rule, seconds } = times.at(-1);
   table.row(
-    `from striking out a line to its story, slowest of ${times.length} (${rule})`,
+    `from switching off a rule to its story, slowest of ${times.length} (${rule})`,
     seconds,
     "s",
     atMost(MAX_SECONDS),
@@ -34,11 +34,11 @@ export async function measureRules(table, page, address) {
 }
 
 /**
- * Runs in the page. Presses each line in turn, and waits for a frame that shows its story's first step.
+ * Runs in the page. Presses each switch in turn, and waits for a frame that shows its story's first step.
  * @param {*} app
  */
-async function strikeEveryLine(app) {
-  const lines = app.renderRoot.querySelector("playground-sheet").renderRoot.querySelectorAll("button.line");
+async function switchEveryRule(app) {
+  const lines = app.renderRoot.querySelector("playground-sheet").renderRoot.querySelectorAll("[role=switch]");
   const showsStoryOf = (rule) =>
     app.player.info?.struck?.lines[0].rule === rule && app.story.now === 0 && app.story.pause;
 
@@ -50,6 +50,8 @@ async function strikeEveryLine(app) {
     do await new Promise(requestAnimationFrame);
     while (!showsStoryOf(rule));
     times.push({ rule, seconds: (performance.now() - start) / 1e3 });
+    await app.settled();
+    await app.page.modes.open("rules");
     await app.settled();
   }
   return times;

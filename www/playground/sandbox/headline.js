@@ -12,7 +12,7 @@ import { FeedElement } from "./feed-element.js";
 import { plainText, sentence, sentenceStyles } from "./sentence.js";
 
 export class PlaygroundHeadline extends FeedElement {
-  static properties = { caption: { attribute: false }, linksRules: { type: Boolean } };
+  static properties = { caption: { attribute: false }, hasStory: { attribute: false } };
 
   static styles = [
     base,
@@ -68,8 +68,8 @@ export class PlaygroundHeadline extends FeedElement {
   constructor() {
     super();
     this.caption = "";
-    /** True if the page can show a rule's story. */
-    this.linksRules = false;
+    /** @type {((protocol: string, rule: string) => boolean) | null} null if the host can't show a rule's story */
+    this.hasStory = null;
   }
 
   /** Details such as a growing count of copies change too often to be read out, so they're ignored. */
@@ -113,11 +113,12 @@ export class PlaygroundHeadline extends FeedElement {
       hint = "",
       dormant = [],
     } = this.feed?.headline ?? {};
-    const showStory = () => this.bubble("breaks", { keys: dormant.slice(0, 1) });
+    const rule = dormant.find((key) => this.hasStory?.(this.player?.info?.protocol.key ?? "", key));
+    const showStory = () => this.bubble("breaks", { keys: [rule] });
     const link = html`<button class="plain" @click=${showStory}>See a run that needs it</button>`;
 
     return html`
-      ${dormant.length > 0 && this.linksRules ? link : nothing}
+      ${rule ? link : nothing}
       <h2 class=${kind} part="title" ?hidden=${!title}>${sentence(titleParts, this.player?.frame)}</h2>
       <p part="body">${hint || sentence(body, this.player?.frame)}</p>`;
   }

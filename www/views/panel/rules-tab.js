@@ -1,6 +1,7 @@
 // The Rules tab: the protocol's options, and its sheet. Switching off a rule replays the user's own run without it.
 
 import "./sheet/sheet.js";
+import { hasStory } from "../../content/has-story.js";
 import { html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
 import { meterTemplate } from "./liveness-meter.js";
@@ -46,7 +47,10 @@ function renderSwitched({ frame, info, rules, options, openedOptions, hasTools }
   const switched = rules.filter(({ on, kind }) => on === (kind === "extra"));
   if (switched.length === 0) return nothing;
 
-  const keys = switched.map(({ key }) => key);
+  // Without a search, “Show what breaks” plays the story of the first rule.
+  const all = switched.map(({ key }) => key);
+  const recorded = all.filter((key) => hasStory(info.protocol.key, key));
+  const keys = [...new Set([...recorded, ...all])];
   const hasOwnSettings = options.some(({ value }, n) => value !== openedOptions[n]?.value);
   const hasKind = (/** @type {RuleView["kind"]} */ wanted) => switched.some(({ kind }) => kind === wanted);
   const challenge = html`
@@ -58,6 +62,6 @@ function renderSwitched({ frame, info, rules, options, openedOptions, hasTools }
   return html`
     <div class="switched-rules">
       ${hasKind("liveness") ? meterTemplate(frame, info.byHand, send) : nothing}
-      <p><b>${counted(keys.length, "rule")} switched</b> ${hasTools ? links : nothing}</p>
+      <p><b>${counted(keys.length, "rule")} switched</b> ${hasTools && recorded.length > 0 ? links : nothing}</p>
     </div>`;
 }

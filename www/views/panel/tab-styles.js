@@ -328,6 +328,8 @@ export const tabStyles = css`
     font-weight: 400;
   }
   .switched-rules {
+    max-height: 50cqh;
+    overflow: hidden auto;
     padding: 6px var(--inset);
     border-top: 1px solid var(--line);
   }

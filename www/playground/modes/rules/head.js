@@ -52,6 +52,7 @@ export const headStyles = css`
   main.rules-head {
     --s3: 20px;
     grid-area: words;
+    min-height: 0;
     padding: 0 clamp(16px, 3vw, 34px) 4px;
     overflow: hidden auto;
   }
@@ -117,7 +118,7 @@ function renderRule(protocol, { condition }, { key, kind, source, words, whenOff
   return html`
     ${citation}
     <p><b>${words}</b></p>
-    <p>${kind === "extra" ? "With" : "Without"} it: ${whenOff}</p>
+    <p>If switched ${kind === "extra" ? "on" : "off"}: ${whenOff}</p>
     ${renderCondition(condition)}`;
 }
 

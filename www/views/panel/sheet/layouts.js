@@ -2,35 +2,48 @@
 
 import { css } from "../../../ui/element.js";
 
-/** The columns as the protocol has arranged them. */
+/** The columns as the protocol has arranged them. The notes go under the last but one, or under all once unfolded. */
 const asArranged = css`
-  display: flex;
-  gap: var(--sheet-gap, 10px);
+  display: grid;
+  grid-template: auto 1fr / repeat(var(--count), minmax(0, 1fr));
   .column {
-    flex: 1;
-    min-width: 0;
+    grid-row: 1 / 3;
   }
-  .column > .box:last-child {
-    margin-bottom: 0;
+  .column:nth-last-child(3) {
+    grid-row: 1;
+    grid-column: -3;
   }
-  .key {
-    display: flex;
+  .notes {
+    grid-area: 2 / -3;
   }
-  & + .key {
-    display: none;
+  .notes:has([open]) {
+    grid-area: 3 / 1 / auto / -1;
   }
 `;
 
 export const sheetLayouts = css`
+  .columns {
+    --count: 3;
+    column-gap: var(--sheet-gap, 10px);
+  }
+  .columns[data-count="2"] {
+    --count: 2;
+  }
   .column > .box {
     margin-bottom: var(--sheet-gap, 10px);
     break-inside: avoid;
   }
-  .column .key {
-    display: none;
+  /* Otherwise, unfolding a box would move the others between the columns. */
+  .folded,
+  .notes {
+    column-span: all;
   }
-  .columns + .key {
-    margin: 10px 0;
+  /* This keeps whatever is scrolled into view clear of the index and the footer. */
+  :host([inSandbox]) :is(.box, .line, summary) {
+    scroll-margin: var(--clearance, 64px 0 6.2em);
+  }
+  :host([inSandbox]) .key {
+    margin: 6px 0;
   }
 
   @media screen {
@@ -40,11 +53,6 @@ export const sheetLayouts = css`
       }
       .columns {
         columns: 2;
-        column-gap: var(--sheet-gap, 10px);
-      }
-      /* Otherwise, opening a box would move the others between the columns. */
-      .folded {
-        column-span: all;
       }
     }
     @container (width >= 830px) {
@@ -76,9 +84,8 @@ export const sheetLayouts = css`
       display: block;
       margin-top: 8px;
     }
-    .line,
-    summary {
-      scroll-margin: 0;
+    .columns {
+      --clearance: 0;
     }
   }
 
@@ -93,30 +100,20 @@ export const sheetLayouts = css`
       --row: 1.4em;
       --air: 3px;
       --sheet-gap: 6px;
-      columns: 3;
-      column-gap: 6px;
+      columns: var(--count);
     }
     .columns[data-count="2"] {
-      columns: 2;
       font-size: 9pt;
     }
-    .columns .column :is(.box, .box.reference) {
+    .columns div .box {
       margin: 0 0 6px;
       padding: 3px 0;
-      overflow: visible;
       border: 1px solid var(--line);
       border-radius: 5px;
-      box-decoration-break: clone;
-      break-inside: auto;
     }
     .columns .box :is(h2, summary) {
       font-size: 1.15em;
       font-weight: 700;
-      break-after: avoid;
-    }
-    li,
-    dl > div {
-      break-inside: avoid;
     }
     .columns .box :is(li, li > .line) {
       grid-template-columns: 10px 1fr;
@@ -136,10 +133,10 @@ export const sheetLayouts = css`
       padding: 0 2px 2px calc(12px + var(--indent, 0px));
       line-height: 1.2;
     }
-    .reference::details-content {
+    details::details-content {
       content-visibility: visible;
     }
-    details:not(.reference),
+    .folded,
     summary::before,
     :is(.exact, .key, .sign, .switch, .link, .count, .actor) {
       display: none;

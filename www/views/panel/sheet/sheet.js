@@ -9,7 +9,8 @@ import { base, controls } from "../../../ui/styles.js";
 import { lineText, withVariables } from "../../player/story/struck.js";
 import { sheetLayouts } from "./layouts.js";
 import { Lighting } from "./lighting.js";
-import { idOf, renderLine, renderSign } from "./line.js";
+import { idOf, renderLine } from "./line.js";
+import { renderKey, renderReference } from "./notes.js";
 import { sheetStyles } from "./styles.js";
 
 /** @import { Frame, SheetBoxView, SheetLineView } from "../../../engine/types" */
@@ -75,16 +76,16 @@ export class Sheet extends BaseElement {
     return this.lighting.sheet?.columns.filter((boxes) => boxes.length > 0) ?? [];
   }
 
-  /** The folded boxes to show. The Rules page only has a box of extra rules if the address names one of them. */
+  /** The folded boxes of rules. The Rules page only has the extra rules if the address names one of them. */
   get folded() {
     const { sheet, rules } = this.lighting;
     const isWanted = (/** @type {SheetLineView} */ { rule }) =>
-      this.inSandbox || rule === this.current || rules.get(rule ?? "")?.kind !== "extra";
+      rule && (this.inSandbox || rule === this.current || rules.get(rule)?.kind !== "extra");
     return sheet?.folded.filter(({ lines }) => lines.some(isWanted)) ?? [];
   }
 
   get lines() {
-    return [...this.columns.flat(), ...this.folded].flatMap((box) => box.lines);
+    return [...this.columns.flat(), ...(this.lighting.sheet?.folded ?? [])].flatMap((box) => box.lines);
   }
 
   /** @param {string} id */
@@ -96,15 +97,14 @@ export class Sheet extends BaseElement {
     const { columns, folded, lines } = this;
     if (lines.length === 0) return nothing;
 
-    const stops = [...lines.map(idOf), ...folded.map(({ title }) => title)];
+    const shown = [...columns.flat(), ...folded].flatMap((box) => box.lines);
+    const stops = [...shown.map(idOf), ...folded.map(({ title }) => title)];
     const stop = stops.includes(this.tabStop) ? this.tabStop : stops[0];
-    const key = renderKey(lines);
     const last = html`<div class="folded">${folded.map((box) => this.renderFolded(box, stop))}</div>`;
     /** @type {(boxes: SheetBoxView[], n: number) => unknown} */
     const renderColumn = (boxes, n) => html`
       <div class="column">
         ${boxes.map((box) => this.renderBox(box, stop))}
-        ${n === columns.length - 2 ? key : nothing}
         ${n === columns.length - 1 ? last : nothing}
       </div>`;
 
@@ -112,8 +112,10 @@ export class Sheet extends BaseElement {
       <div class="index" ?hidden=${!this.inSandbox}>${columns.flat().map((box) => this.renderIndexEntry(box))}</div>
       <slot></slot>
       <label class="exact"><input type="checkbox"> Show the exact conditions</label>
-      <div class="columns" data-count=${columns.length} @keydown=${this.onKey}>${columns.map(renderColumn)}</div>
-      ${key}
+      <div class="columns" data-count=${columns.length} @keydown=${this.onKey} @click=${this.onClick}>
+        ${columns.map(renderColumn)}
+        <div class="notes">${renderReference(this.lighting.sheet?.folded ?? [])}${renderKey(lines)}</div>
+      </div>
       ${this.inSandbox ? html`<div class="footer">${this.renderFooter()}</div>` : nothing}`;
   }
 
@@ -135,7 +137,7 @@ export class Sheet extends BaseElement {
 
     this.revealed = this.current;
     line?.closest("details")?.setAttribute("open", "");
-    line?.scrollIntoView({ block: "nearest" });
+    line?.scrollIntoView({ block: this.inSandbox ? "start" : "nearest" });
   }
 
   get lit() {
@@ -187,13 +189,12 @@ export class Sheet extends BaseElement {
    * @param {string} stop
    */
   renderFolded(box, stop) {
-    const isReference = box.lines.every(({ rule }) => !rule);
     return html`
-      <details class="box ${isReference ? "reference" : ""}">
+      <details class="box">
         <summary tabindex=${box.title === stop ? 0 : -1} @focus=${() => (this.tabStop = box.title)}>
           ${this.renderHeading(box)} <span class="count">${box.lines.length}</span>
         </summary>
-        ${isReference ? renderReference(box) : this.renderLines(box, stop)}
+        ${this.renderLines(box, stop)}
       </details>`;
   }
 
@@ -222,6 +223,15 @@ export class Sheet extends BaseElement {
     if (id === this.pointed) return;
     this.pointed = id;
     this.emit("change");
+  }
+
+  /**
+   * Brings a box into view as it's unfolded, because the folded boxes are at the bottom of the window.
+   * @param {Event} event
+   */
+  onClick({ target }) {
+    const box = /** @type {Element} */ (target).closest("summary")?.parentElement;
+    if (box) requestAnimationFrame(() => box.scrollIntoView({ block: "nearest" }));
   }
 
   /** @param {KeyboardEvent} event */
@@ -253,31 +263,6 @@ export class Sheet extends BaseElement {
     if (key in targets) event.preventDefault();
     targets[key]?.focus();
   }
-}
-
-/**
- * Renders a box that has no rules, such as the variables, as names with their descriptions.
- * @param {SheetBoxView} box
- */
-function renderReference({ lines }) {
-  const entries = lines.map(
-    ({ text, condition }) =>
-      html`<div><dt>${withVariables(text)}</dt> <dd>${withVariables(condition)}</dd></div>`,
-  );
-  return html`<dl>${entries}</dl>`;
-}
-
-/**
- * Explains the signs that a sheet uses.
- * @param {SheetLineView[]} lines
- */
-function renderKey(lines) {
-  const start = html`<p>${renderSign("start")} A good rule to start with</p>`;
-  return html`
-    <div class="key">
-      ${lines.some(({ isGoodStart }) => isGoodStart) ? start : nothing}
-      <p>${renderSign("progress")} Needed for progress</p>
-    </div>`;
 }
 
 define("playground-sheet", Sheet);

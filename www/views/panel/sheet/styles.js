@@ -5,7 +5,6 @@ import { css } from "../../../ui/element.js";
 export const sheetStyles = css`
   :host {
     --on: var(--now);
-    --footer: 6.2em;
     container-type: inline-size;
     overflow: hidden auto;
     overscroll-behavior: contain;
@@ -18,7 +17,6 @@ export const sheetStyles = css`
     border: 1px solid var(--line);
     border-radius: 10px;
     background: var(--raised);
-    scroll-margin-top: 64px;
   }
   h2,
   summary {
@@ -64,10 +62,6 @@ export const sheetStyles = css`
     line-height: 1.2;
     text-align: left;
     transition: background-color 300ms;
-  }
-  .line,
-  summary {
-    scroll-margin: 64px 0 var(--footer);
   }
   .line:focus-visible,
   summary:focus-visible {
@@ -158,7 +152,17 @@ export const sheetStyles = css`
   .exact:has(:checked) ~ .columns .condition {
     display: block;
   }
+  dl {
+    columns: 19em;
+    column-gap: 0;
+  }
+  dl + dl {
+    margin-top: 0.4em;
+    padding-top: 0.4em;
+    border-top: 1px solid var(--line);
+  }
   dl > div {
+    break-inside: avoid;
     padding: 0.25em 9px;
     line-height: 1.3;
   }
@@ -194,13 +198,13 @@ export const sheetStyles = css`
     box-shadow: inset 3px 0 var(--ink);
   }
 
-  .folded details:not([open]) {
+  details:not([open]) {
     padding: 0;
     border-block-width: 0;
     border-color: transparent;
     background: none;
   }
-  .folded details[open] {
+  details[open] {
     margin: 4px 0;
   }
   summary {
@@ -263,7 +267,7 @@ export const sheetStyles = css`
   .footer {
     position: sticky;
     bottom: 0;
-    height: var(--footer);
+    height: 6.2em;
     padding: 7px 6px 0;
     overflow: hidden auto;
     border-top: 1px solid var(--line);

@@ -1,0 +1,64 @@
+// Checks that the address of every rule opens that rule, and where the rules without a story lead.
+
+import { expect, test, vi } from "vitest";
+import { PROTOCOLS } from "../../www/content/protocols.js";
+import { openingRun, questionOf, recordedStory } from "../../www/content/rule-stories.js";
+import { openRoute } from "../../www/playground/app/routes.js";
+import { RulesMode } from "../../www/playground/modes/rules/mode.js";
+import { clusterSwitching } from "../../www/playground/modes/rules/sheet-page.js";
+import { Run } from "./engines.js";
+
+vi.mock("../../www/ui/theme.js", () => ({})); // it needs a document
+
+const rulesOf = (protocol) => Run.fromText(openingRun(protocol)).rules();
+
+/** Returns the mode on a page that only notes which scenario it was asked to open. */
+function modeFor(protocol) {
+  const rules = rulesOf(protocol);
+  const mode = new RulesMode({
+    engine: { do: async () => rules },
+    player: { info: { protocol: { key: protocol, name: protocol } } },
+    modes: { linked: () => false, open: (_, request) => mode.open(request) },
+    firstScreen: { end() {} },
+    runMode: {},
+    open: async () => true,
+    screen: () => ({ hasSheet: true }),
+    redraw() {},
+  });
+  return mode;
+}
+
+test.each(PROTOCOLS)(
+  "$name: both addresses of each rule open its story or select it",
+  async ({ key: protocol }) => {
+    const mode = modeFor(protocol);
+    const byFragment = (key) => mode.open(`rules/${protocol}/${key}/2`);
+    const byRoute = (key) => openRoute(mode.page, `rule/${protocol}/${key}`, false);
+
+    for (const open of [byFragment, byRoute]) {
+      for (const { key } of rulesOf(protocol)) {
+        await open(key);
+        const wanted = questionOf(protocol, key)
+          ? [recordedStory(protocol, key), ""]
+          : [openingRun(protocol), key];
+        expect([mode.source.text, mode.sheetPage.selected]).toEqual(wanted);
+      }
+      for (const key of ["nonsense", "opening"])
+        await expect(open(key)).rejects.toThrow(`has no rule “${key}”`);
+    }
+  },
+);
+
+test.each(PROTOCOLS)(
+  "$name: a link to the sandbox switches its rule and sets its option",
+  ({ key: protocol }) => {
+    for (const rule of rulesOf(protocol).filter(({ key }) => !recordedStory(protocol, key))) {
+      const run = Run.fromText(clusterSwitching(protocol, rule));
+      expect(run.rules().find(({ key }) => key === rule.key)).toMatchObject({
+        on: !rule.on,
+        inactiveWithout: null,
+      });
+      run.free();
+    }
+  },
+);
