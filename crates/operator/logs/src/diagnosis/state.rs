@@ -11,11 +11,14 @@ use super::leadership::Leadership;
 use super::outage::{LOG_LAG, MAX_DETECTION, Outage, SAME_OUTAGE};
 use super::symptoms::Search;
 use super::{Position, SECOND, Servers, Span, State};
+use crate::MINUTE;
 use crate::line::{Ineligibility, Lifecycle, LinkErrorKind, Rejection, Role, Symptom};
 use protocol::NodeId;
 
 /// The time that any supported program may take to answer a request or to connect to a new leader.
 pub(super) const MAX_REPLY: u64 = 5 * SECOND;
+/// A longer gap in an excerpt may hide a change of leader.
+const MAX_GAP: u64 = 60 * MINUTE;
 
 /// Returns the final state. `last` is the outage that the last leadership ended, and `open` is the one after
 /// it.
@@ -108,7 +111,8 @@ fn leader(context: &Context, leadership: &Leadership, last: Option<&Outage>) -> 
         || last.is_some_and(|outage| outage.symptoms.searches.iter().any(took_part))
         || context.lines[previous..from].iter().any(|line| line.voted_for == Some(Some(leader)));
 
-    let since = match rediscovery(context, leadership) {
+    let resumed = after_last_gap(context, leadership).filter(|_| !is_election_logged);
+    let since = match rediscovery(context, leadership).max(resumed) {
         Some(at) => context.onset(at, true),
         None => context.onset(from, !is_election_logged),
     };
@@ -127,6 +131,20 @@ fn rediscovery(context: &Context, leadership: &Leadership) -> Option<Position> {
     let start = (leadership.from + 1..last_report)
         .rfind(|at| context.lines[*at].lifecycle == Some(Lifecycle::Started))?;
     (start..=last_report).find(|at| context.lines[*at].leader == Some(leadership.leader))
+}
+
+/// Returns the first line that shows the leader after the last long gap in the logs. Without a term, nothing shows
+/// that it stayed in office meanwhile.
+fn after_last_gap(context: &Context, leadership: &Leadership) -> Option<Position> {
+    let Leadership { leader, term: None, from, .. } = *leadership else { return None };
+    let shows_it = |at: &Position| {
+        let line = &context.lines[*at];
+        line.leader == Some(leader) || line.server == leader && line.is_leader_only
+    };
+
+    let last = (from..context.lines.len()).rfind(shows_it)?;
+    let resumed = (from + 1..=last).rfind(|at| context.between(at - 1, *at) > MAX_GAP)?;
+    (resumed..=last).find(shows_it)
 }
 
 /// Returns true if the logs begin during the outage, so that it may have started earlier.

@@ -458,7 +458,9 @@ impl Writer<'_> {
                 format!("Free up disk space on {server}, and check the other servers' disks too.")
             }
             DiskFault::Slow => {
-                format!("Check the disk latency on {server}. The Raft log works best on a disk of its own.")
+                format!(
+                    "Check the disk latency on {server}. The write-ahead log works best on a disk of its own."
+                )
             }
             DiskFault::Failed => format!("Check the disk and the data directory on {server}."),
         };
