@@ -1,7 +1,7 @@
 // Reads the names that an author types for the servers, and takes them out of a caption before it is stored.
 
 /** The scenario language's limit on a name, in characters. */
-const MAX_LENGTH = 6;
+const MAX_LENGTH = 8;
 const SEPARATOR = /\s*[,，、]\s*(?:and\s+)?|\s+(?:and\s+)?/;
 /** Matches the two ends of a range, such as `s1 to s3` or `A–C`. */
 const RANGE = /^(\S+?)\s*(?:\sto\s|[–—…]|\.{2,3})\s*(\S+)$/;

@@ -6,7 +6,7 @@ test.each([
   [" s1 to s3 ", "s1 s2 s3"],
   ["s1-s3", "s1 s2 s3"],
   ["S1–3", "S1 S2 S3"],
-  ["node1", "node1 node2 node3"],
+  ["Server1", "Server1 Server2 Server3"],
   ["node", "node1 node2 node3"],
   ["db-09", "db-09 db-10 db-11"],
   ["db-1..db-3", "db-1 db-2 db-3"],
@@ -22,7 +22,7 @@ test.each([
 });
 
 test.each([
-  ["server1", "“server1” is too long"],
+  ["follower1", "“follower1” is too long"],
   ["s1 to s5", "needs 3 names, not 5"],
   ["A, B", "needs 3 names, not 2"],
   ["A B A", "Two servers are called “A”"],

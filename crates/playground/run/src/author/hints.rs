@@ -1,7 +1,7 @@
 //! Warns about scenario text that parses and runs, but almost certainly isn't what the author meant.
 
 use crate::author::Remark;
-use scenario::{Line, Scenario, Source, has_values};
+use scenario::{Line, Scenario, Source, TextPlace, has_values};
 use sim::{Action, Place};
 
 /// Returns a hint for each likely mistake in a scenario.
@@ -15,7 +15,7 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
     let named: Vec<&str> =
         written.iter().filter(|line| !is_caption(line)).flat_map(|line| servers(line, false)).collect();
 
-    let mut remarks = Vec::new();
+    let mut remarks = Vec::from_iter(names_hint(&written, &source.scenario));
     for (number, (line, place)) in lines.iter().zip(&source.places).enumerate() {
         // Consecutive captions share the `expect` that follows the last one.
         let is_check = |line: Option<&Line>| matches!(line, Some(Line::Expect(_) | Line::ExpectViolation(_)));
@@ -45,6 +45,32 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
     }
 
     remarks
+}
+
+/// Returns a hint if the `names` line doesn't have one name for each server.
+fn names_hint(written: &[&str], Scenario { names, config, .. }: &Scenario) -> Option<Remark> {
+    let (line, _) = (1..).zip(written).find(|(_, line)| line.trim_start().starts_with("names"))?;
+    let servers = usize::from(config.servers);
+    // A liar's second copy needs no name of its own.
+    let needed = servers - usize::from(config.liar.is_some());
+
+    let hint = match &names[..] {
+        [_, to, _] if to == "to" => {
+            "this isn't a range like `S1 to S3` or `A to C`, so n2 is called `to`".to_owned()
+        }
+        _ if names.len() > servers => {
+            format!(
+                "there are more names than servers, so no server is called `{}`",
+                names[servers..].join("` or `")
+            )
+        }
+        _ if names.len() < needed => format!(
+            "this only names {} of the {needed} servers; list them all, or write a range such as `S1 to S{needed}`",
+            names.len()
+        ),
+        _ => return None,
+    };
+    Some(Remark::at(Some(&TextPlace { line, column: 1 }), "hint", hint))
 }
 
 /// Returns the user-visible text of any line other than a caption.

@@ -4,31 +4,72 @@ use super::cursor::Cursor;
 use super::error::ParseResult;
 use crate::limits;
 
-/// Parses the names after the keyword, which may be separated by commas. The first is n1's.
+/// What can stand between the two ends of a range. The hyphen comes last, because a name may contain one.
+const RANGE_MARKS: [&str; 7] = [" to ", "–", "—", "…", "...", "..", "-"];
+
+/// Parses the names after the keyword: a list such as `A, B and C`, or a range such as `S1 to S3`. The first is n1's.
 pub(super) fn read(line: &mut Cursor<'_>) -> ParseResult<Vec<String>> {
-    let mut names = Vec::new();
-    while names.is_empty() || !line.at_end() {
-        let at = line.here();
-        let name = take_name(line);
-        if name.is_empty() {
+    let mut words = Vec::new();
+    let mut offsets = Vec::new();
+    while words.is_empty() || !line.at_end() {
+        offsets.push(line.here());
+        let word = take_word(line);
+        if word.is_empty() {
             return Err(line.unexpected("a name made of letters and digits, such as `S1`"));
         }
-        if let Some(problem) = problem_with(&name, &names) {
-            return Err(line.error(at, problem, ""));
-        }
 
-        names.push(name);
-        line.eat(",");
+        words.push(word);
+        for comma in [",", "，", "、"] {
+            line.eat(comma);
+        }
     }
-    Ok(names)
+
+    let is_name = |n: &usize| words[*n] != "and" || *n == 0 || n + 1 == words.len();
+    let listed: Vec<String> = (0..words.len()).filter(is_name).map(|n| words[n].clone()).collect();
+    let names = range(&listed.join(" ")).unwrap_or(listed);
+    if first_problem(&names).is_none() {
+        return Ok(names);
+    }
+
+    // Stored scenarios may have a name such as `c1-c3`, which is only valid if it's taken literally.
+    match first_problem(&words) {
+        None => Ok(words),
+        Some((n, problem)) => Err(line.error(offsets[n], problem, "")),
+    }
 }
 
-fn take_name(line: &mut Cursor<'_>) -> String {
-    let mut name = String::new();
-    while line.peek_char().is_some_and(|c| c.is_alphanumeric() || matches!(c, '-' | '_')) {
-        name.extend(line.next_char());
+fn is_in_name(c: char) -> bool {
+    c.is_alphanumeric() || matches!(c, '-' | '_')
+}
+
+fn take_word(line: &mut Cursor<'_>) -> String {
+    let mut word = String::new();
+    while line.peek_char().is_some_and(|c| is_in_name(c) || "–—….".contains(c)) {
+        word.extend(line.next_char());
     }
-    name
+    word
+}
+
+/// Returns the names in a range, whose end may be just a number, as in `S1–3`.
+fn range(text: &str) -> Option<Vec<String>> {
+    let (first, last) = RANGE_MARKS.iter().find_map(|mark| text.split_once(mark))?;
+    let (first, last) = (first.trim(), last.trim());
+    let stem = first.trim_end_matches(|c: char| c.is_ascii_digit());
+    let digits = &first[stem.len()..];
+
+    let nth = |n: u8| match first {
+        "A" | "a" => Some(char::from(first.as_bytes()[0] + n).to_string()),
+        _ => Some(format!("{stem}{:01$}", digits.parse::<u32>().ok()?.checked_add(n.into())?, digits.len())),
+    };
+    let mut names: Vec<String> = (0..limits::SERVERS).map_while(nth).collect();
+    let end = names.iter().position(|name| name == last || name.strip_prefix(stem) == Some(last))?;
+    names.truncate(end + 1);
+    (end > 0).then_some(names)
+}
+
+/// Returns the index of the first invalid name, and what is wrong with it.
+fn first_problem(names: &[String]) -> Option<(usize, String)> {
+    names.iter().enumerate().find_map(|(n, name)| Some((n, problem_with(name, &names[..n])?)))
 }
 
 /// Returns the reason why a name can't follow the earlier ones, if there is one.
@@ -38,7 +79,9 @@ fn problem_with(name: &str, earlier: &[String]) -> Option<String> {
     let number = name.strip_prefix('n').and_then(|number| number.parse::<usize>().ok());
     let is_other_server = number.is_some_and(|number| number != earlier.len() + 1);
 
-    if name.chars().count() > limits::SERVER_NAME {
+    if !name.chars().all(is_in_name) {
+        Some("this isn't a valid name or range; write `S1 S2 S3` or `S1 to S3`".to_owned())
+    } else if name.chars().count() > limits::SERVER_NAME {
         Some(format!("this name is too long; the limit is {} characters", limits::SERVER_NAME))
     } else if is_client {
         Some(format!("`{name}` is the name of a client"))

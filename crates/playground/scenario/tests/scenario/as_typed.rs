@@ -26,7 +26,6 @@ fn alternative_notations_parse_to_the_same_scenario() {
         ("partition n1, n2 | n3, n4,n5", "partition n1 n2 | n3 n4 n5"),
         ("reconfigure n1, n2", "reconfigure n1 n2"),
         ("members n1, n2,n3", "members n1 n2 n3"),
-        ("names A, B,C", "names A B C"),
         ("beside zab, other", "beside zab other"),
         ("network latency 10-20ms", "network latency 10ms..20ms"),
         ("network latency 10..20ms", "network latency 10ms..20ms"),
@@ -68,5 +67,30 @@ fn alternative_notations_do_not_change_existing_syntax() {
         ("deliver AppendEntries n1->n2 #2", "deliver AppendEntries n1 -> n2 #2"),
     ] {
         assert_eq!(read(typed), read(meant), "{typed}");
+    }
+}
+
+#[test]
+fn names_are_a_list_or_a_range_and_survive_printing() {
+    for (typed, meant) in [
+        ("A, B,C", "A B C"),
+        ("A, B and C", "A B C"),
+        ("A, B, and C # the servers", "A B C"),
+        ("甲，乙、丙", "甲 乙 丙"),
+        ("Server1 to Server3", "Server1 Server2 Server3"),
+        ("s1-s3", "s1 s2 s3"),
+        ("S1 – 3", "S1 S2 S3"),
+        ("db-09..db-11", "db-09 db-10 db-11"),
+        ("a to c", "a b c"),
+        ("S1", "S1"),
+        ("node-1 node-2", "node-1 node-2"),
+        ("x s1-3", "x s1-3"),
+        ("c1-c3", "c1-c3"),
+        ("from to cc", "from to cc"),
+        ("or not and", "or not and"),
+    ] {
+        let scenario = read(&format!("names {typed}"));
+        assert_eq!(scenario.names.join(" "), meant);
+        assert_eq!(scenario::read(&print(&scenario, &TOY), &specs).source.expect(typed).scenario, scenario);
     }
 }

@@ -568,7 +568,7 @@ fn runs() -> impl Strategy<Value = Scenario> {
         let most = if beside.is_empty() { 0 } else { 2 };
         (Just(beside), vec(compared(sides).prop_map(Line::Expect), 0..=most))
     });
-    let names = proptest::collection::btree_set("[A-Z节][a-z0-9_-]{0,5}", 0..4);
+    let names = proptest::collection::btree_set("[A-Z节]-?[a-z0-9_]{0,6}", 0..4);
     (words(0), sides, names, config(), vec(line(), 0..12), open, left).prop_map(
         |(title, (beside, compared), names, config, mut lines, open, left)| Scenario {
             title,
