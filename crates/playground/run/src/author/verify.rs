@@ -67,9 +67,10 @@ impl Protocols {
         opened.run.seek(end);
         let undecided = undecided(&opened);
 
-        // If this engine couldn't decide an invariant, an older one can't either.
+        // If this engine couldn't decide an invariant, an older one can't either. Nor is a run that has reached a
+        // limit played again, which would take as long for each engine.
         let may_be_older = mistakes.is_empty() && undecided.is_empty() && !failed.is_empty();
-        if may_be_older && opened.run.scenario().config.engine == ENGINE {
+        if may_be_older && opened.run.scenario().config.engine == ENGINE && !opened.run.frame().ended {
             remarks.extend(self.older_engine(text));
         }
 
