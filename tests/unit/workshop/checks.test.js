@@ -106,6 +106,25 @@ test("two leaders in a term only fail the election stage, and are otherwise a hi
   expect(run.hints()[0]).toMatchObject({ key: "election-safety", text: "n1 and n2 both lead term 1" });
 });
 
+test("a correct program that batches its commands shows no sign of trouble", async () => {
+  const batching = plant(shipped("stages/crashes"), [
+    ["let votes", "let waiting = [];\nlet executed = 0;\nlet votes"],
+    ["disk.log.push({ term: disk.term, command });\n  replicate();", "waiting.push(command);"],
+    [
+      "function replicate() {",
+      "function replicate() {\nif (waiting.length) disk.log.push({ term: disk.term, batch: waiting.splice(0) });",
+    ],
+    ["const { command } = disk.log[lastApplied];", "for (const command of disk.log[lastApplied].batch) {"],
+    ["apply(lastApplied,", "apply(++executed,"],
+    ["reply(command, result);", "reply(command, result); }"],
+  ]);
+  await load(batching, "crashes");
+
+  const writes = "submit c1 -> leader set x=1\nsubmit c2 -> leader set y=2\nrun 400ms\n";
+  const run = play(`clients 2\nuntil leader within 3s\n${writes.repeat(2)}`);
+  expect([run.frame().nodes.map(({ applied }) => applied), run.hints()]).toEqual([[4, 4, 4], []]);
+});
+
 test("a log in memory is only a sign of trouble once servers restart", async () => {
   const hintsAt = async (stage) => {
     await load(shipped("stages/replicate"), stage);

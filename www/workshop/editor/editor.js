@@ -71,7 +71,7 @@ export class ProgramEditor extends BaseElement {
     this.event = null;
     /** The event's name, such as “Event 3 of 8”. */
     this.label = "";
-    /** True if the event is the failure or the first sign of it. */
+    /** True if the event is the failure itself. */
     this.isTrouble = false;
     this.canStep = false;
     /** The cursor's offset if the user has just typed there, and otherwise −1. */

@@ -23,9 +23,8 @@ export function renderCodePane(page) {
   const { position = -1, at = 0 } = event ?? {};
 
   const failure = cluster.isFailure ? workbench.failure : null;
-  // A stall is something that doesn't happen, so the lines that ran in an event aren't to blame for it.
-  const isFlagged = cluster.flags?.some((flag) => flag.position === position);
-  const isTrouble = Boolean(failure && isFlagged && failure.violation?.key !== "progress");
+  // The lines that ran aren't to blame for a stall, and the mistake behind a first sign may be on another server.
+  const isTrouble = position === failure?.end.position && failure.violation?.key !== "progress";
   const label =
     failure && position <= failure.end.position
       ? `Event ${position} of ${grouped(failure.end.position)}`

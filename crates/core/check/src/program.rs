@@ -30,7 +30,8 @@ use journey::Journeys;
 use leadership::Elections;
 use lie::Statement;
 use protocol::{
-    Answer, Exception, Fact, Index, Message, NodeId, NodeSet, Protocol, RoleKind, Span, Term, is_majority,
+    Answer, Content, Exception, Fact, Index, Message, NodeId, NodeSet, Protocol, RoleKind, Span, Term,
+    is_majority,
 };
 use refusals::{Refusals, Request};
 use sim::{Addr, AppendOnlyList, Body, Client, Event, Flight, Link, Operation, Outcome, Sim, What};
@@ -61,6 +62,8 @@ pub(crate) struct ProgramState {
     /// Both copies of the liar, if there is one.
     pub(crate) liars: NodeSet,
     pub(crate) hints: Arc<Vec<Violation>>,
+    /// True once a server has applied a command at an index where its log has something else.
+    has_own_numbering: bool,
     /// True if the index that is about to be applied is one that the server skips.
     pub(crate) is_skipping: bool,
     /// See [`Protocol::shows_leadership`].
@@ -84,6 +87,16 @@ impl Checker {
     /// The violations of a program's hints, in event order.
     pub fn hints(&self) -> &[Violation] {
         &self.program.hints
+    }
+
+    /// The hints that are certain enough to show. Those about logs assume that a command is applied at its position
+    /// in the log, which isn't so if a program batches its commands, for example.
+    pub fn certain_hints(&self) -> impl Iterator<Item = &Violation> {
+        self.hints().iter().filter(|hint| {
+            let invariant = self.invariant_keys.named(hint.promise);
+            !self.program.has_own_numbering
+                || matches!(invariant, Some(Invariant::ElectionSafety | Invariant::VoteOnceATerm))
+        })
     }
 
     pub(crate) fn is_liar(&self, node: NodeId) -> bool {
@@ -174,6 +187,14 @@ impl Checker {
     /// Handles a program's fact, after the checks that all protocols share.
     pub(crate) fn on_program_fact(&mut self, node: NodeId, fact: Fact) {
         self.program.is_skipping = matches!(fact, Fact::Skipped { .. });
+        if let Fact::Applied { index, content } = fact
+            && content != Content::Noop.hash()
+        {
+            let logged = self.entries.value(self.cut(self.records[node.slot()].tip, index));
+            self.program.has_own_numbering |=
+                logged.is_none_or(|entry| (entry.index, entry.content) != (index, content));
+        }
+
         match fact {
             Fact::Supported { term, node: candidate } => self.note_vote(node, term, candidate),
             Fact::Led { term } => self.check_elected(node, term),

@@ -712,7 +712,7 @@ impl Run for RunSession {
             let info = hints.iter().find(|info| info.key == violation.promise)?;
             Some(draw::violation_view(self.spec(), info, violation))
         };
-        self.head.checker.hints().iter().filter_map(view).collect()
+        self.head.checker.certain_hints().filter_map(view).collect()
     }
 }
 

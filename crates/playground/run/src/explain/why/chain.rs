@@ -154,7 +154,7 @@ impl<'a> Chain<'a> {
     fn program(&mut self, worst: &Violation) {
         let checker = &self.history.session.cursor.checker;
         for hint in
-            checker.hints().iter().take(MAX_SENTENCES - 2).filter(|hint| hint.position <= worst.position)
+            checker.certain_hints().take(MAX_SENTENCES - 2).filter(|hint| hint.position <= worst.position)
         {
             self.say(hint.position, Part::Link, hint.text.clone());
         }

@@ -207,7 +207,7 @@ impl Journal {
         // Entries that a crash took from a server weren't discarded by the protocol.
         let Some(first) = gone.first().filter(|_| before.is_some()) else { return };
         // A correct protocol may discard one copy of a committed entry, because a majority still has it.
-        let has_failed = !cx.checker.violations().is_empty() || !cx.checker.hints().is_empty();
+        let has_failed = !cx.checker.violations().is_empty() || cx.checker.certain_hints().next().is_some();
         let lost = gone.iter().find(|entry| is_committed(entry) && has_failed);
         let write = gone.iter().find(|entry| entry.write().is_some());
         let command = gone.iter().find(|entry| entry.content.command().is_some());
