@@ -7,6 +7,7 @@ mod claims;
 mod decisions;
 mod headlines;
 mod recovery;
+mod relevance;
 
 use crate::random::Random;
 use playground::frame::{CellView, Frame, NodeFrame};

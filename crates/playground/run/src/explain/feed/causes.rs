@@ -6,6 +6,7 @@
 mod clients;
 mod elections;
 mod entries;
+mod faults;
 
 use super::Narrator;
 use super::rows::names;
@@ -14,12 +15,10 @@ use super::views::{CauseView, CausesView};
 use crate::explain::caption::{self, cite};
 use crate::explain::event::lane_name;
 use crate::explain::rules::OptionSetting;
-use crate::play::journal::{
-    Entry, Happening, KeyEvent, Reach, Retry, RunPosition, Start, StepDown, Style, UserAction,
-};
+use crate::play::journal::{Entry, Happening, KeyEvent, Reach, Retry, RunPosition, Start, StepDown, Style};
 use crate::text::stopped;
 use protocol::{Denial, Firing, NodeId, NodeSet, Quorums, RuleId, Term, Topic, Verdict};
-use sim::{Addr, Fate, MessageRow};
+use sim::{Fate, MessageRow};
 
 const MAX_CAUSES: usize = 3;
 
@@ -112,10 +111,7 @@ impl<'a> Why<'a> {
         match &self.event.what {
             Happening::Acted(_) | Happening::Configured(_) | Happening::Departed { .. } => {}
             Happening::Campaigned { node, start, .. } => self.campaign(*node, *start),
-            Happening::LostLeader { nodes, leader } => {
-                self.fired_rule(Verdict::Held);
-                self.faults(nodes.and(NodeSet::of(*leader)));
-            }
+            Happening::LostLeader { nodes, leader } => self.lost_leader(*nodes, *leader),
             Happening::CannotWin { node, reach, .. } | Happening::CannotCommit { node, reach, .. } => {
                 self.minority(*node, *reach);
             }
@@ -157,7 +153,7 @@ impl<'a> Why<'a> {
                     "Progress takes {0}."
                 };
                 self.add(now, say(template, &[&running.needed()]));
-                self.faults(NodeSet::ALL);
+                self.faults(running.voters(), running.members.counted());
             }
             Happening::CaughtUp { node, returned, restarted, .. } => {
                 let template = if *restarted {
@@ -206,44 +202,6 @@ impl<'a> Why<'a> {
 
     fn election_of(&mut self, wanted: NodeId) {
         self.earlier(&|what| matches!(what, Happening::Elected { node, .. } if *node == wanted));
-    }
-
-    /// Adds the cuts that are still in effect, and the crashes and pauses of those `servers` that haven't
-    /// returned.
-    fn faults(&mut self, mut servers: NodeSet) {
-        let mut is_healed = false;
-        let mut restored: Vec<(Addr, Addr)> = Vec::new();
-
-        for event in self.history() {
-            let Happening::Acted(action) = &event.what else { continue };
-            let is_active = match action {
-                UserAction::Crash(node) | UserAction::Wipe(node) | UserAction::Pause(node) => {
-                    servers.has(*node)
-                }
-                UserAction::PauseFor(node, length) => {
-                    servers.has(*node) && event.moment.at + *length > self.event.moment.at
-                }
-                UserAction::Restart(node) | UserAction::Resume(node) => {
-                    servers = servers.without(*node);
-                    false
-                }
-                // A partition replaces all earlier cuts.
-                UserAction::Partition(_) => !std::mem::replace(&mut is_healed, true),
-                UserAction::Cut { from, to } => !is_healed && !restored.contains(&(*from, *to)),
-                UserAction::Restore(a, b) => {
-                    restored.extend([(*a, *b), (*b, *a)]);
-                    false
-                }
-                _ => {
-                    is_healed |= *action == UserAction::Heal;
-                    false
-                }
-            };
-
-            if is_active {
-                self.add_event(event);
-            }
-        }
     }
 
     /// Adds the delivery of the message that triggered the event.
@@ -333,7 +291,7 @@ impl<'a> Why<'a> {
             self.add(self.event.moment, say("The members are changing from {0} to {1}.", &[&old, &new]));
         }
 
-        self.faults(NodeSet::ALL.less(count.servers));
+        self.faults(NodeSet::of([node]), count.members.counted().less(count.servers));
     }
 
     fn violation(&mut self, number: usize) {

@@ -1,8 +1,8 @@
 //! Sums up a moment in a title and a few short sentences.
 //!
 //! The title is the most important fact, in the order of [`HeadlineKind`]. Whatever the title, the body also
-//! reports the latest change of leader, discarded entry and retry since the last action. Background is
-//! only included if there's room for it.
+//! reports the latest change of leader, discarded entry and retry since the last action, unless they are old
+//! news by now. Background is only included if there's room for it.
 //!
 //! `Draft::cluster` chooses the subject, and each submodule has the sentences for one subject. A method that
 //! is named after a subject sets the title, and one that starts with `add_` only extends the body.
@@ -24,6 +24,7 @@ use super::views::{HeadlineKind, HeadlineView};
 use crate::frame::ImpactView;
 use crate::play::journal::{Entry, Happening, KeyEvent, Retry, ServerState, Style};
 use protocol::{NodeId, NodeSet, RoleKind};
+use sim::Outcome;
 
 /// The number of characters that fit in the two lines below the title.
 const MAX_BODY: usize = 138;
@@ -217,9 +218,18 @@ impl<'a> Draft<'a> {
         self.add_absent(None);
     }
 
+    /// Whether the draft already reports a later event. A sentence about this one would seem to come after that.
+    fn is_old_news(&self, event: &KeyEvent) -> bool {
+        let mut later = self.news.iter().take_while(|other| other.moment.position > event.moment.position);
+        later.any(|other| self.reported.contains(&other.id))
+    }
+
     /// Adds the latest change of leader, discarded entry and retry, unless the draft already reports them.
     fn add_news(&mut self) {
-        if let Some(event) = self.newest(is_leader_change).filter(|_| self.narrator.spec.has_leader) {
+        // A step-down stays, because it explains why a former leader discards entries.
+        if let Some(event) = self.newest(is_leader_change).filter(|_| self.narrator.spec.has_leader)
+            && !(matches!(event.what, Happening::Elected { .. }) && self.is_old_news(event))
+        {
             self.report(event, true);
         }
 
@@ -232,6 +242,9 @@ impl<'a> Draft<'a> {
             return;
         };
         let Happening::Retried { command, to, reason, .. } = &event.what else { return };
+        if self.is_old_news(event) || !matches!(self.outcome_of(command), Some(Outcome::Pending)) {
+            return;
+        }
 
         // Once the retry is committed, any further attempts only delay the client's reply.
         let commit = self.news.iter().find(|event| match &event.what {
@@ -256,19 +269,20 @@ impl<'a> Draft<'a> {
         let state = if rule.is_extra() { "on" } else { "off" };
 
         let rest = std::mem::take(&mut self.body);
-        match dormant.iter().count() - 1 {
-            0 => self.state("Switching {0} “{1}” hasn't made a difference yet.", &[&state, &rule.key]),
-            others => {
-                let others =
-                    if others == 1 { "another rule".to_owned() } else { format!("{others} other rules") };
-                self.state(
-                    "Switching “{0}” and {1} hasn't made a difference yet.",
-                    &[&rule.key, &others.as_str()],
-                );
-            }
-        }
-        if !rule.needs.is_empty() && dormant.iter().count() == 1 {
-            self.state("It only matters with {0}.", &[&rule.needs.replace('`', "").as_str()]);
+        let switched = self.narrator.session.scenario.config.switched().iter().count();
+        let count = dormant.iter().count();
+        let template = match count {
+            _ if switched == 1 => "Switching the rule {0} hasn't made a difference yet.",
+            1 => "One of the switched rules hasn't made a difference yet.",
+            _ if count == switched => "The switched rules haven't made a difference yet.",
+            _ => "Some of the switched rules haven't made a difference yet.",
+        };
+        self.state(template, &[&state]);
+
+        // Some protocols write what a rule needs as a sentence of its own.
+        let needs = rule.needs.trim_end_matches('.').replace('`', "");
+        if let Some((first, rest)) = needs.split_at_checked(1).filter(|_| count == 1) {
+            self.state("It only matters with {0}.", &[&(first.to_ascii_lowercase() + rest)]);
         }
         self.body.extend(rest);
         self.hint = "";

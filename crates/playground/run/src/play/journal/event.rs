@@ -220,13 +220,10 @@ pub(crate) enum Retry {
 impl Happening {
     /// Whether this is a newer version of `earlier`, which it replaces in a feed.
     pub(super) fn repeats(&self, earlier: &Happening) -> bool {
-        use Happening::{CannotWin, Denied, LostLeader, Retried, SplitVote};
+        use Happening::{CannotWin, Denied, Retried, SplitVote};
         match (self, earlier) {
             (CannotWin { node, .. }, CannotWin { node: other, .. }) => node == other,
             (SplitVote { term, .. }, SplitVote { term: other, .. }) => term == other,
-            (LostLeader { nodes, leader }, LostLeader { nodes: others, leader: other }) => {
-                leader == other && others.less(*nodes).is_empty()
-            }
             (Denied { candidate, term, reason, .. }, Denied { candidate: c, term: t, reason: r, .. }) => {
                 (candidate, term, reason) == (c, t, r)
             }

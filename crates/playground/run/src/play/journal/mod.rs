@@ -488,8 +488,14 @@ impl Journal {
     }
 
     fn push(&mut self, what: Happening) {
+        let series = self.recent().find(|event| what.repeats(&event.what)).map(|event| event.series);
+        self.push_in_series(series, what);
+    }
+
+    /// Records a key event that replaces the row of an earlier series, or starts a series of its own.
+    fn push_in_series(&mut self, series: Option<usize>, what: Happening) {
         let id = self.events.len();
-        let series = self.recent().find(|event| what.repeats(&event.what)).map_or(id, |event| event.series);
+        let series = series.unwrap_or(id);
         self.events.push(KeyEvent { id, series, moment: self.now, message: self.message, what });
         self.has_changed = true;
     }

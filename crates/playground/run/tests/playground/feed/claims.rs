@@ -204,7 +204,7 @@ const CLIENTS: &[(&str, Check)] = &[
         c.last_asked(0, 2) && c.is_attempt(0, 3)
     }),
     ("{} retried with {} after {} turned it away.", |c| c.is_asking(0, 1) && c.last_asked(0, 2)),
-    ("{} isn't the leader, so it redirected {} to {}.", |c| c.arrived(0, 1).is_some() && c.is_asking(1, 2)),
+    ("{} redirected {} to {}.", |c| c.arrived(0, 1).is_some() && c.is_asking(1, 2)),
     ("{} isn't {}, so it turns {} away.", |c| c.arrived(2, 0).is_some()),
     ("{} isn't {}, so it redirects {} to {}.", |c| c.arrived(2, 0).is_some() && c.values[0] != c.values[3]),
     ("{} couldn't tell whether {} would take effect.", |c| c.node(0).up),

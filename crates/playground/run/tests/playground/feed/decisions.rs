@@ -4,7 +4,7 @@ use super::{headline, open, played, text_of};
 use playground::{EntryState, KeyEventKind, Run, SentencePart, Time};
 
 /// Returns the newest row of a kind, followed by its causes and the key of its rule.
-fn why(run: &mut dyn Run, kind: KeyEventKind) -> Vec<String> {
+pub(super) fn why(run: &mut dyn Run, kind: KeyEventKind) -> Vec<String> {
     let events = run.feed(0, usize::MAX).events;
     let event = events.iter().find(|event| event.kind == kind).unwrap_or_else(|| panic!("no {kind:?} row"));
     let answer = run.causes(event.id).expect("a key event");
@@ -220,7 +220,7 @@ fn a_switched_rule_or_option_leaves_a_mark() {
         [
             "The rule “more-than-half” is switched off for this run.",
             "The option “pre-vote” is on for this run.",
-            "n5 is the leader of term 1. Switching off “more-than-half” hasn't made a difference yet. It only \
+            "n5 is the leader of term 1. Switching the rule off hasn't made a difference yet. It only \
              matters with an even number of servers. n5 won with 3 of 5 votes.",
             "With “more-than-half” switched off: n2 has 2 of 4 votes. That's only half, but \
              n2 treats it as a majority."

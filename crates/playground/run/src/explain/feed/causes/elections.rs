@@ -53,7 +53,7 @@ impl<'a> Why<'a> {
             (None, Some((moment, row))) => {
                 let leader = NodeId(row.from + 1);
                 self.add(moment, say("{0} last heard from a leader, {1}.", &[&node, &leader]));
-                self.faults(NodeSet::of([leader]));
+                self.leader_faults(NodeSet::of([node]), leader);
             }
             (None, None) => {
                 let start = RunPosition { position: 1, ..RunPosition::default() };
@@ -124,9 +124,9 @@ impl<'a> Why<'a> {
             );
         }
 
-        self.faults(NodeSet::ALL);
-        self.note =
-            "Election timeouts are random, so one candidate will probably start the next election alone.";
+        for (candidate, count) in votes {
+            self.faults(NodeSet::of([*candidate]), count.members.counted().less(count.servers));
+        }
     }
 
     pub(super) fn elected(&mut self, node: NodeId, votes: Count) {
@@ -145,12 +145,23 @@ impl<'a> Why<'a> {
         );
 
         self.campaign_of(node);
-        if narrator.spec.has_leader {
-            let previous = self.history().find_map(|event| match event.what {
-                Happening::Elected { node, .. } => Some(node),
-                _ => None,
-            });
-            self.faults(NodeSet::of(previous));
+        let previous = self.history().find_map(|event| match event.what {
+            Happening::Elected { node, .. } => Some(node),
+            _ => None,
+        });
+        if let Some(previous) = previous.filter(|_| narrator.spec.has_leader) {
+            self.leader_faults(votes.servers.with(node), previous);
+        }
+    }
+
+    /// Explains why a follower left its leader: it either refused the leader's message, or lost contact.
+    pub(super) fn lost_leader(&mut self, nodes: NodeSet, leader: Option<NodeId>) {
+        let firings = self.narrator.session.trace.firings_of(self.event.moment.position - 1);
+        if firings.iter().any(|(_, firing)| Some(firing.rule) == self.rule) {
+            self.fired_rule(Verdict::Held);
+            self.faults(nodes, NodeSet::of(leader));
+        } else {
+            self.rule = self.fired_rule(Verdict::Refused);
         }
     }
 
@@ -176,7 +187,11 @@ impl<'a> Why<'a> {
     pub(super) fn step_down(&mut self, node: NodeId, reason: StepDown) {
         let StepDown::NewerTerm(newer, _) = reason else {
             self.rule = self.fired_rule(Verdict::Held).or(self.rule);
-            return self.faults(NodeSet::ALL.without(node));
+            if reason == StepDown::NoQuorum {
+                let servers = NodeSet::of(self.narrator.journal.servers.iter().map(|server| server.id));
+                self.faults(NodeSet::of([node]), servers.without(node));
+            }
+            return;
         };
         if self.narrator.message(self.event).is_some_and(|row| row.term == newer) {
             self.arrival();

@@ -14,9 +14,6 @@ impl Draft<'_> {
         }
 
         let news = self.news;
-        if let Some(event) = self.newest(|what| matches!(what, Happening::SteppedDown { led: true, .. })) {
-            self.report(event, true);
-        }
         let is_recovery = |event: &&&KeyEvent| match &event.what {
             Happening::Recovered { entry, .. } => entry.term == leader.term(),
             _ => false,

@@ -1,0 +1,90 @@
+//! Finds the crashes, pauses and cuts that could have caused an event.
+
+use super::Why;
+use crate::play::journal::{Happening, KeyEvent, UserAction, server_of};
+use protocol::{NodeId, NodeSet};
+
+impl Why<'_> {
+    /// Adds the faults that still keep `servers` from reaching `peers`: the peers' crashes and pauses, and the cuts
+    /// between a server and a peer that is up.
+    pub(super) fn faults(&mut self, servers: NodeSet, mut peers: NodeSet) {
+        let running = NodeSet::of(peers.iter().filter(|peer| !self.is_down(*peer)));
+        let links = || servers.iter().flat_map(|server| running.iter().map(move |peer| [server, peer]));
+        let mut is_healed = false;
+        let mut restored: Vec<[NodeId; 2]> = Vec::new();
+
+        for event in self.history() {
+            let Happening::Acted(action) = &event.what else { continue };
+            let is_cause = match action {
+                UserAction::Crash(node) | UserAction::Wipe(node) | UserAction::Pause(node) => {
+                    peers.has(*node)
+                }
+                UserAction::PauseFor(node, length) => {
+                    peers.has(*node) && event.moment.at + *length > self.event.moment.at
+                }
+                UserAction::Restart(node) | UserAction::Resume(node) => {
+                    peers = peers.without(*node);
+                    false
+                }
+                // A partition replaces all earlier cuts.
+                UserAction::Partition(_) => {
+                    !std::mem::replace(&mut is_healed, true)
+                        && links().any(|link| !restored.contains(&link) && self.separates(event, link))
+                }
+                UserAction::Cut { from, to } => {
+                    let (Some(from), Some(to)) = (server_of(*from), server_of(*to)) else { continue };
+                    let is_relevant = links().any(|link| link == [from, to] || link == [to, from]);
+                    is_relevant && !is_healed && !restored.contains(&[from, to])
+                }
+                UserAction::Restore(a, b) => {
+                    let (Some(a), Some(b)) = (server_of(*a), server_of(*b)) else { continue };
+                    restored.extend([[a, b], [b, a]]);
+                    false
+                }
+                _ => {
+                    is_healed |= *action == UserAction::Heal;
+                    false
+                }
+            };
+
+            if is_cause {
+                self.add_event(event);
+            }
+        }
+    }
+
+    /// Adds the faults that took a leader away from `servers`. Its crash counts even if it has restarted, because it
+    /// doesn't come back as the leader.
+    pub(super) fn leader_faults(&mut self, servers: NodeSet, leader: NodeId) {
+        let since_election =
+            self.history().take_while(|event| !matches!(event.what, Happening::Elected { .. }));
+        let endings = since_election.filter(|event| match event.what {
+            Happening::Acted(UserAction::Crash(node)) | Happening::SteppedDown { node, .. } => node == leader,
+            _ => false,
+        });
+        if let Some(crash) = endings.last().filter(|first| matches!(first.what, Happening::Acted(_))) {
+            self.add_event(crash);
+        }
+
+        self.faults(servers, NodeSet::of([leader]));
+    }
+
+    fn is_down(&self, server: NodeId) -> bool {
+        let latest = self.history().find_map(|event| match event.what {
+            Happening::Acted(UserAction::Crash(node)) if node == server => Some(true),
+            Happening::Acted(UserAction::Restart(node)) if node == server => Some(false),
+            _ => None,
+        });
+        latest.unwrap_or(false)
+    }
+
+    /// Whether a partition put two servers on different sides.
+    fn separates(&self, partition: &KeyEvent, servers: [NodeId; 2]) -> bool {
+        let actions = &self.narrator.session.past_actions;
+        let found = actions.binary_search_by_key(&partition.moment.position, |past| past.position + 1);
+        let [one, other] = servers.map(|server| server.to_string());
+        found.is_ok_and(|index| {
+            actions[index].groups.iter().any(|side| side.contains(&one) != side.contains(&other))
+        })
+    }
+}
