@@ -117,9 +117,8 @@ function renderRule(protocol, { condition }, { key, kind, source, words, whenOff
 
   return html`
     ${citation}
-    <p><b>${words}</b></p>
-    <p>If switched ${kind === "extra" ? "on" : "off"}: ${whenOff}</p>
-    ${renderCondition(condition)}`;
+    ${condition ? renderCondition(condition) : html`<p><b>${words}</b></p>`}
+    <p>If switched ${kind === "extra" ? "on" : "off"}: ${whenOff}</p>`;
 }
 
 /** @param {SheetLineView} line */

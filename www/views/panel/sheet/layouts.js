@@ -38,6 +38,9 @@ export const sheetLayouts = css`
   .notes {
     column-span: all;
   }
+  :is(details, .line, summary) {
+    scroll-margin: 40px;
+  }
   /* This keeps whatever is scrolled into view clear of the index and the footer. */
   :host([inSandbox]) :is(.box, .line, summary) {
     scroll-margin: var(--clearance, 64px 0 6.2em);
@@ -94,16 +97,16 @@ export const sheetLayouts = css`
     :host {
       container-type: normal;
       overflow: visible;
-      font-size: 7.5pt;
+      font-size: 8.5pt;
     }
     .columns {
-      --row: 1.4em;
+      --row: 1.25em;
       --air: 3px;
       --sheet-gap: 6px;
       columns: var(--count);
     }
-    .columns[data-count="2"] {
-      font-size: 9pt;
+    .columns[data-count="3"]:has(dl) {
+      font-size: 7pt;
     }
     .columns div .box {
       margin: 0 0 6px;
@@ -123,7 +126,7 @@ export const sheetLayouts = css`
       color: var(--ink);
     }
     .words {
-      font-weight: 600;
+      font-weight: 700;
     }
     .indented {
       --indent: 6px;
@@ -131,7 +134,13 @@ export const sheetLayouts = css`
     .condition {
       display: block;
       padding: 0 2px 2px calc(12px + var(--indent, 0px));
-      line-height: 1.2;
+    }
+    :is(.condition, dl > div, dd) {
+      color: var(--ink);
+      line-height: 1.15;
+    }
+    .notes {
+      padding-top: 6px;
     }
     details::details-content {
       content-visibility: visible;

@@ -29,7 +29,7 @@ export function renderReference(folded) {
  * @param {SheetLineView[]} lines
  */
 export function renderKey(lines) {
-  const start = html`<p>${renderSign("start")} Start here</p>`;
+  const start = html`<p>${renderSign("start")} Good first rule</p>`;
   return html`
     <div class="key">
       ${lines.some(({ isGoodStart }) => isGoodStart) ? start : nothing}

@@ -54,7 +54,7 @@ const ALL_SERVERS: SheetBox = SheetBox {
         Line::of(rules::COUNT_ACCEPTORS_ONCE, "Count each acceptor once").exactly(
             "Count distinct senders: of Promise for each ballot, and of Accepted for each ballot and slot",
         ),
-        Line::of(rules::LEADER_RESTARTS_TIMER, "Restart your timer when you hear a leader").exactly(
+        Line::of(rules::LEADER_RESTARTS_TIMER, "Hearing a leader restarts your timer").exactly(
             "Restart the election timer on a Heartbeat or Accept from the newest leader, if its ballot ≥ \
              `promised`",
         ),
@@ -81,7 +81,7 @@ const BECOMING_LEADER: SheetBox = SheetBox {
         Line::of(rules::PROMISE_FOR_THIS_BALLOT, "counting only this ballot")
             .indented()
             .exactly("Count a Promise for ballot `b` only if `b` = `ballot`"),
-        Line::of(rules::ADOPT_REPORTED_VALUE, "Propose each slot's reported value again").exactly(
+        Line::of(rules::ADOPT_REPORTED_VALUE, "Propose each slot's reported value").exactly(
             "For each undecided `slot` with a reported value `v`, send Accept(`ballot`, `slot`, `v`)",
         ),
         Line::of(rules::HIGHEST_BALLOT_WINS, "the one with the highest ballot")
@@ -155,7 +155,7 @@ const REPLICAS: SheetBox = SheetBox {
             "Execute a command only if its sequence number is above its client's last. Repeat the result \
              for a retry",
         ),
-        Line::of(rules::ANSWER_AFTER_EXECUTION, "Answer a command only after executing it")
+        Line::of(rules::ANSWER_AFTER_EXECUTION, "Answer a command once it's executed")
             .exactly("Reply with the result once the command's slot and all earlier ones have been executed"),
     ],
 };
