@@ -8,7 +8,7 @@ import { sentWhen } from "./late.js";
 import { mermaid } from "./mermaid.js";
 import { messagesOf } from "./record.js";
 import { arrowOf, isShown, latest } from "./steps.js";
-import { escaped, linesOf } from "./transcript.js";
+import { escaped, linesOf, titleSentence } from "./transcript.js";
 
 /** @import { Info, TimelineWindow, Violation } from "../../../engine/types" */
 /** @import { Step } from "./steps.js" */
@@ -66,7 +66,7 @@ export function comparisonTranscript(sides, form, { title, said, captions, at, a
   const names = sides.map(({ name }) => name).join(", ");
   return [
     `**${escaped(withNames(said, sides[0].info))}**`,
-    `${title ? `${escaped(title)}. ` : ""}${names}, ${sides[0].info.servers} servers each, up to ${formatTime(at)}.`,
+    `${titleSentence(title)}${names}, ${sides[0].info.servers} servers each, up to ${formatTime(at)}.`,
     ...parts,
     `[Open these runs](<${address}>)`,
     `\`\`\`sh\nconsensus compare '${whole}'\n\`\`\`\n`,

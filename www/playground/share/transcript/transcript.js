@@ -66,7 +66,7 @@ function markdown(recorded, { address, finding }, whole) {
     ? `${broken.name} is violated: ${broken.text}`
     : (frame.caption?.text ??
       `Every invariant ${frame.checks.unjudged ? "that could be checked " : ""}holds.`);
-  const title = info.title ? `${escaped(withNames(info.title, info))}. ` : "";
+  const title = titleSentence(withNames(info.title, info));
 
   /**
    * @param {string} head
@@ -199,4 +199,12 @@ function shiviz({ events, messages }) {
     return [`${text || line}\n${place} ${JSON.stringify(clock)}\n`];
   });
   return `\n\n${lines.join("")}`;
+}
+
+/**
+ * Returns a run's title as the first sentence of a paragraph. A question already has its punctuation.
+ * @param {string} title
+ */
+export function titleSentence(title) {
+  return title ? `${escaped(title)}${/[.?!]$/.test(title) ? "" : "."} ` : "";
 }

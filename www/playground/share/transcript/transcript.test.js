@@ -33,10 +33,10 @@ test("the Markdown has the finding, the steps, the disabled rules and a link tha
 });
 
 test("user-supplied text is never interpreted as Markdown", async () => {
-  const scenario = 'consensus 1\ntitle "<img> *a* `b`"\nprotocol raft\nuntil leader within 2s\n';
+  const scenario = 'consensus 1\ntitle "<img> *a* `b`?"\nprotocol raft\nuntil leader within 2s\n';
   const { text } = await written(scenario, "markdown", { finding: "[x](y) <b>" });
   expect(text).toMatch(/^\*\*\\\[x\\\]\(y\) \\<b\\>\*\*/);
-  expect(text).toContain("\\<img\\> \\*a\\* \\`b\\`. Raft, 3 servers.");
+  expect(text).toContain("\\<img\\> \\*a\\* \\`b\\`? Raft, 3 servers.");
 });
 
 test("a diagram is valid Mermaid and short enough to read", async () => {
