@@ -15,7 +15,7 @@ import { lessonTeaching } from "./rule-lessons.js";
  * @property {{ key: string, name: string } | null} lesson
  */
 
-const PROGRESS = { name: "Progress", words: "Without this rule, the cluster can stall." };
+const PROGRESS = { name: "Progress", words: "Without this rule, the cluster can stall or slow down." };
 
 /**
  * @param {RuleView} rule
