@@ -85,7 +85,7 @@ test("an empty search suggests topics, and a rule's result shows what breaks wit
   await page.getByRole("searchbox").fill("one-vote-per-term");
   await page.getByRole("link", { name: /one-vote-per-term/ }).click();
   await expect(line(page, "one-vote-per-term")).not.toBeChecked();
-  await expect(bar(page)).toContainText("without the rule");
+  await expect(bar(page)).toContainText("Without the rule");
 });
 
 test("progress from a newer version gets an error and stays as it is", async ({ page }) => {
