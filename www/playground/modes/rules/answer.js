@@ -3,7 +3,7 @@
 import { chapters } from "virtual:course";
 import { renderCitation } from "../../../content/citations.js";
 import { ruleAnswer } from "../../../content/rule-answer.js";
-import { recordedStory } from "../../../content/rule-stories.js";
+import { questionOf } from "../../../content/rule-stories.js";
 import { css, html, media, nothing } from "../../../ui/element.js";
 import { sentencesOf } from "../../../ui/format.js";
 import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
@@ -38,7 +38,7 @@ export function renderAnswers(mode, answers) {
   const isAdded = page.player.info?.struck?.isAdded ?? false;
   const canSearch = keys.some((key) => sheet?.lighting.rules.get(key)?.kind === "safety");
   const searches = canSearch && SEARCHES.map((link) => renderLink(page, link));
-  const next = /^title "(.*)"$/m.exec(recordedStory(protocol, nextRule(mode) ?? ""))?.[1];
+  const next = questionOf(protocol, nextRule(mode) ?? "");
 
   return html`
     <section class="rule-answer" aria-label="Answer" tabindex="0">
@@ -60,7 +60,7 @@ function renderAnswer({ words, whenOff, protects, condition, source, lesson }, i
         <h3 class="harm">${isAdded ? "With it" : "Without it"}</h3>${renderSentences(whenOff)}
       </div>
       <dl>
-        ${renderFact(isAdded ? "Breaks" : "Protects", protects && html`<b>${protects.name}.</b> ${protects.words}`)}
+        ${renderFact("Protects", protects && html`<b>${protects.name}.</b> ${protects.words}`)}
         ${renderFact("Condition", condition && withVariables(condition))}
         ${renderFact("Source", source && renderCitation(source))}
         ${renderFact("Lesson", lesson && html`<a href="#${lesson.key}">${lesson.name}</a>`)}

@@ -58,7 +58,8 @@ export class StoryPage {
   }
 
   async toAnswer() {
-    const { player, story } = this.page;
+    const { player, story, modes } = this.page;
+    modes.loaded.get("counterexample")?.leave();
     if (player.moving) await toStep(player, (story.step ?? story.steps[0]).line);
     this.answers = await fetchAnswers(this.mode);
     this.coverWith("answer");
@@ -132,7 +133,7 @@ export class StoryPage {
     const { mode, page } = this;
     const { info } = page.player;
     return html`
-      <h2 dir="auto">${named(info?.title, info)}</h2>
+      <h2 dir="auto" ?hidden=${!info?.title}>${named(info?.title, info)}</h2>
       <ul>${info?.struck?.lines.map((line) => this.renderRule(line, isFlipped))}</ul>
       <div class="ways">${renderLink(page, wayBack(mode), "previous")}${renderLink(page, NEXT_RULE, "next")}</div>`;
   }

@@ -266,8 +266,8 @@ const buttons = css`
   .rule-story {
     --buttons: calc(var(--margin) + 15 * var(--s2));
   }
-  /* A run that has left the story has more links, and a question has its answers. */
-  .rule-story:has(playground-track, [asks]) {
+  /* A run that has left the story has more links. */
+  .rule-story:has(playground-track) {
     --buttons: min(560px, 60%);
   }
   .rule-story > ::part(acts) {
@@ -287,6 +287,7 @@ const buttons = css`
     padding: 0 10px;
     font-size: var(--s2);
   }
+  .rule-story > [asks] ~ .steps,
   .rule-story > ::part(break) {
     display: none;
   }
@@ -384,7 +385,7 @@ const portrait = css`
   [data-view="run"] > ::part(said) {
     --s2: 15px;
     --s3: 17px;
-    min-height: 9.8em;
+    min-height: 10em;
   }
   /* A large cluster needs the room of the caption that isn't selected, so only its label is left. */
   @container (height < 740px) {
