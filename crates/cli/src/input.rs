@@ -168,6 +168,7 @@ pub(crate) fn is_file(word: &str) -> Result<bool, String> {
     }
     let ending = Path::new(word).extension().and_then(|ending| ending.to_str());
     let is_path = !is_url(word)
+        && !matches!(Address::parse(word), Ok(Address::Rule(_)))
         && (word.contains(['/', '\\']) || matches!(ending, Some("scenario" | "txt" | "json" | "log")));
     if is_path { Err(no_such_file(word)) } else { Ok(false) }
 }
