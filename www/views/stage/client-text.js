@@ -76,8 +76,8 @@ export function statesOf(op, frame, { protocol, struck }) {
 
   if (replyKind !== "done") {
     const [answer, short] = answersOf(op);
-    const longest = isWrong ? [`wrong: ${answer}`] : [];
-    return [...longest, `${answer} ${sign}`, `${short} ${sign}`, sign || short];
+    if (isWrong) return [`wrong: ${answer}`, `wrong: ${short}`, "wrong", sign];
+    return [`${answer} ${sign}`, `${short} ${sign}`, sign || short];
   }
 
   // If the rules have been changed, a reply doesn't prove that anything was committed. A restored ending uses the
