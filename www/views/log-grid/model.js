@@ -241,7 +241,7 @@ function logGrid(rows, pins, input) {
   ];
 
   return {
-    corner: info.protocol.slots ? info.protocol.index : "index", // the feed's word for it
+    corner: info.protocol.index,
     columns,
     sideWidth,
     values: values.map(({ title, width }) => ({ title, width })),
