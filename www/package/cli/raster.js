@@ -5,7 +5,6 @@ import { setImmediate } from "node:timers/promises";
 import { printError } from "./output.js";
 
 /** @typedef {typeof import("@resvg/resvg-js").Resvg} ResvgClass */
-/** @typedef {{ loadSystemFonts: boolean, fontFiles: string[], defaultFontFamily: string }} Fonts */
 
 /** A bundled font makes PNGs identical on every machine, including machines with no fonts installed. */
 const FONT = "Inter";
@@ -25,11 +24,8 @@ const ROW = 32;
 export const fileOf = (face) => `${FONT}_${face}.ttf`;
 
 export class Rasteriser {
-  /**
-   * Which font has each character that was tried.
-   * @type {Map<string, "bundled" | "system" | "none">}
-   */
-  sources = new Map();
+  /** The characters that have been tried. */
+  known = new Set();
 
   /**
    * @param {ResvgClass} Resvg
@@ -37,9 +33,7 @@ export class Rasteriser {
    */
   constructor(Resvg, fontFiles) {
     this.Resvg = Resvg;
-    /** @type {Fonts} */
-    this.bundled = { loadSystemFonts: false, fontFiles, defaultFontFamily: FONT };
-    this.system = { ...this.bundled, loadSystemFonts: true };
+    this.font = { loadSystemFonts: false, fontFiles, defaultFontFamily: FONT };
   }
 
   /**
@@ -59,45 +53,35 @@ export class Rasteriser {
 
   /** @param {string} svg */
   render(svg, scale = 2) {
-    const characters = [...new Set(svg.match(UNUSUAL))];
-    this.findFonts(characters.filter((character) => !this.sources.has(character)));
+    const { font, known } = this;
+    const untried = [...new Set(svg.match(UNUSUAL))].filter((character) => !known.has(character));
+    const [missing] = font.loadSystemFonts ? [] : this.missingFrom(untried);
+    for (const character of untried) known.add(character);
 
-    const needsSystem = characters.some((character) => this.sources.get(character) === "system");
-    const font = needsSystem ? this.system : this.bundled;
-    return new this.Resvg(svg, { fitTo: { mode: "zoom", value: scale }, font }).render();
-  }
-
-  /**
-   * Notes which font has each character, and warns about those that none has.
-   * @param {string[]} characters
-   */
-  findFonts(characters) {
-    const notBundled = this.missingFrom(this.bundled, characters);
-    const missing = this.missingFrom(this.system, notBundled);
-
-    for (const character of characters) this.sources.set(character, "bundled");
-    for (const character of notBundled) this.sources.set(character, "system");
-    for (const character of missing) this.sources.set(character, "none");
-    if (missing.length > 0)
+    // Even if an installed font has the character, resvg fails to use it in some lines, such as those with a ligature.
+    if (missing) {
+      font.loadSystemFonts = true;
       printError(
-        `warning: no installed font can draw ${missing.join(" ")}. Install one, or write an SVG instead.`,
+        `warning: the bundled font lacks characters such as ${missing}, which may come out as boxes. ` +
+          "If they do, write an SVG, or save the picture from the page's Share dialog.",
       );
+    }
+    return new this.Resvg(svg, { fitTo: { mode: "zoom", value: scale }, font }).render();
   }
 
   /**
    * Returns the characters that come out blank, or as the box that stands in for a missing one. resvg has no other
    * way to tell.
-   * @param {Fonts} font
    * @param {string[]} characters
    */
-  missingFrom(font, characters) {
+  missingFrom(characters) {
     if (characters.length === 0) return [];
 
     const tried = ["", NONCHARACTER, ...characters];
     const rows = tried.map((character, n) => `<text y="${n * ROW + ROW / 2}">${character}</text>`);
     const size = `width="${ROW}" height="${ROW * tried.length}"`;
     const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${size} font-family="${FONT}">${rows.join("")}</svg>`;
-    const { pixels } = new this.Resvg(svg, { font }).render();
+    const { pixels } = new this.Resvg(svg, { font: this.font }).render();
 
     const bytes = pixels.length / tried.length;
     const [blank, box, ...drawn] = tried.map((_, n) => pixels.subarray(n * bytes, (n + 1) * bytes));

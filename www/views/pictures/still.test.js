@@ -164,12 +164,12 @@ test("a Hebrew caption runs from the right edge", () => {
   });
 });
 
-test("a character that no font has gets a warning, and one that the bundled font has doesn't", async () => {
+test("a character that the bundled font lacks gets a warning, and one that it has doesn't", async () => {
   const warn = vi.spyOn(console, "error").mockImplementation(() => {});
   await pngOf(
     '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><text>Żółć \u{10fffd}</text></svg>',
   );
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/can draw \u{10fffd}\. /u)]]);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/such as \u{10fffd},.* SVG/u)]]);
   warn.mockRestore();
 });
 
