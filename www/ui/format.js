@@ -124,13 +124,14 @@ export function sentencesOf(text) {
 }
 
 /**
- * True if most of a text's letters run from right to left. Its first letter isn't enough to go by, because a
- * caption often starts with a server's name.
+ * True if most of a text's ordinary words run from right to left. Words with a capital or a digit don't count, nor do
+ * commands, because `n1`, `AppendEntries` and `x=1` are the same in every language.
  * @param {string} text
  */
 export function isRightToLeft(text) {
-  const count = (/** @type {RegExp} */ letters) => text.match(letters)?.length ?? 0;
-  return 2 * count(/[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}]/gu) > count(/\p{L}/gu);
+  const words = text.split(/[^\p{L}\p{M}\d=]+/u).filter((word) => /^[^\p{Lu}\d=]+$/u.test(word));
+  const scripts = /[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}]/u;
+  return 2 * words.filter((word) => scripts.test(word)).length > words.length;
 }
 
 /**

@@ -58,6 +58,7 @@ test("a client's result is described as a sentence", () => {
   ]);
 });
 
-test("a caption's direction follows most of its letters, not a server's name at its start", () => {
+test("a caption's direction follows its ordinary words, not the names in it", () => {
   expect(["n5 הוא המנהיג", "n5 leads, or מנהיג"].map(directionOf)).toEqual(["rtl", "auto"]);
+  expect(["يرسل node1 AppendEntries key=value", "خادم1 crashed."].map(directionOf)).toEqual(["rtl", "auto"]);
 });
