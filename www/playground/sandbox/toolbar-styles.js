@@ -74,11 +74,12 @@ export const toolbarStyles = css`
   }
 
   .servers > * {
-    width: 32px;
-    padding: 0;
+    flex: none;
+    min-width: 32px;
+    padding: 0 4px;
   }
   .many .servers > * {
-    width: 28px;
+    min-width: 28px;
   }
   .servers .down {
     color: var(--dim);
@@ -176,6 +177,10 @@ export const toolbarStyles = css`
   }
   :host([compact]) .chooser {
     inset: auto 0 0 auto;
+  }
+  .chooser .servers {
+    max-width: 100%;
+    overflow-x: auto;
   }
   .prompt {
     padding: 0 6px;

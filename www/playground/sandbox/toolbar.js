@@ -9,8 +9,9 @@ import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { commandOf } from "../../engine/typed-command.js";
 import { BaseElement, define, html, nothing, onSend } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
-import { named } from "../../ui/names.js";
+import { named, nameOf } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
+import { textWidth } from "../../views/draw/labels.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
 import { clientFor, leaderMinority, partitionCall, reachableServer } from "./partitions.js";
@@ -19,8 +20,9 @@ import { toolbarStyles } from "./toolbar-styles.js";
 /** @import { Frame } from "../../engine/types" */
 /** @import { RunElement } from "../../views/run/run-element.js" */
 
-/** With more servers than this, their buttons are narrower. */
-const MAX_WIDE_BUTTONS = 6;
+/** The width of a server's narrow button, and of all the buttons beyond which they are narrow. In pixels. */
+const NARROW_BUTTON = 28;
+const MAX_WIDE_BUTTONS = 192;
 /** Matches a write of a number, such as `set x=1` or `x=1`, and captures the number separately. */
 const NUMERIC_WRITE = /^((?:set .*|\S+)=)(\d{1,9})$/;
 
@@ -112,7 +114,7 @@ export class Toolbar extends BaseElement {
     if (!frame) return nothing;
 
     const toolbar = html`
-      <div class="bar ${sizeClass(frame)}" role="group" aria-label="Act on the cluster" ?inert=${side !== null}>
+      <div class="bar ${sizeClass(frame, this.owner?.player.info)}" role="group" aria-label="Act on the cluster" ?inert=${side !== null}>
         ${this.compact ? this.renderCompact(frame) : this.renderFull(frame)}
       </div>
       ${side ? this.renderChooser(frame, side) : nothing}`;
@@ -211,7 +213,7 @@ export class Toolbar extends BaseElement {
     const isValid = side.length > 0 && side.length < nodes.length;
 
     return html`
-      <div class="chooser ${sizeClass({ nodes })}" role="group" aria-label="Choose the sides of the partition">
+      <div class="chooser ${sizeClass({ nodes }, this.owner?.player.info)}" role="group" aria-label="Choose the sides of the partition">
         <span class="prompt">Pick the servers on one side:</span>
         <span class="group servers" translate="no">${buttons}</span>
         <span class="group">
@@ -264,12 +266,15 @@ export class Toolbar extends BaseElement {
 }
 
 /**
- * Returns the classes that make room for a large cluster.
+ * Returns the classes that make room for a large cluster or long names.
  * @param {Pick<Frame, "nodes">} frame
+ * @param {import("../../ui/names.js").Naming} naming
  */
-function sizeClass({ nodes }) {
-  if (nodes.length > MAX_SERVERS) return "many most";
-  return nodes.length > MAX_WIDE_BUTTONS ? "many" : "";
+function sizeClass({ nodes }, naming) {
+  const widths = nodes.map(({ name }) => Math.max(NARROW_BUTTON, textWidth(nameOf(name, naming), 15) + 9));
+  const width = widths.reduce((sum, one) => sum + one, 0);
+  if (width > MAX_SERVERS * NARROW_BUTTON) return "many most";
+  return width > MAX_WIDE_BUTTONS ? "many" : "";
 }
 
 define("playground-toolbar", Toolbar);
