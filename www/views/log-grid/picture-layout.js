@@ -105,9 +105,8 @@ export function pictureLayout(needs, box, sizes = FIGURE) {
  */
 function widthsBesideRing({ logsWidth, stateWidth }, { width }, { ring, beside }) {
   const available = width - ring.width - MARGINS;
-  const content = logsWidth + stateWidth <= available ? logsWidth + stateWidth : logsWidth;
   const share = Math.min(available, Math.round(width * beside.share) - MARGINS);
-  return { wanted: Math.max(beside.width, content, share), available };
+  return { wanted: Math.max(beside.width, logsWidth + stateWidth, share), available };
 }
 
 /**

@@ -45,7 +45,8 @@ export function reserveFor(steps, grid, wantsState = true) {
   const withOneTerm = withoutTerms.with(favourite, withTerms[favourite]);
   const labels = grid.showsGroups ? needs.labels : 0;
   const inset = grid.showsGroups ? BAND_INSET : 0;
-  const state = wantsState ? valueWidth(["state", ...states], grid) + inset : 0;
+  const hasState = steps.some(({ frame }) => frame.nodes.some(({ state }) => state));
+  const state = wantsState && hasState ? valueWidth(["state", ...states], grid) + inset : 0;
   const wholeState =
     valueWidth(["state", ...states], { width: Number.POSITIVE_INFINITY, size }) + inset + NOTE_GAP;
 

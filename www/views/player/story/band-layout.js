@@ -50,6 +50,8 @@ export const bandStyles = css`
   }
 
   .said {
+    margin-top: -3px; /* in a tall font, a chip rises above its line */
+    padding-top: 3px;
     overflow-y: auto;
     scrollbar-width: thin;
     color: var(--dim);
