@@ -203,6 +203,7 @@ export async function writePackage() {
   put(at("www", "workshop", "program", "globals.d.ts"), "types/program.d.ts");
   const examples = readdirSync(at("www", "workshop", "examples")).filter((name) => /^[\w-]+\.js$/.test(name));
   for (const name of examples) put(at("www", "workshop", "examples", name), `examples/${name}`);
+  put(at("www", "smallest.html"), "examples/smallest.html");
   for (const file of ["engine/types.d.ts", "engine/answers.d.ts"]) put(path.join(www, file), `types/${file}`);
   mkdirSync(path.join(folder, "types", "embed"));
   writeFileSync(path.join(folder, "types", "embed", "types.d.ts"), elementTypes());

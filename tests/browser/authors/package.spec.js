@@ -286,7 +286,7 @@ document.querySelector("output").textContent = Run.fromText("consensus 1\\nproto
 test("smallest.html runs against the package once its import is changed", async ({ page, site }) => {
   const guide = readFileSync(path.join(root, "docs", "library.md"), "utf8");
   const [, line] = /Change its import to `(.+?)`/.exec(guide);
-  const html = readFileSync(path.join(root, "www", "smallest.html"), "utf8");
+  const html = readFileSync(path.join(project, /cp (\S+) index\.html/.exec(guide)[1]), "utf8");
   write({
     "smallest/index.html": html.replace(/import \{ loadEngine \}.+/, line),
     "smallest/icon.svg": readFileSync(path.join(root, "www", "public", "icon.svg"), "utf8"),
