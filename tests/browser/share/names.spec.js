@@ -117,7 +117,9 @@ test("the sandbox uses the paper's names throughout Figure 8", async ({ page }) 
   }
 });
 
-test("pasted embed code opens its story for editing", async ({ page }) => {
+test("pasted embed code opens its story and options for editing, and a reload keeps the edits", async ({
+  page,
+}) => {
   const story = `${RUN.replace("open at 3s", "names S1 S2 S3")}caption "n2 is gone."\nstop\n`;
   await open(page);
   await page.evaluate(
@@ -126,10 +128,24 @@ test("pasted embed code opens its story for editing", async ({ page }) => {
       clipboardData.setData("text/plain", snippet);
       document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
     },
-    `<consensus-playground link="#text=${encodeURIComponent(story)}"></consensus-playground>`,
+    `<consensus-playground show="messages" link="#text=${encodeURIComponent(story)}"></consensus-playground>`,
   );
   await settled(page);
 
   const dialog = await share(page);
   await expect(dialog.getByRole("list", { name: "Steps" })).toContainText("S2 is gone.");
+  await dialog.getByLabel("Title").fill("Gone");
+  await dialog.getByLabel("Server names").fill("A");
+  await dialog.getByRole("button", { name: "This moment", exact: true }).click();
+  await dialog.getByLabel(/^Caption/).fill("Who leads?");
+  await settled(page);
+  await page.reload();
+  await settled(page);
+
+  await share(page);
+  await expect(dialog.getByRole("list", { name: "Steps" })).toContainText("B is gone.");
+  await expect(dialog.getByLabel("Title")).toHaveValue("Gone");
+  await expect(dialog.getByLabel("Messages", { exact: true })).toBeChecked();
+  await dialog.getByRole("button", { name: "This moment", exact: true }).click();
+  await expect(dialog.getByLabel(/^Caption/)).toHaveValue("Who leads?");
 });

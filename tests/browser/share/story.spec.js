@@ -92,7 +92,7 @@ test("a run becomes a captioned figure on a static site that hosts the player it
   await site.close();
 });
 
-test("edits survive closing the dialog, and a shared story can be edited again", async ({
+test("edits survive a reload and a fresh proposal, and a shared story can be edited again", async ({
   page,
   context,
 }) => {
@@ -103,7 +103,12 @@ test("edits survive closing the dialog, and a shared story can be edited again",
   await dialog.getByRole("button", { name: "more event" }).last().click();
   await dialog.getByRole("button", { name: /^n5 stepped down/ }).click();
   await expect(dialog.getByLabel("Caption of step 6")).toHaveValue(/^n5 stepped down\./);
-  await dialog.getByRole("button", { name: "Close" }).click();
+  await dialog.getByRole("button", { name: "Propose afresh" }).click();
+  await expect(steps(dialog).first()).not.toContainText("The network splits.");
+  await dialog.getByRole("button", { name: "Restore previous steps" }).click();
+  await settled(page);
+  await page.reload();
+  await settled(page);
 
   await share(page, "Copy link");
   await expect(dialog.getByRole("status").first()).toContainText("only work on this computer");

@@ -139,10 +139,11 @@ export class Address {
    * @param {"replaceState" | "pushState"} how
    * @param {string} link
    * @param {URL} [url]
+   * @param {unknown} [state] what a replaced entry stores. A new entry stores nothing
    */
-  change(how, link, url = addressWithout(ROUTE)) {
+  change(how, link, url = addressWithout(ROUTE), state = history.state) {
     try {
-      history[how](null, "", url.href + (link && `#${link}`));
+      history[how](how === "replaceState" ? state : null, "", url.href + (link && `#${link}`));
     } catch {
       // An embedding page may block the History API. The link can still be copied.
     }

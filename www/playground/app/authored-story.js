@@ -1,5 +1,5 @@
-// Keeps track of the captions that an author has written for the current run, so that they are never dropped
-// without a warning.
+// Keeps what an author has entered in the Share dialog, and warns before a replay drops their captions. The edits are
+// stored in the run's entry in the browser's history, so they come back with it after a reload or Back.
 
 import { isBuiltIn } from "../../content/scenarios.js";
 import { html } from "../../ui/element.js";
@@ -9,17 +9,33 @@ import { isExperiment } from "../sandbox/experiment-story.js";
 /** @import { Info } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Page } from "../modes/types" */
-/** @import { Draft } from "../share/story/draft.js" */
+/** @import { Edits } from "../share/sharing.js" */
 
 /** The calls that replay the whole run. A replay keeps the actions, but not the captions. */
 const REPLAYS = ["switchRule", "setOption"];
 
 /**
- * The story that Share drafted last, with the run and the scenario that it came from. Edits therefore survive
- * closing the dialog.
- * @type {{ last: { draft: Draft, info: Info, text: string } | null }}
+ * The edits that were saved last, and their run. An embedding page may block the History API.
+ * @type {{ info: Info | null, edits: Edits }}
  */
-export const drafts = { last: null };
+export const latest = { info: null, edits: {} };
+
+/**
+ * Returns the current run's edits.
+ * @param {Pick<Page, "player">} page
+ * @returns {Edits}
+ */
+export const editsOf = ({ player }) =>
+  latest.info === player.info ? latest.edits : (history.state?.edits ?? {});
+
+/**
+ * @param {Pick<Page, "player" | "address">} page
+ * @param {Edits} edits
+ */
+export function saveEdits({ player: { info }, address }, edits) {
+  Object.assign(latest, { info, edits });
+  address.change("replaceState", "", new URL(location.href), { edits });
+}
 
 /** @param {Pick<Info, "story">} info */
 const captionsOf = ({ story }) => story.filter(({ kind }) => kind === "caption").map(({ text }) => text);
@@ -44,9 +60,11 @@ export async function hasAuthoredCaptions({ player: { info }, engine }) {
  * @param {Pick<Page, "player" | "engine">} page
  */
 async function hasEditedDraft({ player, engine }) {
-  const { last } = drafts;
-  if (!last?.draft.isEdited || last.info !== player.info) return false;
-  return last.draft.hasSettingsOf(await engine.do("text"));
+  const { draft } = editsOf({ player });
+  if (!draft) return false;
+
+  const { settingsOf } = await track(import("../share/story/script.js"));
+  return settingsOf(draft.run) === settingsOf(await engine.do("text"));
 }
 
 /**

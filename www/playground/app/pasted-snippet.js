@@ -1,23 +1,50 @@
-// Finds the run in a figure's embed code, so that its author can paste the code into the playground to edit it again.
+// Finds a figure's embed code in pasted text, so that its author can edit the figure again.
 
-/** Matches a figure's iframe or element. */
-const FIGURE = /<iframe\s[^>]*embed\.html[^>]*>|<consensus-playground[\s>].*/s;
-const LINK = /\s(?:src|href)=["'][^"'#]*#([^"]+?)["'][\s>]|\slink=["'](?:[^"'#]*#)?([^"]+?)["'][\s>]/;
-const INLINE = /<script\s+type=["']?text\/plain["']?>(.*?)<\/script>/s;
+/** Matches a figure's iframe or element. An element that isn't closed has no content, because prose may mention it. */
+const FIGURE = /<iframe\s[^<]*embed\.html[^<]*|<(consensus-playground)[\s>](?:(?:(?!<\1).)*?<\/\1|[^<]*)/gis;
+const TAG = /^(?:"[^"]*"|'[^']*'|[^>"'])*/;
+/** Word processors and chat apps may have made the quotes typographic. */
+const ATTRIBUTE = /\s([\w-]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|[“”]([^“”]*)[“”]|(\S+)))?/g;
+const ANCHOR = /<a\s.*/is;
+const INLINE = /<script\s+type=["']?text\/plain["']?>(.*?)<\/script>/is;
+/** Matches the start of a scenario, whose comments and captions may quote embed code. */
+const SCENARIO = /^(?:\s*#.*\r?\n)*\s*consensus\s+\d/;
 
 /**
- * Returns the run of the first figure in some HTML, or null if there is none.
+ * Returns the run and the attributes of the first figure in some text, or null if there is none.
  * @param {string} pasted
- * @returns {{ link: string } | { text: string } | null}
+ * @returns {{ run: { link: string } | { text: string }, attributes: Record<string, string> } | null}
  */
-export function runInSnippet(pasted) {
-  const [figure = ""] = pasted.trimStart().startsWith("<") ? (FIGURE.exec(pasted) ?? []) : [];
-  const [first] = figure.split("</consensus-playground>");
+export function figureIn(pasted) {
+  if (SCENARIO.test(pasted)) return null;
 
-  const [, inAddress, inAttribute] = LINK.exec(first) ?? [];
-  const link = inAddress ?? inAttribute;
-  if (link) return { link: link.replaceAll("&amp;", "&") };
+  for (const [figure] of pasted.matchAll(FIGURE)) {
+    const { src, link, ...own } = attributesIn(figure);
+    const address = src ?? attributesIn(ANCHOR.exec(figure)?.[0] ?? "").href ?? "";
+    const [, query, inAddress] = /^[^?#]*([^#]*)#(.*)/s.exec(address) ?? [];
+    const fragment = link?.replace(/^[^#]*#/, "") ?? inAddress;
 
-  const [, text] = INLINE.exec(first) ?? [];
-  return text ? { text } : null;
+    // An iframe has its options in its URL. Its own `sandbox` attribute is the browser's.
+    const { width, height } = own;
+    const attributes = src ? { width, height, ...Object.fromEntries(new URLSearchParams(query)) } : own;
+    if (fragment) return { run: { link: fragment }, attributes };
+
+    const [, text] = INLINE.exec(figure) ?? [];
+    if (text) return { run: { text }, attributes };
+  }
+  return null;
+}
+
+/**
+ * Returns the attributes of the tag that some HTML starts with.
+ * @param {string} markup
+ * @returns {Record<string, string>}
+ */
+function attributesIn(markup) {
+  const [tag = ""] = TAG.exec(markup) ?? [];
+  const entries = Array.from(tag.matchAll(ATTRIBUTE), ([, name, ...value]) => [
+    name.toLowerCase(),
+    value.join("").replaceAll("&amp;", "&"),
+  ]);
+  return Object.fromEntries(entries);
 }

@@ -1,25 +1,65 @@
 import { expect, test } from "vitest";
+import { attributesOf, optionsFrom } from "../share/figure-options.js";
 import { elementSnippet, frameSnippet, ownSiteSnippet } from "../share/snippets.js";
-import { runInSnippet } from "./pasted-snippet.js";
+import { figureIn } from "./pasted-snippet.js";
 
+const DEFAULT_OPTIONS = optionsFrom({});
 const link = "a-crash.7Ab-_9";
-const embedding = { root: "https://a.example/", link, title: "#1", width: 640, height: 420, theme: "dark" };
+const embedding = (options) => ({
+  root: "https://a.example/",
+  link,
+  title: "#1: n1's autoplay -> n2",
+  ...attributesOf(options),
+});
+const CHOICES = [
+  {},
+  { servers: false, logs: false, messages: true, theme: "dark", autoplay: true },
+  { logs: false, theme: "light", size: 1 },
+  { size: 2 },
+].map((choice) => ({ ...DEFAULT_OPTIONS, ...choice }));
+const SURROUNDINGS = [
+  (code) => code,
+  (code) => `\`\`\`html\r\n${code}\r\n\`\`\``,
+  (code) => `Here's the \`<consensus-playground>\` element:\n\n${code}\n\n<a href="#next">Next</a>`,
+  (code) => code.replace(/"(.*?)"/g, "“$1”"),
+  (code) => code.replaceAll('=""', "").replaceAll('" ', '"\n  '),
+];
 
-test.each([frameSnippet, elementSnippet, ownSiteSnippet])("%o leads back to its run", (snippet) => {
-  expect(runInSnippet(snippet({ ...embedding, picture: "messages" }))).toEqual({ link });
+test.each([frameSnippet, elementSnippet, ownSiteSnippet])(
+  "%o leads back to its run and options",
+  (snippet) => {
+    for (const options of CHOICES)
+      for (const surround of SURROUNDINGS) {
+        const { run, attributes } = figureIn(
+          surround(snippet(embedding({ ...options, diagramHeight: 400 }))),
+        );
+        expect([run, optionsFrom(attributes)]).toEqual([{ link }, options]);
+      }
+  },
+);
+
+test("a size that the dialog doesn't offer is kept, and values that it can't use are ignored", () => {
+  const read = (code) => attributesOf(optionsFrom(figureIn(code).attributes));
+  expect(read(`<iframe src='embed.html#${link}' width=800 height=500>`)).toMatchObject({
+    width: 800,
+    height: 500,
+  });
+  expect(read(`<consensus-playground link="${link}" width="100%" theme="pink" show="stage">`)).toEqual(
+    attributesOf(DEFAULT_OPTIONS),
+  );
 });
 
 test("a scenario inside the element is found too", () => {
   const figure =
     '<consensus-playground><script type="text/plain">consensus 1</script></consensus-playground>';
-  expect(runInSnippet(`${figure}<a href="#next">`)).toEqual({ text: "consensus 1" });
+  expect(figureIn(`${figure}<a href="#next">`).run).toEqual({ text: "consensus 1" });
 });
 
 test("anything else is pasted as usual", () => {
   const others = [
     "set x=1",
     '<iframe src="https://a.example/#1"></iframe>',
-    `See ${frameSnippet(embedding)}`,
+    `# ${frameSnippet(embedding(DEFAULT_OPTIONS))}\nconsensus 1`,
   ];
-  expect(others.map(runInSnippet)).toEqual([null, null, null]);
+  expect(others.map(figureIn)).toEqual([null, null, null]);
 });

@@ -14,11 +14,12 @@ import { momentPicture } from "../../views/pictures/moment.js";
 import { detailsOf } from "../../views/player/headline.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
+import { withoutNames } from "../share/server-names.js";
 import { Draft } from "../share/story/draft.js";
-import { isPlainStory, renamed } from "../share/story/script.js";
+import { isPlainStory, renamed, withoutMarks } from "../share/story/script.js";
 import { titleOf } from "../share/story/title.js";
 import { FORMS, transcript } from "../share/transcript/transcript.js";
-import { drafts, hasAuthoredCaptions } from "./authored-story.js";
+import { editsOf, hasAuthoredCaptions, latest, saveEdits } from "./authored-story.js";
 import { linkTo, phoneLink, SAME } from "./phone-link.js";
 
 /** @import { Frame, Headline, Info } from "../../engine/types" */
@@ -31,12 +32,6 @@ import { linkTo, phoneLink, SAME } from "./phone-link.js";
 
 /** The number of latest key events from which a run gets its title. */
 const TITLE_EVENTS = 200;
-
-/**
- * The names that each run's servers have been given in the dialog.
- * @type {WeakMap<Info, Shareable["naming"]>}
- */
-const namings = new WeakMap();
 
 /** @param {Page} page */
 export async function share(page) {
@@ -67,19 +62,27 @@ async function shareableOf(page) {
 
   const title = await defaultTitle(page, info, frame);
   const { labels = [] } = info;
-  const naming = namings.get(info) ?? { typed: labels.join(", "), names: labels };
-  namings.set(info, naming);
+  const edits = editsOf(page);
+  const naming = edits.naming ?? { typed: labels.join(", "), names: labels };
+  // A moment's title and caption may not be true of another moment.
+  const { position } = frame;
+  const words = edits.words?.position === position ? edits.words : { title, sentence: "", position };
 
-  const moment = await reworded(page, title, "", naming.names);
+  /** @type {Shareable["reword"]} */
+  const reword = (title, sentence, names) =>
+    reworded(page, withoutMarks(title), withoutNames(withoutMarks(sentence), names), names);
+  const moment = await reword(words.title, words.sentence, naming.names);
   const story = await storyOf(page, info, frame);
   const hasActed = window?.actions.some(({ position }) => position <= frame.position) === true;
   // A puzzle is handed in as the moment at which it's solved.
   const prefersSteps = story !== null && "draft" in story && !frame.attempt && (hasActed || isOnStory(page));
 
   return {
-    title: title === START_TITLE ? "" : title,
+    words: words.title === START_TITLE ? { ...words, title: "" } : words,
+    edits,
+    save: () => page.player.info === info && Object.keys(edits).length > 0 && saveEdits(page, edits),
     moment,
-    reword: info.comparison ? null : (title, sentence, names) => reworded(page, title, sentence, names),
+    reword: info.comparison ? null : reword,
     servers: info.servers,
     naming,
     story,
@@ -122,26 +125,48 @@ async function storyOf(page, info, { at, position }) {
   if (page.player.isFixed || info.rival) return null;
   const text = await page.engine.do("text");
 
-  /** @type {(make: (engine: import("../share/story/script.js").Scratch) => Promise<Draft>) => StorySource} */
-  const drafted = (make) => ({
-    async draft(engine) {
-      drafts.last = { draft: await make(engine), info, text };
-      return drafts.last.draft;
-    },
-  });
-  const { last } = drafts;
-
+  const edited = revived(editsOf(page).draft);
   if (isOnStory(page)) {
     if (isBuiltIn(info.title)) return { text, preset: STORY };
     if (!isPlainStory(info.story, text)) return { text, preset: SANDBOX };
-    return drafted(async (engine) => (last?.text === text ? last.draft : Draft.reopen(engine, text)));
+    return reopened(text, edited);
   }
 
-  // Edits that were made to this run since it was opened are newer than the captions in its scenario.
-  const isEdited = last?.info === info && last.draft.isEdited;
-  if (!isEdited && (await hasAuthoredCaptions(page)))
-    return drafted((engine) => Draft.resume(engine, text, { at, position }));
-  return drafted((engine) => Draft.propose(engine, text, { at, position }, last?.draft));
+  const now = { at, position };
+  const hasCaptions = await hasAuthoredCaptions(page);
+  // A run that was reopened from the Scenario tab may still begin like the one that was edited.
+  const earlier = edited ?? revived(latest.edits.draft);
+  return {
+    hasCaptions,
+    // Edits that were made to this run since it was opened are newer than the captions in its scenario.
+    draft: (engine) =>
+      hasCaptions && !edited ? Draft.resume(engine, text, now) : Draft.propose(engine, text, now, earlier),
+    afresh: (engine) => Draft.propose(engine, text, now),
+  };
+}
+
+/** @param {Shareable["edits"]["draft"]} stored */
+const revived = (stored) => (stored ? Object.assign(new Draft(""), stored, { isEdited: true }) : null);
+
+/**
+ * Returns a story that was shared earlier, with any edits that its author has made since.
+ * @param {string} text
+ * @param {Draft | null} edited
+ * @returns {StorySource}
+ */
+function reopened(text, edited) {
+  return {
+    hasCaptions: true,
+    async draft(engine) {
+      const draft = await Draft.reopen(engine, text);
+      if (!edited || draft.forkFrom(edited) < Infinity) return draft;
+      return Object.assign(draft, { title: edited.title, steps: edited.steps, isEdited: true });
+    },
+    async afresh(engine) {
+      const { steps } = await Draft.reopen(engine, text);
+      return Draft.propose(engine, text, steps[steps.length - 1]);
+    },
+  };
 }
 
 /**

@@ -2,7 +2,8 @@
 // user writes.
 
 import { track } from "../../ui/pending.js";
-import { runInSnippet } from "./pasted-snippet.js";
+import { saveEdits } from "./authored-story.js";
+import { figureIn } from "./pasted-snippet.js";
 
 /** @import { Source } from "../../engine/engine.js" */
 /** @import { Page } from "../modes/types" */
@@ -48,15 +49,26 @@ export class TextOfRun {
 
   /** @param {ClipboardEvent} event */
   onPaste = (event) => {
-    const run = runInSnippet(event.clipboardData?.getData("text/plain") ?? "");
+    const figure = figureIn(event.clipboardData?.getData("text/plain") ?? "");
     const isInDialog = event.composedPath().some((target) => target instanceof HTMLDialogElement);
-    if (!run || isInDialog) return;
+    if (!figure || isInDialog) return;
 
     event.preventDefault();
     event.stopPropagation();
-    const { page } = this;
-    page.reportErrors("link" in run ? page.openLink(run.link) : page.openText(run.text, false));
+    this.page.reportErrors(track(this.openFigure(figure)));
   };
+
+  /**
+   * Opens a pasted figure in a history entry of its own, so that Back returns to the previous run and its edits.
+   * @param {NonNullable<ReturnType<typeof figureIn>>} figure
+   */
+  async openFigure({ run, attributes }) {
+    const { page } = this;
+    const { info } = page.player;
+    if ("link" in run) page.address.step(await page.lesson.linkHere(), run.link);
+    await ("link" in run ? page.openLink(run.link) : page.openText(run.text, false));
+    if (page.player.info !== info) saveEdits(page, { pasted: attributes });
+  }
 
   /** @param {DragEvent} event */
   onDrop = (event) => {

@@ -25,7 +25,7 @@ export const formStyles = css`
     flex-wrap: wrap;
     align-items: center;
     gap: 6px 10px;
-    margin: 12px 0;
+    margin: 12px 0 4px;
     font-size: var(--s1);
   }
   .options label {
@@ -151,6 +151,7 @@ export const layoutStyles = css`
   }
   .words {
     padding: 3px 12px 12px 3px;
+    scroll-padding-bottom: 56px; /* the height of .afresh */
   }
   .heading {
     display: grid;
@@ -171,6 +172,16 @@ export const layoutStyles = css`
   }
   .words playground-step-list {
     margin-top: 8px;
+  }
+  .afresh {
+    position: sticky;
+    bottom: -12px;
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    margin-bottom: -12px;
+    padding: 8px 0;
+    background: var(--raised);
   }
   .note {
     margin-top: 14px;
@@ -297,7 +308,10 @@ export const layoutStyles = css`
       max-height: 480px;
     }
     .words {
-      padding-right: 3px;
+      padding: 12px 3px;
+    }
+    .afresh {
+      position: static;
     }
     .bottom {
       flex-wrap: wrap;

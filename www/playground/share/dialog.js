@@ -74,6 +74,7 @@ export class ShareDialog extends Dialog {
       <div class="middle" @pointerdown=${closeSheet} @input=${closeSheet}>
         <div class="preview">
           ${this.renderPreview()} ${renderOptions(sharing.options, (change) => sharing.setOptions(change))}
+          <p class="dim">A plain link has your captions and names, but not these choices.</p>
         </div>
         <div class="words">${sharing.scope === "steps" ? this.renderSteps() : this.renderMoment()}</div>
       </div>
@@ -137,16 +138,29 @@ export class ShareDialog extends Dialog {
         .names=${sharing.names} @select=${on((index) => sharing.select(Number(index)))}
         @reword=${on((caption) => sharing.reword(String(caption)))}
         @remove=${on((index) => sharing.remove(Number(index)))}
-        @add=${on(this.addStep)}></playground-step-list>`;
+        @add=${on(this.addStep)}></playground-step-list>
+      ${this.renderAfresh()}`;
+  }
+
+  renderAfresh() {
+    const { story } = this.sharing;
+    if (!story?.replaced && !story?.isAuthored) return nothing;
+
+    const swap = () => this.sharing.swapDraft().catch((error) => this.showStatus(errorMessage(error)));
+    return html`
+      <p class="afresh">
+        <button @click=${swap}>${story.replaced ? "Restore previous steps" : "Propose afresh"}</button>
+        <span class="dim">${story.replaced ? "Closing discards them." : "Replaces the title and steps."}</span>
+      </p>`;
   }
 
   renderMoment() {
     const { sharing } = this;
-    const { moment, shareable, sentence } = sharing;
+    const { moment, shareable, words } = sharing;
     const fields = html`
       ${this.renderTitle()}
       <label class="name" for="sentence">Caption <span>Shown at this moment</span></label>
-      <input id="sentence" type="text" dir="auto" maxlength=${MAX_LENGTH.sentence} .value=${sentence}
+      <input id="sentence" type="text" dir="auto" maxlength=${MAX_LENGTH.sentence} .value=${words.sentence}
         placeholder="There are two leaders. Which one can still commit?"
         @input=${(/** @type {Event} */ event) => sharing.reword(typed(event))}>`;
 

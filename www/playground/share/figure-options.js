@@ -11,20 +11,11 @@ import { chosen } from "../../ui/lists.js";
  * @property {number} [diagramHeight] the height of that whole diagram, in pixels
  * @property {boolean} autoplay
  * @property {"auto" | "light" | "dark"} theme
- * @property {number} size an index of `SIZES`
+ * @property {number} size an index of `SIZES`, or one more for `ownSize`
+ * @property {(typeof SIZES)[number]} [ownSize] a pasted figure's size, if it isn't one of those
  */
 
 /** @typedef {"servers" | "logs" | "messages" | "autoplay"} Checkbox */
-
-/** @type {FigureOptions} */
-export const DEFAULT_OPTIONS = {
-  servers: true,
-  logs: true,
-  messages: false,
-  autoplay: false,
-  theme: "auto",
-  size: 0,
-};
 
 const PICTURES = /** @type {const} */ (["servers", "logs", "messages"]);
 const SIZES = [
@@ -45,11 +36,11 @@ const THEMES = [
 
 /**
  * Returns the sizes to choose from. A figure grows to fit its message diagram.
- * @param {FigureOptions} options
+ * @param {Partial<FigureOptions>} options
  */
-function sizesFor({ messages, diagramHeight = 0 }) {
+function sizesFor({ messages, diagramHeight = 0, ownSize }) {
   const wanted = messages ? Math.min(MAX_HEIGHT, Math.ceil((diagramHeight + CAPTION_HEIGHT) / 20) * 20) : 0;
-  return SIZES.map((size) => ({ ...size, height: Math.max(size.height, wanted) }));
+  return SIZES.map((size) => ({ ...size, height: Math.max(size.height, wanted) })).concat(ownSize ?? []);
 }
 
 /**
@@ -58,9 +49,37 @@ function sizesFor({ messages, diagramHeight = 0 }) {
  * @returns {Omit<import("./snippets.js").Embedding, "root" | "link" | "title">}
  */
 export function attributesOf(options) {
-  const { autoplay, theme, size } = options;
+  const { autoplay, theme } = options;
+  const size = sizesFor(options)[options.size];
   const picture = PICTURES.filter((part) => options[part]).join(" ");
-  return { ...sizesFor(options)[size], autoplay, theme, ...(!SIZES[size].sandbox && { picture }) };
+  return { ...size, autoplay, theme, ...(!size.sandbox && { picture }) };
+}
+
+/**
+ * Returns the options of a figure with these attributes. Missing and invalid ones get their defaults.
+ * @param {Record<string, string>} attributes
+ * @returns {FigureOptions}
+ */
+export function optionsFrom(attributes) {
+  const shown = attributes.show?.split(/[\s,]+/) ?? [];
+  const [servers, logs, messages] = PICTURES.map((part) => shown.includes(part));
+
+  const sandbox = "sandbox" in attributes;
+  const usual = SIZES.find((size) => size.sandbox === sandbox) ?? SIZES[0];
+  const pixels = (/** @type {"width" | "height"} */ name) =>
+    Number(/^(\d+)(px)?$/.exec(attributes[name])?.[1]) || usual[name];
+  const [width, height] = [pixels("width"), pixels("height")];
+  const diagramHeight = height - CAPTION_HEIGHT;
+  const size = sizesFor({ messages, diagramHeight }).findIndex(
+    (size) => size.width === width && size.height === height && size.sandbox === sandbox,
+  );
+
+  return {
+    ...(servers || logs || messages ? { servers, logs, messages } : { servers: true, logs: true, messages }),
+    autoplay: "autoplay" in attributes,
+    theme: THEMES.find(([theme]) => theme === attributes.theme)?.[0] ?? "auto",
+    ...(size < 0 ? { size: SIZES.length, ownSize: { width, height, sandbox } } : { size }),
+  };
 }
 
 /**

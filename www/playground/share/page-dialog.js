@@ -7,7 +7,7 @@ import { define, html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
 import { track } from "../../ui/pending.js";
 import { formStyles } from "./dialog-styles.js";
-import { attributesOf, DEFAULT_OPTIONS, renderOptions } from "./figure-options.js";
+import { attributesOf, optionsFrom, renderOptions } from "./figure-options.js";
 import { renderLinkField } from "./link-field.js";
 import { renderUses } from "./uses.js";
 
@@ -36,7 +36,7 @@ export class PageDialog extends Dialog {
      * @type {FigureSource | null}
      */
     this.figure = null;
-    this.options = DEFAULT_OPTIONS;
+    this.options = optionsFrom({});
     /** @type {unknown} */
     this.status = "";
   }

@@ -2,10 +2,9 @@
 
 import { errorMessage } from "../../ui/failure.js";
 import { delay, track } from "../../ui/pending.js";
-import { attributesOf, DEFAULT_OPTIONS } from "./figure-options.js";
-import { readNames, withoutNames } from "./server-names.js";
+import { attributesOf, optionsFrom } from "./figure-options.js";
+import { readNames } from "./server-names.js";
 import { siteAddress } from "./site-address.js";
-import { withoutMarks } from "./story/script.js";
 import { SharedStory } from "./story/shared-story.js";
 import { FORMS } from "./transcript/transcript.js";
 
@@ -26,15 +25,26 @@ import { FORMS } from "./transcript/transcript.js";
  */
 
 /**
+ * What an author has changed in the dialog, as data that can be stored.
+ * @typedef {object} Edits
+ * @property {Pick<import("./story/draft.js").Draft, "run" | "title" | "steps" | "events" | "actions"> | null} [draft]
+ * @property {Shareable["words"]} [words]
+ * @property {Shareable["naming"]} [naming]
+ * @property {import("./figure-options.js").FigureOptions} [options]
+ * @property {Record<string, string>} [pasted] the attributes of the embed code that the run came from
+ */
+
+/**
  * What the page offers for sharing.
  * @typedef {object} Shareable
- * @property {string} title
+ * @property {{ title: string, sentence: string, position: number }} words the moment's title and caption
+ * @property {Edits} edits the dialog changes them in place
+ * @property {() => void} save stores the edits
  * @property {SharedRun} moment
  * @property {((title: string, sentence: string, names: string[]) => Promise<SharedRun>) | null} reword null if
  *   the run can't have the user's words
  * @property {number} servers
- * @property {{ typed: string, names: string[] }} naming the servers' names, which the dialog changes in place so
- *   that they outlast it
+ * @property {{ typed: string, names: string[] }} naming the servers' names
  * @property {import("./story/shared-story.js").StorySource | null} story
  * @property {boolean} prefersSteps true if the dialog opens on the story
  * @property {(fragment: string) => Pick<SharedRun, "here" | "phone">} locate turns a link into a URL
@@ -46,9 +56,6 @@ import { FORMS } from "./transcript/transcript.js";
 const TYPING_MS = 350;
 
 export class Sharing {
-  options = DEFAULT_OPTIONS;
-  /** The caption of “This moment”. */
-  sentence = "";
   /** Why the names that the author has typed can't be used. */
   namesProblem = "";
   hasNewNames = false;
@@ -76,14 +83,16 @@ export class Sharing {
     this.shareable = shareable;
     this.onchange = onchange;
     this.moment = shareable.moment;
-    this.momentTitle = shareable.title;
+    this.words = shareable.words;
+    this.edits = shareable.edits;
+    this.options = this.edits.options ?? optionsFrom(this.edits.pasted ?? {});
     this.story = shareable.story && new SharedStory(shareable.story);
     if (this.story) this.story.names = this.names;
     /** @type {Scope} */
     this.scope = shareable.prefersSteps ? "steps" : "moment";
     // A scenario may name only some of its servers, which the field wouldn't accept.
     if (this.names.length === 0) this.readNames();
-    if (this.scope === "steps") this.update();
+    if (this.scope === "steps" || this.options.messages) this.update();
   }
 
   get draft() {
@@ -95,7 +104,7 @@ export class Sharing {
   }
 
   get title() {
-    return this.scope === "steps" ? (this.draft?.title ?? "") : this.momentTitle;
+    return this.scope === "steps" ? (this.draft?.title ?? "") : this.words.title;
   }
 
   /** What the dialog's outputs are made from. */
@@ -133,6 +142,8 @@ export class Sharing {
   /** @param {Partial<import("./figure-options.js").FigureOptions>} change */
   setOptions(change) {
     this.options = { ...this.options, ...change };
+    this.edits.options = this.options;
+    this.shareable.save();
     if (this.options.messages) this.update();
     else this.changed();
   }
@@ -140,13 +151,15 @@ export class Sharing {
   /** @param {string} title */
   rename(title) {
     if (this.scope === "steps") this.draft?.rename(title);
-    else this.momentTitle = title;
+    else this.words.title = title;
+    this.noteEdit();
     this.updateSoon();
   }
 
   /** @param {string} typed */
   nameServers(typed) {
     this.shareable.naming.typed = typed;
+    this.edits.naming = this.shareable.naming;
     this.hasNewNames = true;
     this.updateSoon();
   }
@@ -165,7 +178,8 @@ export class Sharing {
   reword(caption) {
     if (this.hasNewNames) this.readNames();
     if (this.scope === "steps") this.draft?.reword(this.selected, caption);
-    else this.sentence = caption;
+    else this.words.sentence = caption;
+    this.noteEdit();
     this.updateSoon();
   }
 
@@ -180,13 +194,31 @@ export class Sharing {
   remove(index) {
     this.draft?.remove(index);
     this.selected = Math.min(index, (this.draft?.steps.length ?? 0) - 1);
+    this.noteEdit();
     this.update();
   }
 
   /** @param {import("./story/script.js").Cursor} moment */
   async add(moment) {
     this.selected = (await this.story?.add(moment)) ?? -1;
+    this.noteEdit();
     this.update();
+  }
+
+  async swapDraft() {
+    await this.story?.swapDraft();
+    this.selected = -1;
+    this.noteEdit();
+    this.update();
+  }
+
+  /** Only an edit replaces the stored words, so that merely sharing another moment or branch loses nothing. */
+  noteEdit() {
+    if (this.scope === "moment") this.edits.words = this.words;
+    else if (this.draft) {
+      const { run, title, steps, events, actions, isEdited } = this.draft;
+      this.edits.draft = isEdited ? { run, title, steps, events, actions } : null;
+    }
   }
 
   updateSoon() {
@@ -201,6 +233,7 @@ export class Sharing {
     this.typing?.cancel();
     this.typing = null;
     if (this.hasNewNames) this.readNames();
+    this.shareable.save();
 
     this.updating = track(
       this.updating.then(async () => {
@@ -226,9 +259,8 @@ export class Sharing {
   }
 
   async writeMoment() {
-    const [title, sentence] = [this.momentTitle, this.sentence].map(withoutMarks);
-    const { names } = this;
-    this.moment = (await this.shareable.reword?.(title, withoutNames(sentence, names), names)) ?? this.moment;
+    const { words, names } = this;
+    this.moment = (await this.shareable.reword?.(words.title, words.sentence, names)) ?? this.moment;
   }
 
   async writeStory() {
@@ -262,6 +294,7 @@ export class Sharing {
   close() {
     this.typing?.cancel();
     if (this.hasNewNames) this.readNames();
+    if (this.typing) this.shareable.save();
     this.story?.close();
   }
 }

@@ -20,8 +20,14 @@ import { keepingRun, withNamesLine } from "./script.js";
 
 /**
  * Where a story comes from: a draft that the author can edit, or a finished scenario such as a lesson.
- * @typedef {{ draft: (engine: Scratch) => Promise<Draft> } | { text: string, preset: NonNullable<Appearance["preset"]> }}
- *   StorySource
+ * @typedef {Editable | { text: string, preset: NonNullable<Appearance["preset"]> }} StorySource
+ */
+
+/**
+ * @typedef {object} Editable
+ * @property {(engine: Scratch) => Promise<Draft>} draft
+ * @property {(engine: Scratch) => Promise<Draft>} afresh proposes a story as if nothing had been written yet
+ * @property {boolean} hasCaptions true if the scenario has its own, so that any other story is an edit
  */
 
 export class SharedStory {
@@ -35,6 +41,8 @@ export class SharedStory {
    * @type {Draft | null}
    */
   draft = null;
+  /** The author's draft, while a fresh proposal takes its place. */
+  replaced = /** @type {Draft | null} */ (null);
   /**
    * What the story calls its servers.
    * @type {string[]}
@@ -103,6 +111,22 @@ export class SharedStory {
    */
   add(moment) {
     return this.inTurn(async () => (await this.draft?.add(this.scratch, moment)) ?? 0);
+  }
+
+  /** True if the draft is more than a proposal. */
+  get isAuthored() {
+    return Boolean(this.draft?.isEdited || this.draft?.original);
+  }
+
+  /** Replaces the draft with a fresh proposal, or brings back the one that was replaced. */
+  swapDraft() {
+    return this.inTurn(async () => {
+      const { source, draft, replaced, isAuthored } = this;
+      if (!("draft" in source)) return;
+      this.draft =
+        replaced ?? Object.assign(await source.afresh(this.scratch), { isEdited: source.hasCaptions });
+      this.replaced = isAuthored ? draft : null;
+    });
   }
 
   /**
