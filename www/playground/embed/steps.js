@@ -3,7 +3,7 @@
 import { isManual } from "../../engine/manual-mode.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { proceed, toStep } from "../../views/player/controls.js";
-import { keySteps } from "../../views/player/story/key-steps.js";
+import { inSteps, storyOf, withActions } from "../../views/player/story/key-steps.js";
 import { isPersonal, stepAt } from "../../views/player/story/story.js";
 
 /** @import { Feed, Frame, KeyEvent, TimelineWindow } from "../../engine/types" */
@@ -19,7 +19,7 @@ const MAX_EVENTS = 200;
 export class FigureSteps {
   /**
    * The key events that serve as the steps of a run without a story.
-   * @type {KeyEvent[]}
+   * @type {Pick<KeyEvent, "at" | "position">[]}
    */
   events = [];
   /** True if the run that was opened has actions of its own. */
@@ -48,7 +48,7 @@ export class FigureSteps {
     if (this.hasStory || !this.canFindEvents) return;
 
     const { events, actions } = await this.lookAhead();
-    this.events = keySteps(events, actions);
+    this.events = inSteps(storyOf(withActions(events, actions))).map((step) => step[step.length - 1]);
     this.isScripted = actions.length > 0;
   }
 

@@ -1,13 +1,12 @@
 // Drafts the story of a run that fails because rules are off: how it starts, where a rule would have acted, what goes
 // wrong, and how the same schedule ends with the rules restored.
 
-import { plainText } from "../../../views/player/commands.js";
-import { isFault, isWrite } from "../../../views/player/story/key-steps.js";
+import { inSteps, isFault, isWrite, withActions } from "../../../views/player/story/key-steps.js";
 import { looksAt } from "./looks.js";
 import { captionLine, cutAt, storyText, withoutStory } from "./script.js";
-import { merged } from "./wording.js";
+import { captionOf } from "./wording.js";
 
-/** @import { Explanation, Feed, Frame, Info, KeyEvent, StepCard, TimelineWindow, Why } from "../../../engine/types" */
+/** @import { Explanation, Feed, Frame, Info, StepCard, TimelineWindow, Why } from "../../../engine/types" */
 /** @import { Call } from "../../../engine/worker-host.js" */
 /** @import { Step } from "./draft.js" */
 /** @import { Scratch } from "./script.js" */
@@ -43,7 +42,7 @@ export async function brokenRuleStory(engine, text) {
   const steps = inOrder([
     ...(decisive ? [decisive] : []),
     ...failures,
-    ...(await setUpSteps(engine, frames, end)),
+    ...(await setUpSteps(engine, frames, end, decisive?.position)),
   ]);
 
   const broken = storyText(await cutAt(engine, run, steps), title, steps);
@@ -129,13 +128,14 @@ function failureSteps(frames, from) {
 }
 
 /**
- * Returns a step for each election, committed write and fault before the failure. Adjacent faults share a step.
+ * Returns a step for each election, committed write and fault before the failure.
  * @param {Scratch} engine
  * @param {Frame[]} frames
  * @param {number} end
+ * @param {number} [decisive] the position of the decisive step, which has a caption of its own
  * @returns {Promise<Step[]>}
  */
-async function setUpSteps(engine, frames, end) {
+async function setUpSteps(engine, frames, end, decisive) {
   const [, feed, { actions }] = /** @type {[unknown, Feed, TimelineWindow]} */ (
     await engine.all([
       ["seek", [end]],
@@ -143,27 +143,17 @@ async function setUpSteps(engine, frames, end) {
       ["window", [0, end, 1, "steps"]],
     ])
   );
-  const faults = new Set(actions.filter(isFault).map(({ position }) => position));
 
-  /** @type {KeyEvent[][]} */
-  const groups = [];
-  for (const event of feed.events.toReversed()) {
-    const { kind, position } = event;
-    const isAction = kind === "action" && faults.has(position);
-    const matters = isAction || SET_UP.includes(kind) || (kind === "committed" && isWrite(event));
-    if (!matters || position >= end) continue;
+  const events = withActions(feed.events.toReversed(), actions)
+    .filter(({ position }) => position < end && position !== decisive)
+    .filter(
+      (event) =>
+        isFault(event) || SET_UP.includes(event.kind) || (event.kind === "committed" && isWrite(event)),
+    );
 
-    const previous = groups.at(-1)?.at(-1);
-    if (isAction && previous?.kind === "action" && previous.position === position - 1)
-      groups.at(-1)?.push(event);
-    else groups.push([event]);
-  }
-
-  return groups.map((group) => {
-    const event = group.length > 1 ? merged(group, actions) : group[0];
-    const frame = frames[event.position - 1];
-    const { at, position } = frame;
-    return { at, position, caption: plainText(event.sentence), looks: looksAt(event, frame) };
+  return inSteps(events).map((step) => {
+    const { at, position } = step[step.length - 1];
+    return { at, position, caption: captionOf(step), looks: looksAt(step, frames[position - 1]) };
   });
 }
 

@@ -1,37 +1,35 @@
 // The events between a run's key events, such as a vote that is granted or an entry that is stored. Any of them can
-// be a step, and the proposal uses a few to show how a short run works.
+// be a step, and the proposal uses a few to show how its ending came about.
 
+import { actsOf, fits } from "../../../views/player/story/key-steps.js";
 import { record } from "../transcript/record.js";
 
-/** @import { KeyEvent, KeyEventKind } from "../../../engine/types" */
+/** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
 /** @import { Scratch } from "./script.js" */
 
 /**
  * An event that has a sentence in the transcript. `cause` is the kind of message that set it off, if one did, and
  * `isDecisive` is true if a message that it sent set off a key event.
- * @typedef {Omit<KeyEvent, "id" | "kind"> & { kind: "detail", cause: string, isDecisive: boolean }} Detail
+ * @typedef {StoryEvent & { cause: string, isDecisive: boolean }} Detail
  */
 
 /** A longer run only has details for this many of its latest events. */
 const MAX_EVENTS = 4_000;
-/**
- * The outcomes that are worth explaining.
- * @type {KeyEventKind[]}
- */
-const OUTCOMES = ["elected", "committed", "caught-up"];
+/** The position just after the cluster has started, which the run's settings share. */
+const BOOT = 1;
 /** The number of steps that may follow a story's final commit: the client's reply, and the followers learning of it. */
 const AFTER_COMMIT = 2;
 
 /**
  * Returns the details up to the engine's cursor, oldest first.
  * @param {Scratch} engine
- * @param {KeyEvent[]} keyEvents their moments are left out
+ * @param {StoryEvent[]} keyEvents their moments are left out
  * @returns {Promise<Detail[]>}
  */
 export async function detailsOf(engine, keyEvents) {
   const { events, messages } = await record((calls) => engine.all(calls), MAX_EVENTS);
   const kinds = new Map(messages.map(({ id, kind }) => [id, kind]));
-  const taken = new Set(keyEvents.map(({ position }) => position));
+  const taken = new Set(keyEvents.map(({ position }) => position).filter((position) => position > BOOT));
   const decisive = new Set(
     messages.filter(({ endedIn }) => taken.has(endedIn ?? 0)).map(({ sentIn }) => sentIn),
   );
@@ -43,21 +41,19 @@ export async function detailsOf(engine, keyEvents) {
       position,
       at,
       servers: place ? [place] : [],
-      sentence: [{ kind: "plain", text }],
+      caption: text,
+      action: "",
       cause: (message && kinds.get(message.id)) ?? "",
       isDecisive: decisive.has(position),
     }));
 }
 
 /**
- * Returns the details that explain a story's outcomes: one for each kind of message that led up to them, and for
- * those that followed a final commit.
- * @param {KeyEvent[]} steps oldest first
- * @param {KeyEvent[]} keyEvents all of the run's key events, oldest first
+ * Adds one message of each kind that led to a story's ending, if they all fit. Half an explanation would mislead.
+ * @param {StoryEvent[]} told oldest first
  * @param {Detail[]} details
- * @param {number} room how many steps the story can still take
  */
-export function explanationOf(steps, keyEvents, details, room) {
+export function withDetails(told, details) {
   /** @type {(from: number, to: number) => Detail[]} */
   const oneOfEachCause = (from, to) => {
     const between = details.filter(({ position, cause }) => cause && position > from && position < to);
@@ -67,22 +63,17 @@ export function explanationOf(steps, keyEvents, details, room) {
     });
   };
 
-  // The first step only sets the scene. The last outcome is what the story is about, so it's explained first.
-  const outcomes = steps.slice(1).filter(({ kind }) => OUTCOMES.includes(kind));
-  const groups = outcomes.toReversed().map(({ position }) => {
-    const previous = keyEvents.findLast((event) => event.position < position && event.kind !== "denied");
-    return oneOfEachCause(previous?.position ?? 0, position);
+  // A story about a single action shows how each of its outcomes works.
+  const acts = actsOf(told).length;
+  const last = told.at(-1);
+  const added = told.flatMap(({ kind, position }, n) => {
+    const isExplained =
+      kind === "caught-up" ? told[n] === last : acts <= 1 && ["elected", "committed"].includes(kind);
+    return n > 0 && isExplained ? oneOfEachCause(told[n - 1].position, position) : [];
   });
+  if (acts === 0) added.push(...details.filter(({ position }) => position === BOOT));
+  if (acts === 1 && last?.kind === "committed")
+    added.push(...oneOfEachCause(last.position, Infinity).slice(-AFTER_COMMIT));
 
-  const last = steps.at(-1);
-  if (last?.kind === "committed") {
-    const next = keyEvents.find(({ position, kind }) => position > last.position && kind !== "answered");
-    groups.splice(1, 0, oneOfEachCause(last.position, next?.position ?? Infinity).slice(-AFTER_COMMIT));
-  }
-
-  // Half an explanation would mislead, so each is added whole or not at all.
-  /** @type {Detail[]} */
-  const chosen = [];
-  for (const group of groups) if (chosen.length + group.length <= room) chosen.push(...group);
-  return chosen;
+  return fits([...told, ...added]) ? [...told, ...added] : told;
 }

@@ -1,14 +1,15 @@
 // A story that is being made from a run: its title, its steps and the events that could become steps.
 
-import { keySteps, MAX_STEPS } from "../../../views/player/story/key-steps.js";
+import { inSteps, keywordOf, storyOf, withActions } from "../../../views/player/story/key-steps.js";
 import { lineOfStep } from "../../../views/player/story/story.js";
-import { detailsOf, explanationOf } from "./details.js";
+import { detailsOf, withDetails } from "./details.js";
 import { looksAt } from "./looks.js";
 import { cutAt, goTo, looksOfCaptions, settingsOf, storyText, withoutStory } from "./script.js";
 import { titleOf } from "./title.js";
-import { Captions, merged } from "./wording.js";
+import { captionOf, remarkOn } from "./wording.js";
 
-/** @import { Feed, Frame, Info, KeyEvent, PastActionView, TimelineWindow } from "../../../engine/types" */
+/** @import { Feed, Frame, Info, PastActionView, TimelineWindow } from "../../../engine/types" */
+/** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
 /** @import { Detail } from "./details.js" */
 /** @import { Cursor, Scratch } from "./script.js" */
 
@@ -18,8 +19,6 @@ import { Captions, merged } from "./wording.js";
 const AFTERMATH = 1_500_000;
 /** A story about a longer run only draws on its latest key events. */
 const MAX_EVENTS = 400;
-/** A story with more steps than this is about its outcomes, and isn't filled out with details. */
-const MAX_SHORT_STEPS = 5;
 
 export class Draft {
   title = "";
@@ -27,7 +26,7 @@ export class Draft {
   steps = [];
   /**
    * The run's key events, oldest first.
-   * @type {KeyEvent[]}
+   * @type {StoryEvent[]}
    */
   events = [];
   /**
@@ -69,10 +68,10 @@ export class Draft {
     const fork = earlier?.isEdited ? draft.forkFrom(earlier) : 0;
     const kept = earlier?.steps.filter(({ position }) => position < fork) ?? [];
     if (!earlier || kept.length === 0) {
-      const { title, named } = titleOf(info, draft.events, window);
-      const proposed = draft.filledOut(keySteps(draft.events, draft.actions, named));
-      draft.title = title;
-      await draft.caption(engine, proposed.length > 0 ? proposed : [now]);
+      const told = storyOf(withoutStrayRestarts(draft.events));
+      draft.title = titleOf(info, told, window);
+      await draft.caption(engine, withDetails(told, draft.details));
+      if (draft.steps.length === 0) await draft.addStep(engine, now, []);
       return draft;
     }
 
@@ -112,20 +111,6 @@ export class Draft {
   }
 
   /**
-   * Adds the details that explain a short story, and the opening state of a run that nobody has acted on.
-   * @param {KeyEvent[]} steps
-   */
-  filledOut(steps) {
-    if (steps.length > MAX_SHORT_STEPS) return steps;
-
-    const isUntouched = this.actions.length === 0;
-    const opening = isUntouched ? this.details.filter(({ position }) => position === 1) : [];
-    const room = MAX_STEPS - steps.length - opening.length;
-    const all = [...opening, ...steps, ...explanationOf(steps, this.events, this.details, room)];
-    return all.sort((a, b) => a.position - b.position);
-  }
-
-  /**
    * Returns the events that could become steps between two steps.
    * @param {Cursor | null} from
    * @param {Cursor | undefined} to
@@ -134,24 +119,6 @@ export class Draft {
     return [...this.events, ...this.details]
       .filter(({ position }) => position > (from?.position ?? -1) && position < (to?.position ?? Infinity))
       .sort((a, b) => a.position - b.position);
-  }
-
-  /**
-   * Returns an event, merged with the actions that were performed at the same time since the previous step.
-   * @param {KeyEvent | Detail} event
-   */
-  withSimultaneous(event) {
-    if (event.kind !== "action") return event;
-
-    const previous = Math.max(
-      1,
-      ...this.steps.map(({ position }) => position).filter((n) => n < event.position),
-    );
-    const together = this.events.filter(
-      ({ kind, at, position }) =>
-        kind === "action" && at === event.at && position > previous && position <= event.position,
-    );
-    return together.length > 1 ? merged(together, this.actions) : event;
   }
 
   /**
@@ -179,8 +146,10 @@ export class Draft {
    */
   async proposeAfter(engine, known) {
     const from = Math.max(known, ...this.steps.map(({ position }) => position));
-    const later = this.events.filter(({ position }) => position > from);
-    await this.caption(engine, keySteps(later, this.actions));
+    await this.caption(
+      engine,
+      storyOf(this.events, from + 1).filter(({ position }) => position > from),
+    );
   }
 
   /**
@@ -233,7 +202,7 @@ export class Draft {
         ["window", [0, end, 1, "time"]],
       ])
     );
-    this.events = feed.events.toReversed();
+    this.events = withActions(feed.events.toReversed(), window.actions);
     this.actions = window.actions;
     this.details = await detailsOf(engine, this.events);
     return { info, window };
@@ -242,39 +211,37 @@ export class Draft {
   /**
    * Adds steps, with the engine's sentences as their captions.
    * @param {Scratch} engine
-   * @param {(KeyEvent | Detail | Cursor)[]} moments
+   * @param {StoryEvent[]} events
    */
-  async caption(engine, moments) {
-    await engine.open({ text: this.run });
-    const captions = new Captions(
-      this.steps.map(({ caption }) => caption),
-      this.events,
-    );
+  async caption(engine, events) {
+    for (const step of inSteps(events)) await this.addStep(engine, step[step.length - 1], step);
+  }
 
-    for (const moment of moments) {
-      const { at, position } = moment;
-      await goTo(engine, moment);
-      const [{ headline }, frame] = /** @type {[Feed, Frame]} */ (
-        await engine.all([["feed", [0, 0]], ["frame"]])
-      );
+  /**
+   * @param {Scratch} engine it must have the draft's run open
+   * @param {Cursor} cursor
+   * @param {StoryEvent[]} events empty for a moment between events, which gets the headline
+   */
+  async addStep(engine, { at, position }, events) {
+    await goTo(engine, { at, position });
+    const [feed, frame] = /** @type {[Feed, Frame]} */ (await engine.all([["feed", [0, 0]], ["frame"]]));
 
-      const event = "kind" in moment ? this.withSimultaneous(moment) : null;
-      const caption = captions.write(event, headline, at);
-      this.steps.push({ at, position, caption, looks: event ? looksAt(event, frame) : [] });
-    }
+    const caption = events[0] ? captionOf(events, remarkOn(events[0], feed)) : feed.headline.title;
+    this.steps.push({ at, position, caption, looks: events[0] ? looksAt(events, frame) : [] });
     this.steps.sort((a, b) => a.position - b.position || a.at - b.at);
   }
 
   /**
    * Adds a step for an event or any other moment, unless there is one already.
    * @param {Scratch} engine
-   * @param {KeyEvent | Detail | Cursor} moment
+   * @param {StoryEvent | Cursor} moment
    * @returns {Promise<number>} the step's index
    */
   async add(engine, moment) {
     const indexOf = () =>
       this.steps.findIndex(({ at, position }) => at === moment.at && position === moment.position);
-    if (indexOf() < 0) await this.caption(engine, [moment]);
+    await engine.open({ text: this.run });
+    if (indexOf() < 0) await this.addStep(engine, moment, "kind" in moment ? [moment] : []);
     this.isEdited = true;
     return indexOf();
   }
@@ -313,4 +280,17 @@ export class Draft {
 
     return storyText(this.cut.pieces, this.title, steps);
   }
+}
+
+/**
+ * Leaves out the restarts whose crashes are older than the events that a draft draws on.
+ * @param {StoryEvent[]} events
+ */
+function withoutStrayRestarts(events) {
+  const crashed = new Set();
+  return events.filter((event) => {
+    if (event.kind === "action" && ["crash", "wipe"].includes(keywordOf(event)))
+      crashed.add(event.servers[0]);
+    return events.length < MAX_EVENTS || keywordOf(event) !== "restart" || crashed.has(event.servers[0]);
+  });
 }

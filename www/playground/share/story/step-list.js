@@ -8,7 +8,6 @@ import { counted, directionOf, sentencesOf } from "../../../ui/format.js";
 import { withNames } from "../../../ui/names.js";
 import { base, controls } from "../../../ui/styles.js";
 import { chipStyles, withChips } from "../../../views/player/chips.js";
-import { plainText } from "../../../views/player/commands.js";
 import { withoutNames } from "../server-names.js";
 
 /** @import { Cursor } from "./script.js" */
@@ -244,7 +243,7 @@ export class StepList extends BaseElement {
 
     if (skipped.some(({ position }) => this.unfolded.includes(position)))
       return skipped.map((event) =>
-        this.renderAdd(this.withNames(plainText(event.sentence)), () => this.choose("add", event)),
+        this.renderAdd(this.withNames(event.caption), () => this.choose("add", event)),
       );
 
     const unfold = async () => {

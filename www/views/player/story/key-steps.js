@@ -1,148 +1,181 @@
-// Chooses the few key events that tell what happened in a run.
+// Chooses the key events that tell a run's story.
+//
+// The story is what the author did and what came of it: every command with its result, and every fault and repair.
+// Spare steps go to the cluster's reactions, latest first. A run that is too long for that loses its oldest episodes.
 
 /** @import { KeyEvent, KeyEventKind, PastActionView } from "../../../engine/types" */
 
-export const MIN_STEPS = 4;
-export const MAX_STEPS = 8;
-
 /**
- * The kinds of event in order of importance. The first group is the story itself, and the second explains it.
- * Faults, repairs and committed writes belong to the first group too.
- * @type {KeyEventKind[][]}
+ * A key event or a lesser one. `action` is the scenario line that was performed at its position, or empty.
+ * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & { kind: KeyEventKind | "detail", action: string }} StoryEvent
  */
-const TIERS = [
-  ["violation", "truncated", "cannot-commit", "elected", "recovered"],
-  ["election", "split-vote", "stepped-down", "outbid", "stalled"],
+
+export const MAX_STEPS = 12;
+/** This many actions always fit, with a step each for the action and its result. */
+const ALWAYS_TOLD = MAX_STEPS / 2;
+
+/** The kinds of reaction, in order of importance. */
+const REACTIONS = [
+  ["elected", "recovered", "truncated", "stalled"],
+  ["stepped-down", "cannot-commit", "caught-up"],
+  ["cannot-win", "retried"],
+  ["election", "split-vote"],
+  ["outbid", "denied"],
 ];
-/** The position just after the cluster has booted, at which the feed lists the run's rules and options. */
-const START = 1;
-/** Matches the scenario lines that are the run's input, rather than something that happens to the cluster. */
-const ROUTINE_ACTION = /^(submit|retry|deliver|fire|sync|hold|release|switch)\b/;
+/**
+ * The keywords of the lasting faults, and of the actions that end them.
+ * @type {Record<string, string[]>}
+ */
+const REPAIRS = {
+  crash: ["restart"],
+  wipe: ["restart"],
+  pause: ["resume", "crash"],
+  partition: ["heal", "partition"],
+  cut: ["heal", "partition", "mend"],
+  hold: ["release"],
+};
+/** Matches the scenario lines that drive a run, rather than something that happens to the cluster. */
+const INPUT = /^(submit|retry|auto-retry|deliver|fire|sync|switch)\b|^(hold|release) (timers|messages \*)$/;
+
+/** @param {StoryEvent} event */
+export const keywordOf = ({ action }) => action.split(" ")[0];
+
+/** @param {StoryEvent} event */
+export const isFault = ({ kind, action }) => kind === "action" && action !== "" && !INPUT.test(action);
+
+/** @param {StoryEvent} event */
+export const isWrite = ({ content = "noop" }) => !["noop", "register", "get", "sync"].includes(content);
+
+/** @type {(one: StoryEvent, other: StoryEvent) => boolean} */
+export const isSameOp = ({ op }, other) => !!op && op.client === other.op?.client && op.seq === other.op.seq;
+
+/** @param {StoryEvent} event */
+const isResult = (event) => event.kind === "answered" || (event.kind === "committed" && isWrite(event));
 
 /**
- * Returns the events that deserve a step, oldest first: between four and eight, if the run has that many.
- * A setting or the commit of a no-op never does, and simultaneous faults share the step of the last one.
- * @param {KeyEvent[]} events oldest first
- * @param {Pick<PastActionView, "position" | "text">[]} actions
- * @param {number[]} [named] the positions of the events that must be steps, because the story's title names them
+ * @param {KeyEvent[]} events
+ * @param {PastActionView[]} actions
+ * @returns {StoryEvent[]}
  */
-export function keySteps(events, actions, named = []) {
-  const faults = new Set(actions.filter(isFault).map(({ position }) => position));
-  const times = new Map(events.map(({ position, at }) => [position, at]));
+export function withActions(events, actions) {
+  const lines = new Map(actions.map(({ position, text }) => [position, text]));
+  return events.map((event) => ({ ...event, action: lines.get(event.position) ?? "" }));
+}
 
-  /** @param {KeyEvent} event */
-  const isWorthAStep = (event) => {
-    if (event.kind === "committed") return isWrite(event);
-    if (event.kind !== "action") return true;
+/**
+ * Returns what the author did. A timer that was fired to choose the first leader is part of the start-up.
+ * @param {StoryEvent[]} events
+ */
+export function actsOf(events) {
+  const started = events.find(({ kind }) => kind === "elected")?.position ?? 0;
+  return events.filter((event) =>
+    event.kind === "action"
+      ? isFault(event) || ["submit", "retry"].includes(keywordOf(event))
+      : event.kind === "election" && keywordOf(event) === "fire" && event.position > started,
+  );
+}
 
-    const isSetting = event.position <= START && event.servers.length === 0;
-    const sharesNextStep =
-      faults.has(event.position) &&
-      faults.has(event.position + 1) &&
-      times.get(event.position + 1) === event.at;
-    return !isSetting && !sharesNextStep;
-  };
-  /** @param {KeyEvent} event */
-  const tierOf = (event) => {
-    if (event.kind === "action") return faults.has(event.position) ? 0 : TIERS.length;
-    if (event.kind === "committed") return 0;
-    const tier = TIERS.findIndex((kinds) => kinds.includes(event.kind));
-    return tier < 0 ? TIERS.length : tier;
-  };
-
-  const moments = onePerPosition(fromBeforeFirstAction(events.filter(isWorthAStep)), tierOf);
-  const ends = [moments[0], lastOf(moments, tierOf)].filter((event) => event !== undefined);
-  const between = moments.filter(
-    ({ position }) => position > ends[0].position && position < ends[1].position,
+/**
+ * Returns the events that the story tells, oldest first.
+ * @param {StoryEvent[]} events oldest first
+ * @param {number} [from] the position before which the story has already been told
+ */
+export function storyOf(events, from = 0) {
+  const acts = actsOf(events);
+  const reactions = reactionsOf(events, acts);
+  const violation = events.find(({ kind }) => kind === "violation");
+  // An "action" that nobody performed is the first effect of a switched rule.
+  const effects = events.filter(({ kind, action, servers }) => kind === "action" && !action && servers[0]);
+  const results = events.filter(isResult);
+  const ends = acts.map(
+    (act) => (results.findLast((result) => isSameOp(act, result)) ?? repairOf(act, acts)).position,
   );
 
-  /** @param {number} tier */
-  const inTier = (tier) =>
-    withoutRepeats(
-      between.filter((event) => tierOf(event) === tier),
-      ends[1],
-    );
+  /** @param {number} start the story leaves out the episodes that were over by this position */
+  const tiersFrom = (start) => {
+    const leader = events.findLast(({ kind, position }) => kind === "elected" && position < start);
+    const later = reactions.filter((event) => event.position >= start || event === leader);
+    const essential = [
+      ...acts.filter((_, n) => ends[n] >= start),
+      ...results.filter(({ position }) => position >= start),
+    ];
+    return [
+      essential.concat(effects, violation ?? []),
+      ...REACTIONS.map((kinds) => later.filter(({ kind }) => kinds.includes(kind))),
+    ];
+  };
+  const first = acts.find(({ position }, n) => {
+    if (position < from) return false;
+    const [essential, turningPoints] = tiersFrom(position);
+    return fits(acts.length - n > ALWAYS_TOLD ? [...essential, ...turningPoints] : essential);
+  });
 
-  const violation = between.find(({ kind }) => kind === "violation");
-  const chosen = new Set([
-    ...ends,
-    ...between.filter((event) => event === violation || named.includes(event.position)),
-  ]);
-  const others = inTier(0).filter((event) => !chosen.has(event));
-  for (const event of spread(others, MAX_STEPS - chosen.size)) chosen.add(event);
-  if (chosen.size + inTier(1).length <= MAX_STEPS) for (const event of inTier(1)) chosen.add(event);
-  for (const event of [...inTier(1), ...moments]) if (chosen.size < MIN_STEPS) chosen.add(event);
-
-  return moments.filter((event) => chosen.has(event));
+  const [told, ...optional] = tiersFrom(first?.position ?? (acts.at(-1)?.position ?? 0) + 1);
+  for (const event of optional.flatMap((tier) => tier.toReversed()))
+    if (fits([...told, event])) told.push(event);
+  return inSteps(events.filter((event) => told.includes(event)))
+    .slice(-MAX_STEPS)
+    .flat();
 }
 
 /**
- * True if an action happens to the cluster, such as a crash or a repair, and isn't just its input.
- * @param {Pick<PastActionView, "text">} action
+ * Returns the action that ends a lasting fault. Any other action is its own end.
+ * @param {StoryEvent} act
+ * @param {StoryEvent[]} acts
  */
-export function isFault({ text }) {
-  return !ROUTINE_ACTION.test(text);
+function repairOf(act, acts) {
+  const keywords = REPAIRS[keywordOf(act)];
+  if (!keywords || act.action.includes(" for ")) return act;
+
+  const repairs = acts.filter(
+    (other) => other.position > act.position && keywords.includes(keywordOf(other)),
+  );
+  /** @param {StoryEvent} repair */
+  const applies = (repair) =>
+    keywordOf(repair) === "partition" || repair.servers.every((server) => act.servers.includes(server));
+  return repairs.find(applies) ?? { position: Infinity };
 }
 
 /**
- * True if a commit is of a client's command, and not just of a new leader's no-op.
- * @param {KeyEvent} commit
+ * Returns the last event of each kind that followed each action. Of several campaigns, it's the winner's.
+ * @param {StoryEvent[]} events
+ * @param {StoryEvent[]} acts
  */
-export function isWrite({ sentence }) {
-  return sentence.some(({ kind, text }) => kind === "entry" && text !== "no-op");
-}
-
-/**
- * Drops the cluster's start-up, except for the event that shows the state in which the first action found it.
- * @param {KeyEvent[]} events
- */
-function fromBeforeFirstAction(events) {
-  const firstAction = events.findIndex(({ kind }) => kind === "action");
-  return events.slice(Math.max(0, firstAction - 1));
-}
-
-/**
- * Keeps the most important of the events that happen together.
- * @param {KeyEvent[]} events
- * @param {(event: KeyEvent) => number} tierOf
- */
-function onePerPosition(events, tierOf) {
-  /** @type {Map<number, KeyEvent>} */
-  const best = new Map();
-  for (const event of events) {
-    const rival = best.get(event.position);
-    if (!rival || tierOf(event) < tierOf(rival)) best.set(event.position, event);
+function reactionsOf(events, acts) {
+  /** @type {Map<string, StoryEvent>} */
+  const latest = new Map();
+  for (const event of events.filter((event) => !acts.includes(event) && event.content !== "noop")) {
+    const { kind, position, servers, op } = event;
+    const key = [acts.findLastIndex((act) => act.position <= position), kind, op?.client, op?.seq].join();
+    const winner = events.find((other) => other.kind === "elected" && other.position > position);
+    const isLoser = kind === "election" && winner?.servers[0] !== servers[0];
+    if (!isLoser || !latest.has(key)) latest.set(key, event);
   }
-
-  return [...best.values()];
+  return [...latest.values()];
 }
 
-/**
- * Returns the event that the story ends on. A client's answer adds nothing after the commit that it reports.
- * @param {KeyEvent[]} events
- * @param {(event: KeyEvent) => number} tierOf
- */
-function lastOf(events, tierOf) {
-  const [beforeLast, last] = [events.at(-2), events.at(-1)];
-  const isEcho = last?.kind === "answered" && beforeLast?.kind === "committed" && tierOf(beforeLast) === 0;
-  return isEcho ? beforeLast : last;
-}
+/** @param {StoryEvent[]} events */
+export const fits = (events) => inSteps(events).length <= MAX_STEPS;
 
 /**
- * Keeps the last of several events of one kind in a row, such as each server's truncation. Every fault counts.
- * @param {KeyEvent[]} events
- * @param {KeyEvent} [end] the step that follows them
+ * Groups events into steps. Those at one position share a step, and so do simultaneous faults of one kind. If steps
+ * are short, a command also shares one with what came of it.
+ * @param {StoryEvent[]} events
+ * @returns {StoryEvent[][]}
  */
-function withoutRepeats(events, end) {
-  return events.filter(({ kind }, n) => kind === "action" || kind !== (events[n + 1] ?? end)?.kind);
-}
-
-/**
- * Returns at most `count` events, at even distances.
- * @param {KeyEvent[]} events
- * @param {number} count
- */
-function spread(events, count) {
-  if (events.length <= count) return events;
-  return Array.from({ length: count }, (_, n) => events[Math.floor(((n + 0.5) * events.length) / count)]);
+export function inSteps(events, isCrowded = false) {
+  /** @type {StoryEvent[][]} */
+  const steps = [];
+  for (const event of events.toSorted((a, b) => a.position - b.position)) {
+    const step = steps.at(-1) ?? [];
+    const last = step.at(-1);
+    const joins =
+      last &&
+      (last.position === event.position ||
+        (isFault(event) && last.at === event.at && keywordOf(last) === keywordOf(event)) ||
+        (isCrowded && last.kind === "action" && isSameOp(last, event)));
+    if (joins) step.push(event);
+    else steps.push([event]);
+  }
+  return steps.length > MAX_STEPS && !isCrowded ? inSteps(events, true) : steps;
 }
