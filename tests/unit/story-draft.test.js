@@ -1,5 +1,6 @@
 // The stories that Share proposes, tried on the real engine.
 
+import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { PROTOCOLS } from "../../www/content/protocols.js";
 import { DirectEngine } from "../../www/engine/direct.js";
@@ -14,8 +15,7 @@ import {
   withoutStory,
 } from "../../www/playground/share/story/script.js";
 import { storyMoments } from "../../www/views/pictures/story-moments.js";
-import { plainText } from "../../www/views/player/commands.js";
-import { MAX_STEPS, MIN_STEPS } from "../../www/views/player/story/key-steps.js";
+import { MAX_STEPS } from "../../www/views/player/story/key-steps.js";
 import { Run, scenarios, toScriptEnd } from "./engines.js";
 
 const isFull = process.env.CAMPAIGN === "full";
@@ -37,8 +37,8 @@ function splitRun() {
   return run;
 }
 
-/** Acts two to five times, at seeded moments. */
-function seededRun(seed) {
+/** Acts at seeded moments: it writes, reads, crashes, restarts, partitions and heals. */
+function seededRun(seed, count) {
   let state = seed * 7_919 + 1;
   const below = (count) => {
     state = (state * 48_271) % 2_147_483_647;
@@ -48,16 +48,16 @@ function seededRun(seed) {
   const run = Run.fromText(
     freshCluster(PROTOCOLS[seed % PROTOCOLS.length].key).replace(/seed \d+/, `seed ${seed}`),
   );
-  for (let n = 0, count = 2 + below(4); n < count; n += 1) {
+  for (let n = 0; n < count; n += 1) {
     run.run(run.frame().at + (300 + below(900)) * 1_000);
     const { nodes, cuts } = run.frame();
     const { name, up } = nodes[below(nodes.length)];
-    const write = `submit c${1 + below(2)} set x=${n + 1}`;
+    const command = `submit c${1 + below(2)} ${below(3) === 0 ? "get x" : `set x=${n + 1}`}`;
     const fault = [`${up ? "crash" : "restart"} ${name}`, cuts.length > 0 ? "heal" : `partition ${name}`][
       below(2)
     ];
     const isIdle = run.frame().clients.every(({ ops }) => ops.every(({ outcome }) => outcome !== "pending"));
-    run.act(isIdle && (n === 0 || below(2) === 0) ? write : fault);
+    run.act(isIdle && (n === 0 || below(2) === 0) ? command : fault);
   }
   return run;
 }
@@ -69,58 +69,102 @@ test("the classic partition becomes a story about two leaders and the write that
 
   expect(draft.title).toBe("Raft: a partition, two leaders and a discarded write");
   expect(captionsOf(draft)).toEqual([
-    "n5 is the leader of term 1. n5 won with 3 of 5 votes.",
-    expect.stringMatching(/^n4 and n5 were partitioned from the rest\./),
+    "n5 is elected leader of term 1 with 3 of 5 votes.",
+    expect.stringMatching(/^The network splits in two/),
+    "c1 asks n5 to set x to 1.",
     "n5 can't commit x=1: it reaches only 2 of 5.",
-    expect.stringMatching(/^Two leaders, but only n3 can commit\./),
-    "n3 committed x=2 at index 3, acknowledged by 3 of 5.",
-    expect.stringMatching(/^The partition healed\./),
-    "x=2 survived. x=1 was discarded.",
+    "n3 times out and starts an election for term 2.",
+    "n3 is elected leader of term 2 with 3 of 5 votes. Two leaders, but only n3 can commit.",
+    "c1 times out: the outcome of x=1 is unknown.",
+    "c2 asks n3 to set x to 2.",
+    "n3 commits x=2 at index 3, acknowledged by 3 of 5.",
+    expect.stringMatching(/^The partition is healed/),
+    "n5 steps down after seeing term 2 from n1.",
+    "n5 truncates its log at index 2, dropping x=1. x=2 is the write that survives.",
   ]);
-  expect(draft.steps.map(({ looks }) => looks)).toEqual([
-    [expect.stringMatching(/^look group "3 of 5 votes"( n\d){3}$/)],
+  expect([1, 2, 5, 8, 9].map((n) => draft.steps[n].looks)).toEqual([
     ["look n4", "look n5"],
-    ["look n5"],
-    [expect.stringMatching(/^look group "3 of 5 votes" n1 n2 n3$/)],
+    ["look c1"],
+    ['look group "3 of 5 votes" n1 n2 n3'],
     ["look entry 3"],
     [],
-    [expect.stringMatching(/^look n[45]$/)],
   ]);
 });
 
-test.each(Array.from({ length: RUNS }, (_, n) => n + 1))(
-  "the story of run %i replays its events, in the engine's own words and without repeats",
-  async (seed) => {
-    const run = seededRun(seed);
-    const draft = await propose(run);
-    const moments = new Set(draft.events.map(({ position }) => position)).size;
-    expect(draft.steps.length).toBeLessThanOrEqual(MAX_STEPS);
-    if (moments >= MAX_STEPS) expect(draft.steps.length).toBeGreaterThanOrEqual(MIN_STEPS);
-    expect(new Set(captionsOf(draft)).size).toBe(draft.steps.length);
+const SEEDS = Array.from({ length: RUNS }, (_, n) => n + 1);
 
-    await engine.open({ text: await draft.text(engine) });
-    const steps = await storyMoments(engine);
-    expect(steps.map(({ moment }) => moment.frame.position)).toEqual(
-      draft.steps.map(({ position }) => position),
+test.each(SEEDS)("the story of run %i replays it, with every command, result and fault", async (seed) => {
+  const run = seededRun(seed, 6 - (seed % 3));
+  const draft = await propose(run);
+  const positions = draft.steps.map(({ position }) => position);
+  expect(positions.length).toBeLessThanOrEqual(MAX_STEPS);
+
+  for (const action of draft.actions) {
+    const { op } = draft.events.find(({ position }) => position === action.position);
+    const about = draft.events.filter((event) => op && isDeepStrictEqual(event.op, op));
+    const results = about.filter(
+      ({ kind, content }) => kind === "answered" || (kind === "committed" && content === "set"),
     );
+    for (const { position } of results) expect(positions, action.text).toContain(position);
 
-    for (const { caption, moment } of steps) {
-      run.seek(moment.frame.position);
-      const { headline, events } = run.feed(0, 5);
-      const moments = run.moments(moment.frame.position - 1, moment.frame.position).map(({ text }) => text);
-      const said = [
-        ...moments,
-        headline.titleParts,
-        headline.body,
-        ...events.map(({ sentence }) => sentence),
-      ].map(plainText);
-      for (const sentence of caption.split(/(?<=\.) /).filter((one) => !one.startsWith("The time is ")))
-        expect(said.join(" ")).toContain(sentence);
+    // A command may share the next step with what came of it.
+    const step = positions.find((position) => position >= action.position);
+    expect(
+      [action, ...about].map(({ position }) => position),
+      action.text,
+    ).toContain(step);
+  }
+
+  await engine.open({ text: await draft.text(engine) });
+  expect((await storyMoments(engine)).map(({ moment }) => moment.frame.position)).toEqual(positions);
+  run.seek(positions.at(-1));
+  expect(engine.run.lines(0, positions.at(-1))).toEqual(run.lines(0, positions.at(-1)));
+});
+
+test.each(SEEDS.slice(0, RUNS / 3))(
+  "long run %i keeps its ending, and only repairs faults that it told",
+  async (seed) => {
+    const { steps, actions } = await propose(seededRun(seed, 20));
+    expect(steps.length).toBeLessThanOrEqual(MAX_STEPS);
+    expect(steps.at(-1).position).toBeGreaterThanOrEqual(actions.at(-1).position);
+
+    const told = actions.filter((action) => steps.some(({ position }) => position === action.position));
+    for (const repair of told.filter(({ text }) => /^(restart|heal)/.test(text))) {
+      const fault = repair.text.replace("restart", "crash").replace("heal", "partition");
+      expect(told).toContain(actions.findLast(({ text, at }) => at < repair.at && text.startsWith(fault)));
     }
-    const end = steps.at(-1).moment.frame.position;
-    expect(engine.run.lines(0, end)).toEqual(run.lines(0, end));
   },
 );
+
+test.each([
+  [
+    "a read's result",
+    "raft",
+    "submit c1 set x=1; crash leader; submit c1 -> leader get x",
+    /read: x is 1\.$/,
+  ],
+  ["an increment's result", "raft", "submit c1 incr x; submit c1 incr x", /incr x: 1\..*incr x: 2\.$/],
+  ["the reason for a vote", "zab", "crash leader", /to n2, because .* n2 wins the vote/],
+  [
+    "the adopted value",
+    "paxos",
+    "crash n3; submit c1 -> n1 set x=V; restart n3, submit c2 -> n3 set x=W",
+    /n3 adopts x=V/,
+  ],
+  [
+    "why a leader steps down",
+    "raft",
+    "partition n3; submit c1 -> n2 set x=1; heal",
+    /n3 can't win .* term \d.*healed.*n2 steps down after seeing term \d from n3/,
+  ],
+])("a story tells %s", async (_, protocol, script, expected) => {
+  const run = Run.fromText(freshCluster(protocol, 3));
+  for (const actions of script.split("; ")) {
+    run.run(run.frame().at + 1_500_000);
+    for (const action of actions.split(", ")) run.act(action);
+  }
+  expect(captionsOf(await propose(run)).join(" ")).toMatch(expected);
+});
 
 test("an author's words stay text, and a shared story can be edited again", async () => {
   const draft = await propose(splitRun());
@@ -151,7 +195,7 @@ test("edits are kept when the run goes on, and steps are proposed for what is ne
 
   const captions = captionsOf(await propose(run, first));
   expect(captions.slice(0, first.steps.length)).toEqual(captionsOf(first));
-  expect(captions.at(-1)).toBe("x=2 survived. x=1 was discarded.");
+  expect(captions.at(-1)).toMatch(/dropping x=1/);
 });
 
 test("edits before an action in the past are kept, unless the runs have nothing in common", async () => {
@@ -164,7 +208,7 @@ test("edits before an action in the past are kept, unless the runs have nothing 
   const captions = captionsOf(await propose(run, first));
   expect(captions.slice(0, 4)).toEqual([
     ...captionsOf(first).slice(0, 3),
-    expect.stringMatching(/^n5 crashed/),
+    expect.stringMatching(/^n5 crashes/),
   ]);
 
   const other = Run.fromText(freshCluster("raft"));
@@ -184,7 +228,7 @@ test.each([2, 4])("acting at step %i of a shared story keeps its steps so far", 
   const resumed = await Draft.resume(engine, run.text(), run.frame());
   expect(resumed.title).toBe("My title");
   expect(resumed.steps.slice(0, count)).toEqual(draft.steps.slice(0, count));
-  expect(resumed.steps[count].caption).toMatch(/^n1 crashed/);
+  expect(resumed.steps[count].caption).toMatch(/^n1 crashes/);
 });
 
 test("a story can stop after every event, even within one wait or one `deliver all`", async () => {
@@ -223,14 +267,16 @@ test("a setting or the commit of a no-op is never a step", async () => {
   );
 });
 
-test("an election explains itself, from the opening state to the deciding vote", async () => {
+test("an election explains itself from the opening state, even if the author chose its winner", async () => {
   const run = Run.fromText(freshCluster("raft", 3));
+  run.run(50_000);
+  run.act("fire n1 election");
   run.run(1_500_000);
   expect(captionsOf(await propose(run))).toEqual([
     expect.stringMatching(/^3 servers start/),
-    expect.stringMatching(/^n2 timed out/),
-    expect.stringMatching(/n3 votes for n2/),
-    expect.stringMatching(/^n2 is the leader of term 1/),
+    expect.stringMatching(/^n1 times out/),
+    expect.stringMatching(/n3 votes for n1/),
+    expect.stringMatching(/^n1 is elected/),
   ]);
 });
 
@@ -242,10 +288,10 @@ test("a single write explains itself, up to the followers learning of its commit
 
   expect(draft.title).toBe("Raft: a committed write");
   expect(captionsOf(draft).slice(1)).toEqual([
-    "c1 submitted key=value to n2.",
+    "c1 asks n2 to set key to value.",
     expect.stringMatching(/^n2 stores c1's command/),
     expect.stringMatching(/^n[13] stores n2's entries/),
-    expect.stringMatching(/^n2 committed key=value/),
+    expect.stringMatching(/^n2 commits key=value/),
     expect.stringMatching(/^n2 tells c1/),
     expect.stringMatching(/^n2 tells n[13] that entries up to 2 are committed/),
   ]);
@@ -262,22 +308,9 @@ test("simultaneous faults share a step, and a re-elected server isn't a new lead
   run.act("heal");
   const draft = await propose(run);
 
-  expect(captionsOf(draft).filter((caption) => /\bcut\./.test(caption))).toEqual(["2 links were cut."]);
-  expect(captionsOf(draft)).toContainEqual(expect.stringMatching(/^n2 is the leader of term [2-9]\. n2 won/));
+  expect(captionsOf(draft).filter((caption) => /\bcut\./.test(caption))).toEqual(["2 links are cut."]);
+  expect(captionsOf(draft)).toContainEqual(expect.stringMatching(/^n2 is elected leader of term [2-9]/));
   expect(draft.title).toBe("Raft: a cut link, an election and a committed write");
-});
-
-test("a crowded story keeps the steps that its title names", async () => {
-  const run = splitRun();
-  run.act("heal");
-  for (let n = 0; n < 8; n += 1) {
-    run.run(3_500_000 + n * 200_000);
-    run.act(n % 2 === 0 ? "crash n1" : "restart n1");
-  }
-  const draft = await propose(run);
-
-  expect(draft.title).toBe("Raft: a partition, two leaders and a discarded write");
-  expect(captionsOf(draft).join(" ")).toMatch(/were partitioned.*Two leaders.*x=1 was discarded/);
 });
 
 test("a pasted direction mark doesn't stop a story from opening", async () => {

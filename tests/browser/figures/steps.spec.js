@@ -110,7 +110,7 @@ test("a run without a story steps through its key events, and says what happened
     said.push(await caption(page).textContent());
   }
 
-  expect(said.length).toBeLessThanOrEqual(8);
+  expect(said.length).toBeLessThanOrEqual(12);
   expect(said.join("\n")).toMatch(/Two leaders[\s\S]*x=3 survived/);
   await expect(goOn(page)).toHaveText("Watch again");
 });

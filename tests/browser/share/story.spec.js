@@ -33,7 +33,7 @@ const steps = (dialog) => dialog.getByRole("list", { name: "Steps" }).locator(".
 async function sharePartition(page) {
   await open(page, `#text=${encodeURIComponent(PARTITION)}`);
   const dialog = await share(page);
-  await expect(steps(dialog)).toHaveCount(7);
+  await expect(steps(dialog)).toHaveCount(12);
   return dialog;
 }
 
@@ -79,7 +79,7 @@ test("a run becomes a captioned figure on a static site that hosts the player it
   const figure = page.locator("consensus-playground");
   for (const [step, caption] of [
     [4, "Now there are two leaders."],
-    [7, "x=2 survived."],
+    [12, "x=2 is the write that survives."],
   ]) {
     await figure.evaluate((element, step) => element.goToStep(step), step);
     await expect(figure.locator("playground-story")).toContainText(caption);
@@ -99,10 +99,10 @@ test("edits survive a reload and a fresh proposal, and a shared story can be edi
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const dialog = await sharePartition(page);
   await reword(dialog, 2, "The network splits.");
-  await dialog.getByRole("button", { name: "Remove step 1" }).click();
+  await dialog.getByRole("button", { name: "Remove step 1", exact: true }).click();
   await dialog.getByRole("button", { name: "more event" }).last().click();
-  await dialog.getByRole("button", { name: /^n5 stepped down/ }).click();
-  await expect(dialog.getByLabel("Caption of step 6")).toHaveValue(/^n5 stepped down\./);
+  await dialog.getByRole("button", { name: /^n4 truncates/ }).click();
+  await expect(dialog.getByLabel("Caption of step 11")).toHaveValue(/^n4 truncates/);
   await dialog.getByRole("button", { name: "Propose afresh" }).click();
   await expect(steps(dialog).first()).not.toContainText("The network splits.");
   await dialog.getByRole("button", { name: "Restore previous steps" }).click();
@@ -118,7 +118,7 @@ test("edits survive a reload and a fresh proposal, and a shared story can be edi
   await expect(page.locator("playground-story")).toContainText("The network splits.");
 
   await share(page);
-  await expect(steps(dialog)).toHaveCount(7);
+  await expect(steps(dialog)).toHaveCount(12);
   await expect(steps(dialog).first()).toContainText("The network splits.");
 });
 
@@ -128,13 +128,14 @@ test("the story is saved as a strip and as a GIF, which can be cancelled", async
   for (const name of ["Save picture", "All steps"]) await dialog.getByRole("button", { name }).click();
   await expect(dialog.getByRole("img", { name: "A picture of all steps" })).toBeVisible();
   const strip = await save(page, "Save the picture as SVG");
-  expect(String(strip.bytes)).toMatch(/Split brain.*Two leaders.*7 of 7/s);
+  expect(String(strip.bytes)).toMatch(/Split brain.*Two leaders.*12 of 12/s);
 
   await dialog.getByRole("button", { name: "Save animation" }).click();
   await dialog.getByRole("button", { name: "Cancel" }).click();
   await expect(dialog.getByRole("progressbar")).toBeHidden();
 
-  for (let left = 7; left > 2; left -= 1) await dialog.getByRole("button", { name: "Remove step 1" }).click();
+  for (let left = 12; left > 2; left -= 1)
+    await dialog.getByRole("button", { name: "Remove step 1", exact: true }).click();
   const gif = await save(page, "Save animation");
   expect(gif.name).toBe("split-brain.gif");
   expect([gif.bytes.toString("latin1", 0, 6), gif.bytes.readUInt16LE(6)]).toEqual(["GIF89a", 1280]);
@@ -158,7 +159,7 @@ test("on a public address, two clicks put a stepped figure on the clipboard", as
   expect(snippet).toContain("#raft-a-partition-two-leaders");
 
   await page.goto(/src="(.+?)"/.exec(snippet)[1]);
-  await expect(page.locator("playground-figure")).toContainText("1 of 7");
+  await expect(page.locator("playground-figure")).toContainText("1 of 12");
 });
 
 test("acting on a shared story keeps its captions, and a replay asks before it drops them", async ({

@@ -69,6 +69,12 @@ deliver RequestVoteReply n3->n2
   expect(captions).toEqual(await captionsWithout(KEY));
 });
 
+test("a story tells the crash before a decisive restart", async () => {
+  const { steps } = await drafted(searched("raft", ["vote-survives-crash"]));
+  const firstDown = steps.find(({ frame }) => frame.nodes.some(({ up }) => !up));
+  expect(firstDown.caption).toMatch(/^n\d crashes/);
+});
+
 test("a challenge uses the run's cluster, with the rule off and all messages and timers held", () => {
   const from = Run.fromText(
     'consensus 1\ntitle "Mine"\nprotocol raft\nservers 5\nwithout send-heartbeats\nnetwork loss 1%\n\nrun 2s\n',

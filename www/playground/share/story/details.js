@@ -8,9 +8,9 @@ import { record } from "../transcript/record.js";
 /** @import { Scratch } from "./script.js" */
 
 /**
- * An event that has a sentence in the transcript. `cause` is the kind of message that set it off, if one did, and
+ * An event that has a sentence in the transcript. `cause` is the message that set it off, if one did, and
  * `isDecisive` is true if a message that it sent set off a key event.
- * @typedef {StoryEvent & { cause: string, isDecisive: boolean }} Detail
+ * @typedef {StoryEvent & { cause?: import("../transcript/record.js").Message, isDecisive: boolean }} Detail
  */
 
 /** A longer run only has details for this many of its latest events. */
@@ -27,23 +27,27 @@ const AFTER_COMMIT = 2;
  * @returns {Promise<Detail[]>}
  */
 export async function detailsOf(engine, keyEvents) {
-  const { events, messages } = await record((calls) => engine.all(calls), MAX_EVENTS);
-  const kinds = new Map(messages.map(({ id, kind }) => [id, kind]));
+  const { events, messages, frame } = await record((calls) => engine.all(calls), MAX_EVENTS);
+  const byId = new Map(messages.map((message) => [message.id, message]));
   const taken = new Set(keyEvents.map(({ position }) => position).filter((position) => position > BOOT));
   const decisive = new Set(
     messages.filter(({ endedIn }) => taken.has(endedIn ?? 0)).map(({ sentIn }) => sentIn),
+  );
+  // The commit of one of these commands doesn't show its result, so its reply is an answer like a read's.
+  const answers = frame.clients.flatMap(({ name, ops }) =>
+    ops.filter(({ kind }) => kind === "cas" || kind === "incr").map(({ endedAt }) => `${name} ${endedAt}`),
   );
 
   return events
     .filter(({ position, grade }) => grade !== "routine" && !taken.has(position))
     .map(({ position, at, place, text, ended: [message] }) => ({
-      kind: "detail",
+      kind: answers.includes(`${place} ${at}`) ? "answered" : "detail",
       position,
       at,
       servers: place ? [place] : [],
       caption: text,
       action: "",
-      cause: (message && kinds.get(message.id)) ?? "",
+      cause: byId.get(message?.id),
       isDecisive: decisive.has(position),
     }));
 }
@@ -54,22 +58,25 @@ export async function detailsOf(engine, keyEvents) {
  * @param {Detail[]} details
  */
 export function withDetails(told, details) {
-  /** @type {(from: number, to: number) => Detail[]} */
-  const oneOfEachCause = (from, to) => {
-    const between = details.filter(({ position, cause }) => cause && position > from && position < to);
+  /** @type {(from: number, to: number, server?: string) => Detail[]} */
+  const oneOfEachCause = (from, to, server) => {
+    const between = details
+      .filter(({ position }) => position > from && position < to)
+      .filter(({ cause }) => cause && (!server || cause.from === server || cause.to === server));
     return between.filter((detail) => {
-      const alike = between.filter(({ cause }) => cause === detail.cause);
+      const alike = between.filter(({ cause }) => cause?.kind === detail.cause?.kind);
       return detail === (alike.findLast(({ isDecisive }) => isDecisive) ?? alike.at(-1));
     });
   };
 
-  // A story about a single action shows how each of its outcomes works.
+  // A story about a single action also shows how its election or commit works.
   const acts = actsOf(told).length;
   const last = told.at(-1);
-  const added = told.flatMap(({ kind, position }, n) => {
-    const isExplained =
-      kind === "caught-up" ? told[n] === last : acts <= 1 && ["elected", "committed"].includes(kind);
-    return n > 0 && isExplained ? oneOfEachCause(told[n - 1].position, position) : [];
+  const added = told.slice(1).flatMap(({ kind, position, servers }, n) => {
+    const from = told[n].position;
+    if (kind === "caught-up" && position === last?.position)
+      return oneOfEachCause(from, position, servers[0]);
+    return acts <= 1 && ["elected", "committed"].includes(kind) ? oneOfEachCause(from, position) : [];
   });
   if (acts === 0) added.push(...details.filter(({ position }) => position === BOOT));
   if (acts === 1 && last?.kind === "committed")

@@ -68,7 +68,7 @@ export class Draft {
     const fork = earlier?.isEdited ? draft.forkFrom(earlier) : 0;
     const kept = earlier?.steps.filter(({ position }) => position < fork) ?? [];
     if (!earlier || kept.length === 0) {
-      const told = storyOf(withoutStrayRestarts(draft.events));
+      const told = storyOf(draft.candidates);
       draft.title = titleOf(info, told, window);
       await draft.caption(engine, withDetails(told, draft.details));
       if (draft.steps.length === 0) await draft.addStep(engine, now, []);
@@ -110,6 +110,17 @@ export class Draft {
     return draft;
   }
 
+  /** The events that a proposal chooses from. A restart isn't one if its crash is too old to be. */
+  get candidates() {
+    const crashed = new Set();
+    return this.eventsBetween(null, undefined).filter((event) => {
+      if (["crash", "wipe"].includes(keywordOf(event)) && event.kind === "action")
+        crashed.add(event.servers[0]);
+      const isStray = keywordOf(event) === "restart" && !crashed.has(event.servers[0]);
+      return event.kind !== "detail" && !(isStray && this.events.length === MAX_EVENTS);
+    });
+  }
+
   /**
    * Returns the events that could become steps between two steps.
    * @param {Cursor | null} from
@@ -148,7 +159,7 @@ export class Draft {
     const from = Math.max(known, ...this.steps.map(({ position }) => position));
     await this.caption(
       engine,
-      storyOf(this.events, from + 1).filter(({ position }) => position > from),
+      storyOf(this.candidates, from + 1).filter(({ position }) => position > from),
     );
   }
 
@@ -280,17 +291,4 @@ export class Draft {
 
     return storyText(this.cut.pieces, this.title, steps);
   }
-}
-
-/**
- * Leaves out the restarts whose crashes are older than the events that a draft draws on.
- * @param {StoryEvent[]} events
- */
-function withoutStrayRestarts(events) {
-  const crashed = new Set();
-  return events.filter((event) => {
-    if (event.kind === "action" && ["crash", "wipe"].includes(keywordOf(event)))
-      crashed.add(event.servers[0]);
-    return events.length < MAX_EVENTS || keywordOf(event) !== "restart" || crashed.has(event.servers[0]);
-  });
 }

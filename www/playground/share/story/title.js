@@ -72,7 +72,7 @@ function outcomesOf(events, window, isSingleValue) {
     [all("truncated").findLast(isWrite), "a discarded write"],
     [all("split-vote").at(-1), "a split vote"],
     [secondLeader ? undefined : (successor ?? election), successor ? "a new leader" : "an election"],
-    [all("committed").findLast(isWrite), isSingleValue ? "a chosen value" : "a committed write"],
+    [all("committed").find(({ op }) => op), isSingleValue ? "a chosen value" : "a committed write"],
     [all("answered").find(({ content }) => content === "get"), "a read"],
   ];
   return topics.flatMap(([event, name]) => (event ? name : []));

@@ -31,7 +31,9 @@ export function captionOf(step, remark = "") {
   const servers = new Intl.ListFormat("en-GB").format(new Set(faults.flatMap(({ servers }) => servers)));
   const together = faults.length > 1 && TOGETHER[keywordOf(faults[0])]?.(servers, faults.length);
 
-  const captions = new Set(step.map((event) => (isFault(event) && together) || event.caption));
+  // Catching up goes without saying next to whatever brought it about, and one recovered slot stands for all.
+  const news = step.filter(({ kind }, n) => !(kind === "caught-up" && n > 0) && !(kind === "recovered" && n > 1));
+  const captions = new Set(news.map((event) => (isFault(event) && together) || event.caption));
   if (captions.size > 1) return Array.from(captions, (caption) => sentencesOf(caption)[0]).join(" ");
   return [...captions, remark].flatMap(sentencesOf).slice(0, MAX_SENTENCES).join(" ");
 }
@@ -46,5 +48,5 @@ export function remarkOn({ kind }, { headline }) {
   if (kind !== "truncated" || headline.kind !== "truncated") return "";
 
   const [winner, loser] = headline.titleParts.filter((part) => part.kind === "entry");
-  return loser?.state === "discarded" ? `${winner.text} survives.` : "";
+  return loser?.state === "discarded" ? `${winner.text} is the write that survives.` : "";
 }

@@ -19,8 +19,7 @@ const REACTIONS = [
   ["elected", "recovered", "truncated", "stalled"],
   ["stepped-down", "cannot-commit", "caught-up"],
   ["cannot-win", "retried"],
-  ["election", "split-vote"],
-  ["outbid", "denied"],
+  ["election", "split-vote", "outbid"],
 ];
 /**
  * The keywords of the lasting faults, and of the actions that end them.
@@ -47,7 +46,7 @@ export const isFault = ({ kind, action }) => kind === "action" && action !== "" 
 export const isWrite = ({ content = "noop" }) => !["noop", "register", "get", "sync"].includes(content);
 
 /** @type {(one: StoryEvent, other: StoryEvent) => boolean} */
-export const isSameOp = ({ op }, other) => !!op && op.client === other.op?.client && op.seq === other.op.seq;
+const isSameOp = ({ op }, other) => !!op && op.client === other.op?.client && op.seq === other.op.seq;
 
 /** @param {StoryEvent} event */
 const isResult = (event) => event.kind === "answered" || (event.kind === "committed" && isWrite(event));
@@ -82,32 +81,34 @@ export function actsOf(events) {
  */
 export function storyOf(events, from = 0) {
   const acts = actsOf(events);
-  const reactions = reactionsOf(events, acts);
+  const outcomes = outcomesOf(events, acts);
   const violation = events.find(({ kind }) => kind === "violation");
   // An "action" that nobody performed is the first effect of a switched rule.
   const effects = events.filter(({ kind, action, servers }) => kind === "action" && !action && servers[0]);
-  const results = events.filter(isResult);
   const ends = acts.map(
-    (act) => (results.findLast((result) => isSameOp(act, result)) ?? repairOf(act, acts)).position,
+    (act) =>
+      (events.findLast((event) => isResult(event) && isSameOp(act, event)) ?? repairOf(act, acts)).position,
   );
 
+  /** @type {(kind: KeyEventKind, end?: number) => StoryEvent | undefined} */
+  const lastBefore = (kind, end = 0) =>
+    outcomes.findLast((event) => event.kind === kind && event.position < end);
   /** @param {number} start the story leaves out the episodes that were over by this position */
   const tiersFrom = (start) => {
-    const leader = events.findLast(({ kind, position }) => kind === "elected" && position < start);
-    const later = reactions.filter((event) => event.position >= start || event === leader);
-    const essential = [
-      ...acts.filter((_, n) => ends[n] >= start),
-      ...results.filter(({ position }) => position >= start),
+    const kept = acts.filter((_, n) => ends[n] >= start);
+    const scene = [
+      lastBefore("elected", kept[0]?.position),
+      lastBefore("elected", start),
+      lastBefore("committed", start),
     ];
-    return [
-      essential.concat(effects, violation ?? []),
-      ...REACTIONS.map((kinds) => later.filter(({ kind }) => kinds.includes(kind))),
-    ];
+    const told = outcomes.filter((event) => event.position >= start || scene.includes(event));
+    const reactions = REACTIONS.map((kinds) => told.filter(({ kind }) => kinds.includes(kind)));
+    return [kept.concat(told.filter(isResult), effects, violation ?? []), ...reactions];
   };
-  const first = acts.find(({ position }, n) => {
+  const first = acts.find(({ position }) => {
     if (position < from) return false;
     const [essential, turningPoints] = tiersFrom(position);
-    return fits(acts.length - n > ALWAYS_TOLD ? [...essential, ...turningPoints] : essential);
+    return fits(acts.length > ALWAYS_TOLD ? [...essential, ...turningPoints] : essential);
   });
 
   const [told, ...optional] = tiersFrom(first?.position ?? (acts.at(-1)?.position ?? 0) + 1);
@@ -137,29 +138,40 @@ function repairOf(act, acts) {
 }
 
 /**
- * Returns the last event of each kind that followed each action. Of several campaigns, it's the winner's.
+ * Returns the results and reactions, without repeats. Between two actions or results, only the last event of each
+ * kind counts for each command or new leader, and a campaign only counts if it succeeds or nobody's does.
  * @param {StoryEvent[]} events
  * @param {StoryEvent[]} acts
  */
-function reactionsOf(events, acts) {
+function outcomesOf(events, acts) {
+  const turns = events.filter((event) => acts.includes(event) || isResult(event) || event.kind === "recovered");
+  const stretches = new Map(events.map((event) => [event, turns.findLastIndex((turn) => turn.position < event.position)]));
+  const elections = events.filter(({ kind }) => kind === "elected");
+
   /** @type {Map<string, StoryEvent>} */
   const latest = new Map();
-  for (const event of events.filter((event) => !acts.includes(event) && event.content !== "noop")) {
-    const { kind, position, servers, op } = event;
-    const key = [acts.findLastIndex((act) => act.position <= position), kind, op?.client, op?.seq].join();
-    const winner = events.find((other) => other.kind === "elected" && other.position > position);
-    const isLoser = kind === "election" && winner?.servers[0] !== servers[0];
-    if (!isLoser || !latest.has(key)) latest.set(key, event);
+  for (const event of events) {
+    const { kind, op, index, content, servers, position } = event;
+    const stretch = stretches.get(event);
+    const winners = elections.filter((other) => kind === "election" && stretches.get(other) === stretch);
+    const wins = winners.some(
+      (winner) => winner.position >= position && `${winner.servers}` === `${servers}`,
+    );
+    const isEmpty = content === "noop" || (kind === "committed" && !isWrite(event));
+    if (isEmpty || acts.includes(event) || (winners.length > 0 && !wins)) continue;
+
+    const subject = kind === "elected" || wins ? servers : [op?.client, op?.seq, index];
+    latest.set([stretch, kind, subject].join(), event);
   }
-  return [...latest.values()];
+  return [...latest.values()].sort((a, b) => a.position - b.position);
 }
 
 /** @param {StoryEvent[]} events */
 export const fits = (events) => inSteps(events).length <= MAX_STEPS;
 
 /**
- * Groups events into steps. Those at one position share a step, and so do simultaneous faults of one kind. If steps
- * are short, a command also shares one with what came of it.
+ * Groups events into steps. Those at one position share a step, and so do simultaneous faults of one kind. In a
+ * crowded story, a command also shares one with what came of it.
  * @param {StoryEvent[]} events
  * @returns {StoryEvent[][]}
  */

@@ -264,7 +264,7 @@ impl Narrator<'_> {
             Style::Promises => "{0} *[became|becomes] the leader* of {1} with {2}.",
             Style::Decree => "{0} *[got|gets] {2}* for {1}.",
             Style::Syncs => {
-                "{0} [*established* {1} and synced its followers|has synced its followers and becomes the leader of {1}]."
+                "{0} [*established* {1} and synced its followers|becomes the leader of {1} after syncing its followers]."
             }
             Style::Program => "{0} *[became|becomes] the leader* of {1}.",
         };
@@ -275,7 +275,7 @@ impl Narrator<'_> {
         let template = match self.style {
             _ if found_on.is_empty() => "{0} *[filled|fills] the gap* in {2} with a {1}.",
             Style::Decree => {
-                "{0} *[adopted|adopts]* {1}, [which {3} had already accepted|because it has already been accepted by {3} and may be chosen]."
+                "{0} *[adopted|adopts]* {1}, which {3} [had |]already accepted[|, because it may have been chosen]."
             }
             _ => "{0} *[found|finds]* {1} in {2} and [proposed|proposes] it again.",
         };
@@ -392,6 +392,9 @@ impl Narrator<'_> {
         let template = match outcome {
             Outcome::Done(_) if is_read => "{2} *[answered|answers]* {0}[|'s read]: {3}.",
             Outcome::Done(_) => "{2} *[answered|answers]* {0}: {3}.",
+            Outcome::Failed if self.style == Style::Decree && is_read => {
+                "{0}'s [{1} *failed* and had no effect|read fails, because the cluster only ever chooses one command]."
+            }
             Outcome::Failed if self.style == Style::Decree => {
                 "{0}'s {1} [*failed* and had no effect|fails, because another value has been chosen]."
             }
