@@ -13,6 +13,7 @@ import { pictureFile } from "../../views/pictures/markup.js";
 import { momentPicture } from "../../views/pictures/moment.js";
 import { detailsOf } from "../../views/player/headline.js";
 import { spokenOf } from "../../views/player/story/content.js";
+import { storyOf, withActions } from "../../views/player/story/key-steps.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
 import { withoutNames } from "../share/server-names.js";
 import { Draft } from "../share/story/draft.js";
@@ -110,7 +111,8 @@ async function defaultTitle(page, info, { at }) {
   if (player.isFixed || isOnStory(page) || !["", FREE].includes(lesson.title)) return lesson.title;
 
   const { events } = await engine.do("feed", 0, TITLE_EVENTS);
-  return titleOf(info, events, await engine.do("window", 0, at, 1, "time")).title;
+  const window = await engine.do("window", 0, at, 1, "time");
+  return titleOf(info, storyOf(withActions(events.toReversed(), window.actions)), window);
 }
 
 /**

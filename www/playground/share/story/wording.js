@@ -32,7 +32,9 @@ export function captionOf(step, remark = "") {
   const together = faults.length > 1 && TOGETHER[keywordOf(faults[0])]?.(servers, faults.length);
 
   // Catching up goes without saying next to whatever brought it about, and one recovered slot stands for all.
-  const news = step.filter(({ kind }, n) => !(kind === "caught-up" && n > 0) && !(kind === "recovered" && n > 1));
+  const news = step.filter(
+    ({ kind }, n) => !(kind === "caught-up" && n > 0) && !(kind === "recovered" && n > 1),
+  );
   const captions = new Set(news.map((event) => (isFault(event) && together) || event.caption));
   if (captions.size > 1) return Array.from(captions, (caption) => sentencesOf(caption)[0]).join(" ");
   return [...captions, remark].flatMap(sentencesOf).slice(0, MAX_SENTENCES).join(" ");

@@ -144,8 +144,12 @@ function repairOf(act, acts) {
  * @param {StoryEvent[]} acts
  */
 function outcomesOf(events, acts) {
-  const turns = events.filter((event) => acts.includes(event) || isResult(event) || event.kind === "recovered");
-  const stretches = new Map(events.map((event) => [event, turns.findLastIndex((turn) => turn.position < event.position)]));
+  const turns = events.filter(
+    (event) => acts.includes(event) || isResult(event) || event.kind === "recovered",
+  );
+  const stretches = new Map(
+    events.map((event) => [event, turns.findLastIndex((turn) => turn.position < event.position)]),
+  );
   const elections = events.filter(({ kind }) => kind === "elected");
 
   /** @type {Map<string, StoryEvent>} */
