@@ -124,7 +124,7 @@ test("pressing an inactive line sets the option that it needs, and the feed mark
   const rule = line(page, "refusal-carries-term");
   await expect(rule).toContainClass("inactive");
   await rule.hover();
-  await expect(page.getByRole("tooltip")).toContainText("Needs the option “pre-vote on”.");
+  await expect(page.locator("playground-sheet .footer")).toContainText("Needs the option “pre-vote on”.");
   await rule.click();
   await expect(rule).not.toContainClass("inactive");
   await expect(rule).toBeChecked();

@@ -11,6 +11,14 @@ export const sheetScreenStyles = css`
     z-index: 1;
   }
 
+  @media (pointer: fine), (width >= 1240px) {
+    playground-sheet {
+      --row: clamp(24px, 4vh - 2px, 34px);
+      --air: clamp(2px, 1.6vh - 8.5px, 6px);
+      --sheet-gap: clamp(7px, 2vh - 6px, 14px);
+    }
+  }
+
   :host([screen="rules"]) {
     --sheet-width: clamp(890px, 70vw, 1180px);
     --beside-sheet: clamp(140px, 19vh, 168px);
@@ -21,9 +29,6 @@ export const sheetScreenStyles = css`
     --sheet-width: clamp(680px, 53vw, 860px);
   }
   :host([screen="rules"]) > playground-sheet {
-    --row: clamp(24px, 4vh - 2px, 34px);
-    --air: clamp(2px, 1.6vh - 8.5px, 6px);
-    --sheet-gap: clamp(7px, 2vh - 6px, 14px);
     --sheet-type: clamp(13px, 0.96vw, 15px);
     width: calc(var(--sheet-width) - 18px);
     margin-right: 18px;

@@ -3,8 +3,9 @@
 
 import { renderCitation } from "../../../content/citations.js";
 import { questionOf } from "../../../content/rule-stories.js";
-import { css, html, nothing } from "../../../ui/element.js";
+import { css, html, nothing, unsafeCSS } from "../../../ui/element.js";
 import { withNames } from "../../../ui/names.js";
+import { CAN_POINT } from "../../../views/panel/sheet/layouts.js";
 import { lineText, withVariables } from "../../../views/player/story/struck.js";
 
 /** @import { RuleView, SheetLineView } from "../../../engine/types" */
@@ -56,12 +57,7 @@ export const headStyles = css`
     padding: 0 clamp(16px, 3vw, 34px) 4px;
     overflow: hidden auto;
   }
-  @media (hover: hover) {
-    main.rules-head {
-      height: 10.5em;
-    }
-  }
-  @media (hover: hover) and (width >= 700px) {
+  @media ${unsafeCSS(CAN_POINT)} {
     main.rules-head {
       height: 6.6em;
     }
@@ -87,7 +83,8 @@ export function renderHead(mode) {
 function renderContent({ page, sheet, sheetPage }) {
   const { info } = page.player;
   const { followsRun, selected, protocol } = sheetPage;
-  const { line, rule } = sheet?.find(sheet.pointed || (followsRun ? "" : selected)) ?? {};
+  const pointed = matchMedia(CAN_POINT).matches && sheet?.pointed;
+  const { line, rule } = sheet?.find(pointed || (followsRun ? "" : selected)) ?? {};
   if (line) return rule ? renderRule(protocol, line, rule) : renderFixed(line);
 
   const { card } = page.sandbox.stepper;

@@ -1,6 +1,9 @@
 // How the sheet's boxes are arranged at each width, and on paper.
 
-import { css } from "../../../ui/element.js";
+import { css, unsafeCSS } from "../../../ui/element.js";
+
+/** A window with a mouse, and with room to set aside for describing the line under it. */
+export const CAN_POINT = "(hover: hover) and (width >= 700px)";
 
 /** The columns as the protocol has arranged them. The notes go under the last but one, or under all once unfolded. */
 const asArranged = css`
@@ -66,14 +69,14 @@ export const sheetLayouts = css`
   }
 
   /* The conditions go under their lines wherever they can't be shown by hovering. The height is that of the tab. */
-  @media (hover: hover) and (width >= 520px) {
+  @media ${unsafeCSS(CAN_POINT)} {
     @container (height >= 340px) {
       .exact:not(:has(:checked)) {
         display: none;
       }
     }
   }
-  @media (hover: none), (width < 520px) {
+  @media not (${unsafeCSS(CAN_POINT)}) {
     .footer {
       display: none;
     }
@@ -124,6 +127,9 @@ export const sheetLayouts = css`
       background: none;
       box-shadow: none;
       color: var(--ink);
+    }
+    .note {
+      font-size: 0.8em;
     }
     .words {
       font-weight: 700;

@@ -27,6 +27,11 @@ export const sheetStyles = css`
     padding: 0 9px;
     font-size: inherit;
     font-weight: 700;
+    white-space: nowrap;
+  }
+  .note {
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .note,
   .count {
