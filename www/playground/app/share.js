@@ -73,7 +73,7 @@ async function shareableOf(page) {
   const reword = (title, sentence, names) =>
     reworded(page, withoutMarks(title), withoutNames(withoutMarks(sentence), names), names);
   const moment = await reword(words.title, words.sentence, naming.names);
-  const story = await storyOf(page, info, frame);
+  const story = await sharedStoryOf(page, info, frame);
   const hasActed = window?.actions.some(({ position }) => position <= frame.position) === true;
   // A puzzle is handed in as the moment at which it's solved.
   const prefersSteps = story !== null && "draft" in story && !frame.attempt && (hasActed || isOnStory(page));
@@ -123,7 +123,7 @@ async function defaultTitle(page, info, { at }) {
  * @param {Frame} frame
  * @returns {Promise<StorySource | null>}
  */
-async function storyOf(page, info, { at, position }) {
+async function sharedStoryOf(page, info, { at, position }) {
   if (page.player.isFixed || info.rival) return null;
   const text = await page.engine.do("text");
 
