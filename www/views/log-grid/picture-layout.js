@@ -61,7 +61,9 @@ export function logNeedsOf(survey, info) {
 
   const [size] = SIZES.small;
   const stateWidth = survey.isAboutState ? wholeStateWidth(steps, size) : 0;
-  return { logsWidth: neededWidth(steps, { info, size }), stateWidth, rows };
+  // A column that a caption refers to is needed as much as the entries are.
+  const needed = survey.namesState ? stateWidth : 0;
+  return { logsWidth: neededWidth(steps, { info, size }) + needed, stateWidth: stateWidth - needed, rows };
 }
 
 /**
@@ -105,8 +107,9 @@ export function pictureLayout(needs, box, sizes = FIGURE) {
  */
 function widthsBesideRing({ logsWidth, stateWidth }, { width }, { ring, beside }) {
   const available = width - ring.width - MARGINS;
+  const content = logsWidth + stateWidth <= available ? logsWidth + stateWidth : logsWidth;
   const share = Math.min(available, Math.round(width * beside.share) - MARGINS);
-  return { wanted: Math.max(beside.width, logsWidth + stateWidth, share), available };
+  return { wanted: Math.max(beside.width, content, share), available };
 }
 
 /**

@@ -16,7 +16,7 @@ test.each([
   expect(pictureLayout(needs, box).arrangement).toBe(arrangement);
 });
 
-test("the logs get room for the state, below the ring if necessary", () => {
+test("the logs get room for the state if the ring can spare it", () => {
   expect(pictureLayout({ ...BOTH, stateWidth: 70 }, ARTICLE).logsWidth).toBe(300);
-  expect(pictureLayout({ ...BOTH, stateWidth: 120 }, ARTICLE).arrangement).toBe("stacked");
+  expect(pictureLayout({ ...BOTH, stateWidth: 120 }, ARTICLE).logsWidth).toBe(244);
 });

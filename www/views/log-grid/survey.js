@@ -21,6 +21,7 @@ import { mentionsInLooks, mentionsInText, merged } from "./mentions.js";
  * @property {boolean} hasLogs false for a protocol that decides one value
  * @property {boolean} comparesLogs true if the logs conflict, or the story names an index or asks for an entry
  * @property {boolean} isAboutLogs true if the logs conflict, or the story asks for an entry
+ * @property {boolean} namesState true if a caption speaks of applying commands
  * @property {boolean} isAboutState true if commands are applied, and the story says so or has no fault to be about
  * @property {boolean} needsLogs true if it compares logs, or needs more than the ring's one entry for each server
  * @property {boolean} needsRing true unless the story is about the logs, and the grid can draw all its steps
@@ -77,6 +78,7 @@ export function surveyOf(info, frames, captions) {
 
   const hasLogs = !decidesOneValue(info);
   const namesIndex = captions.some((text) => mentionsInText(text).indexes.length > 0);
+  const namesState = APPLYING.test(captions.join(" "));
   const isAboutLogs = hasLogs && (frames.some(asksForEntry) || steps.some(hasConflict));
   const comparesLogs = isAboutLogs || (hasLogs && namesIndex) || sides.some((side) => side.comparesLogs);
 
@@ -95,7 +97,8 @@ export function surveyOf(info, frames, captions) {
     hasLogs,
     comparesLogs,
     isAboutLogs,
-    isAboutState: appliesCommands(frames) && (APPLYING.test(captions.join(" ")) || !frames.some(hasFault)),
+    namesState,
+    isAboutState: appliesCommands(frames) && (namesState || !frames.some(hasFault)),
     needsLogs: comparesLogs || (exceedsRing && !needsIntervals),
     needsRing: !isAboutLogs || needsClients || frames.some(showsRing),
     needsIntervals,

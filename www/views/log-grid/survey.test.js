@@ -3,6 +3,7 @@ import { Run, scenarios } from "../../../tests/unit/engines.js";
 import { textWidth } from "../draw/labels.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
 import { gridOf } from "./model.js";
+import { logNeedsOf } from "./picture-layout.js";
 import { reserveFor } from "./reserve.js";
 import { lossesInStep, surveyOf, variablesAround } from "./survey.js";
 
@@ -116,6 +117,19 @@ test("a story's state column takes spare width rather than truncate its values",
   const { info, survey } = surveyed("the-five-safety-properties");
   const { stateWidth } = reserveFor(survey.steps, { info, width: 400, size: 14 });
   expect(stateWidth).toBeGreaterThan(textWidth("x=1 y=2 z=3", 14) + 10);
+});
+
+test("a story needs the state column if a caption speaks of it, and has none if it stays empty", () => {
+  const story = (action, caption) =>
+    surveyText(
+      `consensus 1\nprotocol raft\ncaption "Start."\nstop\nat 1s ${action}\nat 2s\ncaption "${caption}"\nstop`,
+    );
+  const needed = ({ survey, info }) => logNeedsOf(survey, info).logsWidth;
+  const write = "submit c1 set x=1";
+  expect(needed(story(write, "n1 applies it."))).toBeGreaterThan(needed(story(write, "n1 has it.")));
+
+  const { survey, info } = story("crash n1", "n1 is down.");
+  expect(reserveFor(survey.steps, { info, width: 400, size: 14 }).stateWidth).toBe(0);
 });
 
 test("a variable that a step names stays while the run plays to that step", () => {
