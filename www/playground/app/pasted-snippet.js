@@ -2,8 +2,8 @@
 
 /** Matches a figure's iframe or element. An element that isn't closed has no content, because prose may mention it. */
 const FIGURE = /<iframe\s[^<]*embed\.html[^<]*|<(consensus-playground)[\s>](?:(?:(?!<\1).)*?<\/\1|[^<]*)/gis;
-const TAG = /^(?:"[^"]*"|'[^']*'|[^>"'])*/;
-/** Word processors and chat apps may have made the quotes typographic. */
+/** Matches an opening tag. Word processors and chat apps may have made its quotes typographic. */
+const TAG = /^(?:"[^"]*"|'[^']*'|[“”][^“”]*[“”]|[^>])*/;
 const ATTRIBUTE = /\s([\w-]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|[“”]([^“”]*)[“”]|(\S+)))?/g;
 const ANCHOR = /<a\s.*/is;
 const INLINE = /<script\s+type=["']?text\/plain["']?>(.*?)<\/script>/is;

@@ -30,10 +30,9 @@ test.each([frameSnippet, elementSnippet, ownSiteSnippet])(
   (snippet) => {
     for (const options of CHOICES)
       for (const surround of SURROUNDINGS) {
-        const { run, attributes } = figureIn(
-          surround(snippet(embedding({ ...options, diagramHeight: 400 }))),
-        );
-        expect([run, optionsFrom(attributes)]).toEqual([{ link }, options]);
+        const { run, attributes } = figureIn(surround(snippet(embedding(options))));
+        const restored = { ...optionsFrom(attributes), diagramHeight: 500 };
+        expect([run, attributesOf(restored)]).toEqual([{ link }, attributesOf(options)]);
       }
   },
 );

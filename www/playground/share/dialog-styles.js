@@ -98,6 +98,9 @@ export const layoutStyles = css`
     height: 60px;
     padding-right: 12px;
   }
+  .top .switch {
+    flex: none;
+  }
   .top .switch button {
     font-weight: 600;
   }

@@ -117,6 +117,7 @@ export class ShareDialog extends Dialog {
       <div class="heading">
         <label class="name" for="title-field">Title</label>
         <input id="title-field" type="text" dir="auto" maxlength=${MAX_LENGTH.title} .value=${sharing.title}
+          ?disabled=${sharing.scope === "steps" && !sharing.draft}
           @input=${(/** @type {Event} */ event) => sharing.rename(typed(event))}>
         <label class="name" for="names">Server names</label>
         <input id="names" type="text" placeholder="S1, node1 or A" spellcheck="false" autocomplete="off"
@@ -150,7 +151,7 @@ export class ShareDialog extends Dialog {
     return html`
       <p class="afresh">
         <button @click=${swap}>${story.replaced ? "Restore previous steps" : "Propose afresh"}</button>
-        <span class="dim">${story.replaced ? "Closing discards them." : "Replaces the title and steps."}</span>
+        <span class="dim">${story.replaced ? "Only until you close Share." : "Replaces the title and steps."}</span>
       </p>`;
   }
 

@@ -36,7 +36,7 @@ const THEMES = [
 
 /**
  * Returns the sizes to choose from. A figure grows to fit its message diagram.
- * @param {Partial<FigureOptions>} options
+ * @param {FigureOptions} options
  */
 function sizesFor({ messages, diagramHeight = 0, ownSize }) {
   const wanted = messages ? Math.min(MAX_HEIGHT, Math.ceil((diagramHeight + CAPTION_HEIGHT) / 20) * 20) : 0;
@@ -69,8 +69,7 @@ export function optionsFrom(attributes) {
   const pixels = (/** @type {"width" | "height"} */ name) =>
     Number(/^(\d+)(px)?$/.exec(attributes[name])?.[1]) || usual[name];
   const [width, height] = [pixels("width"), pixels("height")];
-  const diagramHeight = height - CAPTION_HEIGHT;
-  const size = sizesFor({ messages, diagramHeight }).findIndex(
+  const size = SIZES.findIndex(
     (size) => size.width === width && size.height === height && size.sandbox === sandbox,
   );
 
@@ -78,7 +77,8 @@ export function optionsFrom(attributes) {
     ...(servers || logs || messages ? { servers, logs, messages } : { servers: true, logs: true, messages }),
     autoplay: "autoplay" in attributes,
     theme: THEMES.find(([theme]) => theme === attributes.theme)?.[0] ?? "auto",
-    ...(size < 0 ? { size: SIZES.length, ownSize: { width, height, sandbox } } : { size }),
+    // The usual sizes would grow to fit a message diagram.
+    ...(size < 0 || messages ? { size: SIZES.length, ownSize: { width, height, sandbox } } : { size }),
   };
 }
 
@@ -124,10 +124,13 @@ export function renderOptions(options, change) {
   const themes = THEMES.map(
     ([theme, label], n) => html`<option value=${n} .selected=${theme === options.theme}>${label}</option>`,
   );
-  const sizes = sizesFor(options).map(({ width, height, sandbox }, n) => {
-    const label = `${sandbox ? "Sandbox, " : ""}${width} × ${height}`;
-    return html`<option value=${n} .selected=${n === options.size}>${label}</option>`;
-  });
+  const labels = sizesFor(options).map(
+    ({ width, height, sandbox }) => `${sandbox ? "Sandbox, " : ""}${width} × ${height}`,
+  );
+  const sizes = [...new Set(labels)].map(
+    (label) =>
+      html`<option value=${labels.indexOf(label)} .selected=${label === labels[options.size]}>${label}</option>`,
+  );
 
   return html`
     <div class="options" role="group" aria-label="Figure">
