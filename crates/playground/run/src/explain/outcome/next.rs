@@ -38,7 +38,8 @@ pub(super) fn next_action(session: &RunSession, health: &ClusterHealth<'_>) -> O
         return restart();
     }
     if !frame.cuts.is_empty() {
-        return Some(offer("Heal the partition".to_owned(), Action::Heal, false));
+        let label = if frame.groups.is_empty() { "Restore all links" } else { "Heal the partition" };
+        return Some(offer(label.to_owned(), Action::Heal, false));
     }
 
     let mut idle = health.clients.iter().filter(|client| client.busy_with().is_none());
