@@ -1,10 +1,10 @@
 // The sandbox's size classes. Nothing but the size of its container chooses between them.
 
 /**
- * `tall`: the cluster above the logs, beside the panel. `wide`: all three side by side. `short`: the same
- * with fewer controls, as on a phone in landscape. `stack`: all three in one column, as on a phone in
+ * `tall`: the cluster beside a column of the logs and the panel. `wide`: the cluster between the two. `short`: all
+ * three side by side with fewer controls, as on a phone in landscape. `stack`: one column, as on a phone in
  * portrait. `tablet` is a `stack` with room for all the controls.
- * `beside` is a narrow `tall`, which Write your own chooses next to its code. `sheet` leaves the place of the
+ * `beside` has the logs under the cluster, to fit next to Write your own's code. `sheet` leaves the place of the
  * toolbar and the tabs to the sheet of rules.
  * @typedef {"tall" | "wide" | "short" | "stack" | "tablet" | "beside" | "sheet"} Size
  */
@@ -20,7 +20,7 @@ export function sizeOf({ width, height }) {
   if (height < 480 && width >= 560) return "short";
   if (width >= 700 && width < 900 && height >= 900) return "tablet";
   if (width < 760 || (width < 900 && height >= width)) return "stack";
-  if (width >= 900 && height >= 720) return "tall";
+  if (width >= 900 && height >= Math.min(720, width * (2 / 3))) return "tall";
   return width < 1000 ? "short" : "wide";
 }
 

@@ -13,6 +13,7 @@ export const sandboxStyles = css`
     --margin: 34px;
     --gap: 24px;
     --inset: 18px;
+    --pitch: 30px;
     --playback: 216px;
     --bar-gap: 20px;
     box-sizing: border-box;
@@ -31,29 +32,26 @@ export const sandboxStyles = css`
   }
 
   .sandbox[data-size="wide"] {
+    --gap: 16px;
     grid-template:
-      "head head panel" 92px
-      "stage logs panel" minmax(0, 1fr)
+      "head stage panel" minmax(0, 1fr)
+      "logs stage panel" calc(min(var(--servers) * var(--pitch), 30cqh) + 116px)
       "tools tools panel" 56px
       "bar bar bar" 68px
-      / minmax(0, 1fr) clamp(300px, 27.9cqw, 460px) clamp(300px, 29.3cqw, 480px);
+      / clamp(300px, 24cqw, 460px) minmax(0, 1fr) clamp(300px, 28.4cqw, 480px);
   }
   .sandbox[data-size="tall"] {
-    --gap: 40px;
-    --inset: 22px;
-    --pitch: 32px;
     grid-template:
-      "head panel" 88px
+      "head logs" 88px
+      "stage logs" calc(min(var(--servers) * var(--pitch), 24cqh) + 8px)
       "stage panel" minmax(0, 1fr)
-      "logs panel" calc(min(var(--servers) * var(--pitch), 24cqh) + 73px)
       "tools panel" 68px
       "bar bar" 68px
-      / minmax(0, 1fr) clamp(300px, 32cqw, 520px);
+      / minmax(0, 1fr) clamp(300px, 35cqw, 640px);
   }
   .sandbox[data-size="beside"] {
     --margin: clamp(16px, 16.7cqw - 91px, 34px);
     --gap: clamp(16px, 3.2cqw, 24px);
-    --pitch: 32px;
     --bar-gap: 14px;
     --playback: 200px;
     min-height: 480px;
@@ -68,7 +66,6 @@ export const sandboxStyles = css`
   }
   .sandbox[data-size="sheet"] {
     --gap: 0px;
-    --pitch: 30px;
     grid-template:
       "head panel" var(--beside-sheet)
       "stage panel" minmax(0, 1fr)
@@ -79,7 +76,6 @@ export const sandboxStyles = css`
   .sandbox[data-size="short"] {
     --margin: 14px;
     --gap: 14px;
-    --pitch: 30px;
     --bar-gap: 12px;
     --toolbar: clamp(170px, 23cqw, 220px);
     min-height: 280px;
@@ -105,7 +101,6 @@ export const sandboxStyles = css`
   }
   .sandbox[data-size="tablet"] {
     --margin: 16px;
-    --pitch: 30px;
     grid-template:
       "head" 88px
       "stage" minmax(0, 60fr)
@@ -124,7 +119,7 @@ export const sandboxStyles = css`
     --s2: 16px;
     --s3: 26px;
     grid-area: head;
-    container-type: size;
+    container: headline / size;
   }
   .sandbox:is([data-size="short"], [data-size="stack"], [data-size="beside"], [data-size="sheet"]) > .head {
     --s2: var(--s1);
@@ -159,9 +154,6 @@ export const sandboxStyles = css`
   }
   .sandbox > playground-log-grid {
     grid-area: logs;
-  }
-  .sandbox[data-size="wide"] > playground-log-grid {
-    --pitch: 38px;
   }
   .sandbox[data-size="stack"] > playground-log-grid {
     margin-bottom: 6px;

@@ -1,10 +1,10 @@
 // Fits the story bar into the sandbox's slot for a headline. The caption is on the left
-// and scrolls if it must. The main button and the links are on the right.
+// and scrolls if it must. The main button and the links are on the right, or below it in a tall slot.
 
 import { css } from "../../../ui/element.js";
 
 export const slotStyles = css`
-  @container (height < 120px) {
+  @container headline (height > 0) {
     :host,
     :host([asks]) {
       grid-template: minmax(0, 1fr) / minmax(0, 1fr) fit-content(40%);
@@ -77,6 +77,14 @@ export const slotStyles = css`
       margin-bottom: 4px;
       padding: 2px 10px;
       border-radius: 8px;
+    }
+  }
+  @container headline (height >= 120px) {
+    :host {
+      grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    }
+    .acts {
+      justify-content: start;
     }
   }
 `;
