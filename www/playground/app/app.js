@@ -208,13 +208,28 @@ export class App extends RunElement {
   }
 
   /**
-   * Adds what only the main page needs: a warning before an author's captions are lost, and a history entry.
+   * Warns before an author's captions are lost.
    * @param {import("../../engine/worker-host.js").Call[]} calls
    */
   async act(...calls) {
     if (isReplay(calls) && !(await mayReplay(this.page))) return false;
-    this.address.onAct();
     return super.act(...calls);
+  }
+
+  /**
+   * Waits for a run that is opening, and adds a history entry.
+   * @type {RunElement["actOn"]}
+   */
+  async actOn(decide, isStale) {
+    const { info } = this.player;
+    await this.opened;
+    /** @type {typeof decide} */
+    const withHistory = (frame) => {
+      const calls = decide(frame);
+      if (calls.length > 0) this.address.onAct();
+      return calls;
+    };
+    return super.actOn(withHistory, isStale || info !== this.player.info);
   }
 
   /**
@@ -337,14 +352,6 @@ export class App extends RunElement {
   /** @param {Promise<void>} task */
   during(task) {
     return this.working.during(task);
-  }
-
-  /**
-   * Submits a command on behalf of a client.
-   * @param {{ client: string, target: string | null, command: string }} what
-   */
-  submit({ client, target, command }) {
-    return this.act(["submit", [client, target, command]]);
   }
 
   get hasStoryBar() {

@@ -18,7 +18,7 @@ const APP_METHODS = /** @type {const} */ ([
   "openLink",
   "enter",
   "act",
-  "submit",
+  "actOn",
   "askWhy",
   "show",
   "notify",

@@ -650,7 +650,7 @@ export class Figure extends RunElement {
 
     event.preventDefault();
     if (answer >= 0) this.bar?.answer(answer);
-    else if (name && (name !== "go" || !event.repeat)) this.move(name);
+    else if (name && (!event.repeat || (name !== "go" && !this.player.isBusy))) this.move(name);
   }
 
   /**
@@ -683,7 +683,7 @@ export class Figure extends RunElement {
    */
   go(kind) {
     this.story.autoplay = false;
-    if (kind === "event") return this.reportErrors(this.steps.next());
+    if (kind === "event") return this.reportErrors(this.player.caughtUp().then(() => this.steps.next()));
     if (kind === "rewind") return this.reportErrors(this.steps.goTo(0));
     return kind === "return" ? this.backToStory() : this.reportErrors(this.presenter.goOn(kind));
   }
@@ -693,7 +693,7 @@ export class Figure extends RunElement {
     this.story.autoplay = false;
     const { steps, presenter, sandbox } = this;
     const isAtEvents = steps.followsEvents && !steps.isAway && !sandbox?.isOpen;
-    return this.reportErrors(isAtEvents ? steps.back() : presenter.goBack());
+    return this.reportErrors(isAtEvents ? this.player.inTurn(() => steps.back()) : presenter.goBack());
   }
 
   /** Pauses or starts playback. Starting also makes a story advance automatically. */
@@ -708,14 +708,15 @@ export class Figure extends RunElement {
    * @param {number} line the step's line or, in a run without a story, its index
    */
   toStep(line) {
+    const { player, steps } = this;
     this.story.autoplay = false;
-    return this.reportErrors(this.steps.hasStory ? toStep(this.player, line) : this.steps.goTo(line));
+    return this.reportErrors(player.inTurn(() => (steps.hasStory ? toStep(player, line) : steps.goTo(line))));
   }
 
   /** Returns to the point where the user left the story. */
   backToStory() {
     const { cameFrom } = this;
-    if (!cameFrom) return this.reportErrors(this.player.toStory());
+    if (!cameFrom) return this.reportErrors(this.presenter.goOn("return"));
     return this.reportErrors(this.openNext(cameFrom.source).then(() => this.toStep(cameFrom.line)));
   }
 

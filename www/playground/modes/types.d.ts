@@ -126,7 +126,7 @@ export interface Page {
   openLink: App["openLink"];
   enter: App["enter"];
   act: App["act"];
-  submit: App["submit"];
+  actOn: App["actOn"];
   askWhy: App["askWhy"];
   show: App["show"];
   notify: App["notify"];

@@ -206,12 +206,12 @@ export class PlaygroundFeed extends FeedElement {
    */
   async toKeyEvent(direction) {
     if (!this.player?.frame || this.player.isFixed) return false;
-    return (await this.player.toKeyEvent(direction > 0)) === true;
+    return (await this.player.inTurn(() => this.player?.toKeyEvent(direction > 0))) === true;
   }
 
   /** @param {{ position: number }} moment */
   seek({ position }) {
-    return this.player?.seek(position);
+    return this.player?.inTurn(() => this.player?.seek(position));
   }
 
   /**
@@ -245,7 +245,7 @@ export class PlaygroundFeed extends FeedElement {
    */
   async undo({ position }) {
     this.bubble("rewrite");
-    await this.player?.undo({ position: position - 1 });
+    await this.player?.inTurn(() => this.player?.undo({ position: position - 1 }));
     this.focusList();
   }
 

@@ -60,6 +60,7 @@ export function onKey(sandbox, event) {
   const name = moveOf(event) ?? key.toLowerCase();
   if (!Object.hasOwn(shortcuts, name)) return false;
   event.preventDefault();
-  owner.reportErrors(Promise.resolve(shortcuts[name]()));
+  // A held key mustn't queue up moves that go on after it is released.
+  if (!repeat || !player.isBusy) owner.reportErrors(Promise.resolve(shortcuts[name]()));
   return true;
 }

@@ -94,6 +94,8 @@ export class Sandbox {
   branchNotice = "";
   /** How many violations the previous frame had. */
   violations = 0;
+  /** How many servers it had, not counting a lying server's twin. There is no frame to ask while a run opens. */
+  servers = 0;
 
   /**
    * @param {RunElement} owner
@@ -272,6 +274,7 @@ export class Sandbox {
   follow(frame, now) {
     const { player } = this.owner;
 
+    this.servers = frame.nodes.filter(({ twinOf }) => !twinOf).length;
     this.followPace();
     if (this.isOpen) this.stepper.follow(frame);
     else this.stepper.closeCard();

@@ -66,9 +66,9 @@ export const setupStyles = css`
 
 /** @param {Sandbox} sandbox */
 export function renderSetup(sandbox) {
-  const { owner, isBuiltIn } = sandbox;
+  const { owner, isBuiltIn, servers } = sandbox;
   const { info } = owner.player;
-  if (!info) return nothing;
+  if (!info || servers === 0) return nothing;
 
   const isRoomy = sandbox.room.width >= ROOMY_WIDTH;
   /** @param {Event} event */
@@ -78,7 +78,7 @@ export function renderSetup(sandbox) {
     <div class="setup">
       <button class="control" aria-haspopup="menu" @click=${offerClusters}>
         ${isBuiltIn ? html`<b>${info.protocol.name}</b>` : nothing}
-        <span class="dim">${counted(clusterSize(sandbox), "server")}</span>${icon("down")}
+        <span class="dim">${counted(servers, "server")}</span>${icon("down")}
       </button>
       ${renderSecondControl(sandbox, info, isRoomy)}
     </div>`;
@@ -108,9 +108,8 @@ function renderSecondControl(sandbox, info, isRoomy) {
  * @returns {Item[]}
  */
 function clusterItems(sandbox, info, isRoomy) {
-  const { isBuiltIn } = sandbox;
+  const { isBuiltIn, servers } = sandbox;
   const protocol = info.protocol.key;
-  const servers = clusterSize(sandbox);
   const exit = sandbox.host.exit?.();
 
   const protocols = PROTOCOLS.map(({ key, name }) =>
@@ -146,12 +145,4 @@ function startFresh(sandbox, protocol, servers) {
   const text = host.fresh?.(servers) ?? freshCluster(protocol, servers);
   owner.notify("");
   owner.reportErrors(host.start(text).then(() => sandbox.autoplay()));
-}
-
-/**
- * Returns the number of servers, not counting the twin that a lying server runs.
- * @param {Sandbox} sandbox
- */
-function clusterSize({ owner }) {
-  return owner.player.frame?.nodes.filter(({ twinOf }) => !twinOf).length ?? 0;
 }

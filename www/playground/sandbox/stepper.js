@@ -86,11 +86,11 @@ export class Stepper {
    * @param {boolean} isForward
    */
   async moveBy(isForward, skipsHeartbeats = this.skipsHeartbeats) {
-    const { player } = this.owner;
+    const { player, engine } = this.owner;
     const isSkipping = skipsHeartbeats && player.frame !== null && !isManual(player.frame);
     player.pause();
-    const hasMoved = await player.step(isForward, isSkipping);
-    if (hasMoved || !isForward) return hasMoved;
+    const hasMoved = await player.inTurn(() => player.step(isForward, isSkipping));
+    if (hasMoved || !isForward || !player.frame || engine.cancelOpen) return hasMoved;
 
     const idle = `Nothing ${isSkipping ? "but heartbeats" : "more"} will happen until you act.`;
     this.owner.notify(player.frame?.ended ? (player.frame.caption?.text ?? "") : idle, true);

@@ -17,11 +17,9 @@ export function renderTabs(sandbox) {
 
   /** @type {(handler: (detail: any) => unknown) => (event: CustomEvent) => unknown} */
   const handle = (handler) => (event) => owner.reportErrors(Promise.resolve(handler(event.detail)));
-  /** @param {Call[]} calls */
-  const act = (calls) => owner.act(...sandbox.placeClients(calls));
   /** @param {{ calls: Call[], on: boolean }} change */
   const setManual = async ({ calls, on }) => {
-    if (await act(calls)) await player.setScale(on ? "steps" : "time");
+    if (await owner.act(...calls)) await player.setScale(on ? "steps" : "time");
   };
 
   return html`
@@ -30,11 +28,11 @@ export function renderTabs(sandbox) {
         @tab=${handle((tab) => sandbox.openTab(tab))}
         @more=${handle((request) => offerMore(sandbox, request))}
         @step=${handle((call) => sandbox.stepper.perform(call))}
-        @do=${handle((calls) => act(Array.isArray(calls[0]) ? calls : [calls]))}
+        @do=${handle((calls) => owner.act(...(Array.isArray(calls[0]) ? calls : [calls])))}
         @manual=${handle(setManual)}
         @line=${handle((rule) => sandbox.reveal("rules", { rule }))}
-        @rule=${handle((detail) => act([["switchRule", detail]]))}
-        @command=${handle(({ client, target, command }) => act([["submit", [client, target, command]]]))}
+        @rule=${handle((detail) => owner.act(["switchRule", detail]))}
+        @command=${handle(({ client, target, command }) => owner.actOn(() => [["submit", [client, target, command]]]))}
         @select-link=${handle((selectedLink) => sandbox.select({ selectedLink }))}
         @server=${handle((server) => sandbox.select({ server, focusRequest: null }))}>
         ${host.renderTask ? html`<div slot="task">${host.renderTask()}</div>` : nothing}

@@ -14,7 +14,7 @@ import { base, controls } from "../../ui/styles.js";
 import { textWidth } from "../../views/draw/labels.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
-import { clientFor, leaderMinority, partitionCall, reachableServer } from "./partitions.js";
+import { clientFor, leaderMinority, reachableServer } from "./partitions.js";
 import { toolbarStyles } from "./toolbar-styles.js";
 
 /** @import { Frame } from "../../engine/types" */
@@ -71,42 +71,53 @@ export class Toolbar extends BaseElement {
     return Boolean(info && !decidesOneValue(info));
   }
 
-  /** The leader of the newest term, if there is one. */
-  get leader() {
-    return (this.frame && this.hasLeaders && leadersOf(this.frame)[0]?.name) || null;
-  }
-
-  /** The server that gets a command unless the user picks one. */
-  get defaultServer() {
-    return this.leader ?? (this.frame ? reachableServer(this.frame) : null);
+  /**
+   * Returns the leader of the newest term, if there is one.
+   * @param {Pick<Frame, "nodes"> | null} frame
+   */
+  leaderIn(frame) {
+    return (frame && this.hasLeaders && leadersOf(frame)[0]?.name) || null;
   }
 
   /**
-   * Sends a command, and then offers the next value so that every write can be told apart.
-   * @param {string | null} [server] null lets the client choose
+   * Sends a command, and offers the next value so that every write can be told apart.
+   * @param {string} [server] defaults to the leader
    * @param {string} [command]
    */
-  async submit(server = this.defaultServer, command = this.command.trim() || "set x=1") {
-    const { owner, frame, typed } = this;
-    const client = frame && clientFor(frame, server);
-    if (!owner || !client) return;
-
-    const isDone = await owner.act(["submit", [client, server, commandOf(command)]]);
-    if (isDone && typed?.trim() === command)
+  async submit(server, command = this.typed?.trim()) {
+    const { typed } = this;
+    if (command && command === typed?.trim())
       this.typed = command.replace(NUMERIC_WRITE, (_, key, value) => key + (Number(value) + 1));
+    const offered = this.typed;
+
+    const isDone = await this.owner?.actOn((frame) => {
+      const target = server ?? this.leaderIn(frame) ?? reachableServer(frame);
+      const client = clientFor(frame, target);
+      return client ? [["submit", [client, target, commandOf(command || `set x=${nextValue(frame)}`)]]] : [];
+    });
+    if (!isDone && this.typed === offered) this.typed = typed;
   }
 
   /** @param {string[]} [side] the servers to separate from the rest */
   partition(side) {
-    const { owner, frame } = this;
     this.side = null;
-    const seats = owner?.player.info?.seats;
-    if (frame && frame.nodes.length > 1)
-      owner?.act(partitionCall(frame, [side ?? leaderMinority(frame, seats)], seats));
+    this.owner?.actOn((frame) => this.partitionCalls(frame, side));
+  }
+
+  /**
+   * @param {Frame} frame
+   * @returns {import("../../engine/worker-host.js").Call[]}
+   */
+  partitionCalls(frame, side = leaderMinority(frame, this.owner?.player.info?.seats)) {
+    return frame.nodes.length > 1 ? [["partition", [[side]]]] : [];
   }
 
   heal() {
-    if (this.frame?.cuts.length) this.owner?.act(["heal"]);
+    this.owner?.actOn(({ cuts }) => (cuts.length > 0 ? [["heal"]] : []));
+  }
+
+  togglePartition() {
+    this.owner?.actOn((frame) => (frame.cuts.length > 0 ? [["heal"]] : this.partitionCalls(frame)));
   }
 
   render() {
@@ -157,7 +168,7 @@ export class Toolbar extends BaseElement {
         </button>
       </span>
       <span class="group network">
-        <button ?disabled=${nodes.length < 2 && !isCut} @click=${() => (isCut ? this.heal() : this.partition())}>
+        <button ?disabled=${nodes.length < 2 && !isCut} @click=${this.togglePartition}>
           ${isCut ? "Heal" : "Partition"}
         </button>
       </span>`;
@@ -165,7 +176,7 @@ export class Toolbar extends BaseElement {
 
   /** @param {Frame} frame */
   renderSubmit({ nodes, quorums }) {
-    const { leader } = this;
+    const leader = this.leaderIn({ nodes });
     const onInput = (/** @type {Event} */ { target }) => {
       this.typed = /** @type {HTMLInputElement} */ (target).value;
     };
@@ -242,8 +253,8 @@ export class Toolbar extends BaseElement {
 
   /** Returns the menu items for the partitions that have no button. */
   partitionItems() {
-    const { leader, frame } = this;
-    const follower = frame?.nodes.findLast(({ up, kind }) => up && kind !== "leading")?.name;
+    const leader = this.leaderIn(this.frame);
+    const follower = this.frame?.nodes.findLast(({ up, kind }) => up && kind !== "leading")?.name;
 
     /**
      * @param {string} label

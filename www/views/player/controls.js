@@ -12,15 +12,12 @@ import { nextStoryStep } from "./time/story-pace.js";
 
 /** @type {Partial<Record<Move, (player: Player) => Promise<unknown>>>} */
 const MOVES = {
-  next: (player) => player.next(),
-  previous: (player) => player.previous(),
   nextTurn: (player) => player.next(true),
   backTurn: (player) => player.previous(true),
   step: (player) => player.step(),
   stepBack: (player) => player.step(false),
   first: (player) => player.first(),
   last: (player) => player.last(),
-  play,
 };
 
 /**
@@ -28,8 +25,9 @@ const MOVES = {
  * @param {Move} move
  */
 export async function move(player, move) {
-  if (move !== "play") player.pause(); // stepping through a run stops playback
-  await MOVES[move]?.(player);
+  if (move === "play") return play(player);
+  player.pause(); // stepping through a run stops playback
+  await player.inTurn(() => MOVES[move]?.(player));
 }
 
 /**
@@ -37,6 +35,8 @@ export async function move(player, move) {
  * @param {Player} player
  */
 async function play(player) {
+  if (!player.isPlaying) await player.caughtUp();
+
   if (player.isPlaying) player.pause();
   else if (player.frame?.pause?.kind === "goal") await leave(player);
   else if (player.frame?.pause) await proceed(player);
@@ -51,12 +51,12 @@ async function play(player) {
 export async function goOn(player, kind) {
   if (kind === "proceed") await proceed(player);
   else if (kind === "skip") await skip(player);
-  else if (kind === "return") await player.toStory();
+  else if (kind === "return") await player.inTurn(() => player.toStory());
   else if (kind === "halt") player.pause();
-  else if (kind === "moment") await next(player);
+  else if (kind === "moment") await player.inTurn(() => next(player));
   else if (kind === "play" && player.frame?.pause?.kind === "goal") await leave(player);
   else {
-    if (kind === "again") await player.first();
+    await player.inTurn(() => kind === "again" && player.first());
     if (!player.frame?.pause) player.play();
   }
 }
@@ -66,7 +66,7 @@ export async function goOn(player, kind) {
  * @param {Player} player
  */
 async function leave(player) {
-  await player.leaveStory();
+  await player.inTurn(({ pause }) => pause && player.leaveStory());
   player.play();
 }
 

@@ -3,7 +3,7 @@
 /**
  * `go` and `back` are the story's two buttons. `toggle` pauses playback if it is running and continues
  * otherwise.
- * @typedef {"go" | "back" | "toggle" | "play" | "next" | "previous" | "nextTurn" | "backTurn" | "step" |
+ * @typedef {"go" | "back" | "toggle" | "play" | "nextTurn" | "backTurn" | "step" |
  *   "stepBack" | "first" | "last"} Move
  */
 

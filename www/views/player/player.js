@@ -44,6 +44,8 @@ export class Player {
   #pacing = new Pacing();
   #storyPace = new StoryPace();
 
+  /** @type {Promise<unknown> | null} the end of the queue of presses, or null if it is empty */
+  #queue = null;
   /** The most recent navigation. Resolves to true if playback may continue. */
   #navigation = Promise.resolve(false);
   /**
@@ -114,6 +116,7 @@ export class Player {
 
   /** Clears the state of the previous run. */
   reset() {
+    this.#queue = null;
     this.frame = null;
     this.window = null;
     this.recording = null;
@@ -262,6 +265,11 @@ export class Player {
   /** True until the engine has carried out an action. */
   get isActing() {
     return this.#clock.holds.includes("action");
+  }
+
+  /** True while a press is being carried out, so the screen is about to change. */
+  get isBusy() {
+    return this.#queue !== null;
   }
 
   /** True while `playTo` is on its way. */
@@ -439,17 +447,37 @@ export class Player {
   }
 
   /**
-   * Navigates somewhere and resumes playback from there. Repeated presses are queued: each starts where the
-   * previous one ended, and only the last decides whether playback resumes.
+   * Carries out a press after the earlier ones, so that it starts from their result however slow the engine is.
+   * Resolves to false instead if another run is replacing this one.
+   * @template T
+   * @param {(frame: Frame) => T | Promise<T>} press mustn't wait for another turn, which would never come
+   * @returns {Promise<T | false>}
+   */
+  inTurn(press) {
+    const { info, engine } = this;
+    const turn = Promise.resolve(this.#queue).then(async () =>
+      this.frame && info === this.info && !engine.cancelOpen ? press(this.frame) : false,
+    );
+
+    const queue = Promise.allSettled([turn]).then(() => {
+      if (this.#queue === queue) this.#queue = null;
+    });
+    this.#queue = queue;
+    return turn;
+  }
+
+  /** Resolves once the presses so far have been carried out. */
+  caughtUp() {
+    return this.inTurn(() => true);
+  }
+
+  /**
+   * Navigates somewhere in turn, and resumes playback from there unless another navigation is waiting.
    * @param {() => Promise<boolean>} navigate performs the navigation and resolves to true if playback may continue
    */
   async playAfter(navigate) {
-    const { info } = this;
     this.#clock.send("go");
-
-    const before = this.#navigation.catch(() => {});
-    // Skip it if another run was opened in the meantime.
-    const navigation = before.then(() => info === this.info && navigate());
+    const navigation = this.inTurn(navigate);
     this.#navigation = navigation;
 
     let isPlaying = false;

@@ -246,19 +246,26 @@ export class Presenter {
     const act = reaction.next;
     if (kind === "return" && player.frame?.attempt?.reached === false) this.restarts += 1;
 
-    if (kind === "act" && act)
-      await this.actAndPlay(act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]]);
-    else if (kind === "rewatch") {
-      await player.seek(this.without ?? 0);
+    if (kind === "act" && act) {
+      /** @type {Call} */
+      const call = act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]];
+      // An earlier press may already have taken up the offer.
+      await player.inTurn(async () => reaction.next?.line === act.line && this.actAndPlay(call));
+    } else if (kind === "rewatch") {
+      await player.inTurn(() => player.seek(this.without ?? 0));
       player.play();
     } else if (kind === "ahead") await reaction.skip();
     else await goOn(player, kind);
   }
 
   /** Undoes the last action, or goes back one story step. */
-  async goBack() {
-    const isUndone = this.story.isFree && (await this.reaction.undo());
-    if (!isUndone) await goBack(this.player, this.story);
+  goBack() {
+    const { player, story, reaction } = this;
+    return player.inTurn(async (frame) => {
+      story.update(frame); // the previous press may not have been drawn yet
+      const isUndone = story.isFree && (await reaction.undo());
+      if (!isUndone) await goBack(player, story);
+    });
   }
 }
 

@@ -142,7 +142,7 @@ export class ActionMenus {
 
     this.close();
     if ("open" in item) item.open();
-    else if ("line" in item) this.owner.act(...this.owner.placeClients([callOf(item.line)]));
+    else if ("line" in item) this.owner.act(callOf(item.line));
   }
 
   render() {

@@ -149,7 +149,7 @@ export class RunElement extends BaseElement {
       lift: () => player.release("press"),
       action: (line) => this.act(["act", [line]]),
       "cut-links": (links) => this.cut(links),
-      seek: (position) => this.reportErrors(player.seek(position)),
+      seek: (position) => this.reportErrors(player.inTurn(() => player.seek(position))),
       scrub: (to) => this.reportErrors(player.scrub(to)),
     };
 
@@ -403,31 +403,38 @@ export class RunElement extends BaseElement {
   }
 
   /**
-   * Performs the user's actions. If they succeed, any earlier error notice is cleared.
+   * Performs actions that the user has chosen from what is on screen.
    * @param {Call[]} calls
-   * @returns {Promise<boolean>} whether they succeeded
    */
-  async act(...calls) {
-    // This must be asked first, because acting changes the answer.
-    const isBranching = this.sandbox?.wouldBranch(calls) ?? false;
-    const acting = this.presenter.actAndPlay(...calls).then(() => {
-      if (!this.quiet) this.notify("");
-      this.sandbox?.noteBranch(isBranching);
-    });
-
-    await this.reportErrors(acting);
-    return acting.then(
-      () => true,
-      () => false,
-    );
+  act(...calls) {
+    return this.actOn(() => calls, this.player.isBusy);
   }
 
   /**
-   * Lets the sandbox decide which side of a partition each client is on. Otherwise they reach every server.
-   * @param {Call[]} calls
+   * Decides on the user's actions in turn, and performs them. If they succeed, any earlier error notice is cleared.
+   * @param {(frame: Frame) => Call[]} decide
+   * @param {boolean} [isStale] true if an earlier press may make them impossible, which isn't the user's mistake
+   * @returns {Promise<boolean>} whether they succeeded
    */
-  placeClients(calls) {
-    return this.sandbox?.placeClients(calls) ?? calls;
+  async actOn(decide, isStale = false) {
+    const { player, presenter, sandbox, engine } = this;
+    const { closeCount } = engine;
+    const acting = player.inTurn(async (frame) => {
+      const calls = decide(frame);
+      if (calls.length === 0) return false;
+
+      // This must be asked first, because acting changes the answer.
+      const isBranching = sandbox?.wouldBranch(calls) ?? false;
+      await presenter.actAndPlay(...(sandbox?.placeClients(calls) ?? calls));
+      if (!this.quiet) this.notify("");
+      sandbox?.noteBranch(isBranching);
+      return true;
+    });
+
+    const isDone = acting.catch(() => false);
+    const hasCrashed = () => engine.closeCount !== closeCount;
+    await this.reportErrors(isDone.then(() => (isStale && !hasCrashed() ? null : acting)));
+    return isDone;
   }
 
   /**
@@ -490,6 +497,7 @@ export class RunElement extends BaseElement {
       const [{ ActionMenus }, ownItems] = await Promise.all([
         track(import("./action-menus.js")),
         this.loadOwnItems(),
+        this.player.caughtUp(),
       ]);
 
       this.menus ??= new ActionMenus(this, ownItems);
@@ -518,6 +526,6 @@ export class RunElement extends BaseElement {
   /** @param {[string, string][]} links the links that the user's stroke crossed */
   async cut(links) {
     const { cutsOf } = await track(import("../../engine/network-actions.js"));
-    if (this.player.frame) this.act(...this.placeClients(cutsOf(this.player.frame, links)));
+    await this.actOn((frame) => cutsOf(frame, links));
   }
 }

@@ -58,14 +58,18 @@ function renderPause({ player, story, runMode, firstScreen, reportErrors }) {
  * @param {Page} page
  * @param {Frame} frame
  */
-function renderWrite({ submit }, frame) {
+function renderWrite({ actOn }, frame) {
   const next = nextSave(frame);
   if (!next) return nothing;
 
   // A goal may ask for a particular write, which the client's menu offers.
   if (isAtGoal(frame)) return renderMenuButton("Write…", next.client);
 
-  const save = () => submit({ client: next.client, target: null, command: `set ${next.pair}` });
+  const save = () =>
+    actOn((latest) => {
+      const { client, pair } = nextSave(latest) ?? next;
+      return [["submit", [client, null, `set ${pair}`]]];
+    });
   return html`<button class="plain" @click=${save}>Write ${next.pair}</button>`;
 }
 

@@ -51,7 +51,7 @@ export class RulesMode extends VisitingMode {
   storyActs = {
     sheet: () => this.toSheet(),
     rule: () => this.show({ rule: nextRule(this) }),
-    switch: () => this.storyPage.switchRule(),
+    switch: () => this.page.player.inTurn(() => this.storyPage.switchRule()),
     explain: () => this.storyPage.toAnswer(),
     story: (/** @type {string} */ text) => this.show({ text }),
     own: () => this.page.modes.open("counterexample", { keys: this.keys, own: true }),

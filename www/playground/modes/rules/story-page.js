@@ -60,6 +60,7 @@ export class StoryPage {
   async toAnswer() {
     const { player, story, modes } = this.page;
     modes.loaded.get("counterexample")?.leave();
+    await player.caughtUp();
     if (player.moving) await toStep(player, (story.step ?? story.steps[0]).line);
     this.answers = await fetchAnswers(this.mode);
     this.coverWith("answer");
@@ -168,7 +169,8 @@ export class StoryPage {
     if (earlier !== undefined)
       Object.assign(parts, { [now]: `${parts[now] ?? ""} live`, [earlier]: "earlier" });
 
-    const choose = (/** @type {CustomEvent<number>} */ { detail }) => page.reportErrors(this.toStep(detail));
+    const choose = (/** @type {CustomEvent<number>} */ { detail }) =>
+      page.reportErrors(page.player.inTurn(() => this.toStep(detail)));
     return html`
       <playground-steps .steps=${steps} .now=${showsAnswer ? steps.length : now} .parts=${parts}
         @step=${choose}></playground-steps>

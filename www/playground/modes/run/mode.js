@@ -192,7 +192,7 @@ export class RunMode {
     if (own) await own(detail);
     else if (kind === "back") await presenter.goBack();
     else if (kind === "answer") await presenter.answer(Number(detail));
-    else if (kind === "step") await toStep(player, Number(detail));
+    else if (kind === "step") await player.inTurn(() => toStep(player, Number(detail)));
     else await this.go(kind);
   }
 
@@ -221,7 +221,7 @@ export class RunMode {
     const answer = answerKey(event, this.content?.answers.length ?? 0);
     const move = moveOf(event);
     // During a story, a digit may be an early answer to the next question.
-    const isPlayingStory = story.onStory && player.isPlaying;
+    const isPlayingStory = !story.isFree && !story.isOver && player.isPlaying;
     const pointOfView = isPlayingStory || modes.replacingMode ? null : pointOfViewKey(event);
     const isPointOfView = pointOfView === "" || player.frame?.nodes.some(({ name }) => name === pointOfView);
     if (answer < 0 && !move && !isPointOfView) return false;
@@ -229,7 +229,7 @@ export class RunMode {
     event.preventDefault();
     if (answer >= 0) this.bar?.answer(answer);
     else if (!move) reportErrors(player.seeAs(pointOfView ?? ""));
-    else if (move !== "go" || !event.repeat) this.move(move);
+    else if (!event.repeat || (move !== "go" && !player.isBusy)) this.move(move);
     return true;
   }
 

@@ -1,0 +1,70 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { nextValue } from "../../../www/engine/next-value.js";
+import { freshCluster } from "../../../www/playground/sandbox/fresh-cluster.js";
+import { move, toStep } from "../../../www/views/player/controls.js";
+import { RunElement } from "../../../www/views/run/run-element.js";
+import { Screen } from "./screen.js";
+
+const CLUSTER = freshCluster("raft", 3);
+
+afterEach(() => vi.useRealTimers());
+
+/** Opens a screen that acts as the page does. */
+async function open(text = CLUSTER) {
+  const screen = await Screen.open(text);
+  const { act, actOn, reportErrors } = RunElement.prototype;
+  return Object.assign(screen, { act, actOn, reportErrors, notify() {}, fail: vi.fn() });
+}
+
+test("each action is decided from the result of the one before", async () => {
+  const screen = await open();
+  const write = () => screen.actOn((frame) => [["submit", ["c1", null, `set x=${nextValue(frame)}`]]]);
+  await screen.wait(Promise.all([write(), write(), write()]));
+  expect(screen.engine.source.text.match(/x=\d/g)).toEqual(["x=1", "x=2", "x=3"]);
+});
+
+test("a refusal is only reported if the screen was up to date, and doesn't block later presses", async () => {
+  const screen = await open();
+  const crash = (server) => screen.act(["crash", [server]]);
+  expect(await screen.wait(Promise.all(["n1", "n1", "n2"].map(crash)))).toEqual([true, false, true]);
+  expect(screen.fail).not.toHaveBeenCalled();
+
+  await screen.wait(crash("n1"));
+  expect(screen.fail).toHaveBeenCalledOnce();
+});
+
+test("Play waits for earlier steps, and Pause for an earlier action", async () => {
+  const screen = await open();
+  const { player } = screen;
+  await screen.wait(Promise.all(["step", "step", "play"].map((name) => move(player, name))));
+  expect(player.state).toBe("playing");
+
+  const acting = screen.act(["crash", ["n1"]]);
+  await screen.pass(1);
+  await screen.wait(Promise.all([acting, move(player, "play")]));
+  expect(player.state).toBe("paused");
+});
+
+test("pressing Back twice goes back two steps", async () => {
+  const screen = await open(`${CLUSTER}\n${'run 10ms\ncaption "A step."\nstop\n'.repeat(4)}`);
+  const { player, presenter, story } = screen;
+  await screen.wait(toStep(player, story.steps[3].line));
+  await screen.wait(Promise.all([presenter.goBack(), presenter.goBack()]));
+  screen.draw();
+  expect(story.now).toBe(1);
+});
+
+test("a press that is still waiting doesn't reach the next run", async () => {
+  const screen = await open();
+  const presses = ["n1", "n2"].map((server) => screen.act(["crash", [server]]));
+  await screen.pass(1);
+  await screen.wait(screen.engine.open({ text: CLUSTER }).then(() => screen.player.begin()));
+  await screen.wait(Promise.all(presses));
+  expect(await screen.wait(screen.engine.do("text"))).not.toContain("crash");
+});
+
+test("the story's button only offers to heal a partition if there is one", async () => {
+  const screen = await open();
+  await screen.wait(screen.act(["act", ["cut n1<->n2"]]));
+  expect(screen.presenter.reaction.next.words).toBe("Restore all links");
+});
