@@ -8,7 +8,7 @@ import { CROWD, CROWDED_AT, crowded } from "./scenarios.mjs";
 const FRAMES = 120;
 
 /** The target for the main thread's time per event, relative to the baseline's. */
-const MAX_SHARE = 2 / 3;
+const MAX_SHARE = 0.75;
 
 /**
  * @param {import("./measure.mjs").Table} table

@@ -485,7 +485,7 @@ export class App extends RunElement {
   willUpdate() {
     const { name, text, hasSheet } = this.screen;
     const { projector, isFailure = false } = this.page.modes.wants;
-    this.setAttribute("screen", name);
+    if (this.getAttribute("screen") !== name) this.setAttribute("screen", name);
     this.toggleAttribute("quiet", !this.firstVisit.isOver);
     this.toggleAttribute("sheet", hasSheet);
     this.toggleAttribute("steady", text === "steady");

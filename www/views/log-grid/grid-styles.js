@@ -218,9 +218,18 @@ const rows = css`
     border-collapse: separate;
     border-spacing: 0;
   }
+  /* Positioned and clipped boxes cost time in every frame of playback, so only the cells that need them have them. */
+  table,
+  .apart th,
+  thead .named,
+  td:is(.bar, :has(.pointers)) {
+    position: relative;
+  }
+  .cell:has(small) {
+    overflow: clip;
+  }
   th,
   td {
-    position: relative;
     padding: 0;
     font-weight: 400;
     text-align: center;
@@ -318,11 +327,10 @@ const rows = css`
 
 const cells = css`
   .cell {
-    contain: strict;
+    contain: size;
     display: flex;
     align-items: center;
     height: var(--cell);
-    overflow: hidden;
     border: 1px solid transparent;
     border-radius: min(7px, var(--cell) / 3.5);
   }
@@ -355,7 +363,7 @@ const cells = css`
   .cell span {
     flex: 1;
     min-width: 0;
-    overflow: hidden;
+    overflow: clip;
     font-weight: 700;
     line-height: 1.15;
     text-overflow: ellipsis;

@@ -153,9 +153,8 @@ function renderCell(cell, { press }) {
 
   return html`
     <td colspan=${span ?? nothing} class=${edges}>
-      <div class="cell ${className}" ?data-pinned=${cell.isPinned} title=${label || nothing} aria-hidden="true"
-        @click=${() => press(cell)}>${term}${command}</div>
-      ${label ? html`<span class="sr">${label}</span>` : nothing}
+      <div class="cell ${className}" ?data-pinned=${cell.isPinned} title=${label || nothing} role=${label ? "img" : nothing}
+        aria-label=${label || nothing} @click=${() => press(cell)}>${term}${command}</div>
       ${markers ? html`<span class="pointers">${markers}</span>` : nothing}
     </td>`;
 }
