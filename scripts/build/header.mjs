@@ -20,6 +20,7 @@ export function headerOf({ section = "", root = "./", isHeading = false } = {}) 
   const here = SECTIONS.find(({ key }) => key === section);
   const tag = isHeading ? "h1" : "div";
   return `<header class="site">
+<button role="link" data-press="skip">Skip to content</button>
 <button class="icon" popovertarget="sections" aria-label="Menu">${icon(ICONS.menu)}</button>
 <nav id="sections" popover aria-label="Menu"><a href="${root}">Home</a>${links}<hr><button data-press="help">Help</button><button data-press="theme">Switch theme</button></nav>
 <${tag} class="name"><a href="${root}">${SITE_NAME}</a>${here ? `<span class="here">${here.name}</span>` : ""}</${tag}>

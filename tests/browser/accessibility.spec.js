@@ -16,7 +16,7 @@ import {
   server,
   step,
 } from "./support/cluster.js";
-import { playFor, settled } from "./support/playback.js";
+import { playFor, playUntil, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
 test("the keyboard can play, step and crash a server, and moments are announced", async ({ page }) => {
@@ -65,6 +65,36 @@ test("every control can be reached with Tab", async ({ page }) => {
     missing = missing.filter((name) => !name.test(reached));
   }
   expect(missing).toEqual([]);
+});
+
+test("the skip link passes the header, and a question takes the focus to its answers", async ({ page }) => {
+  const skip = async () => {
+    await page.keyboard.press("Tab");
+    await expect(page.getByRole("link", { name: "Skip to content" })).toBeFocused();
+    await page.keyboard.press("Enter");
+  };
+  await page.goto("course.html");
+  await skip();
+  await expect(page.getByRole("main")).toBeFocused();
+
+  await open(page, "#two-majorities-always-meet/2");
+  await settled(page);
+  await skip();
+  await expect(goOn(page)).toBeFocused();
+  await page.keyboard.press("Enter");
+  const answers = page.getByRole("group", { name: "Answers" });
+  await playUntil(page, answers);
+  await expect(answers).toBeFocused();
+  await page.keyboard.press("Tab");
+  await expect(answers.getByRole("button").first()).toBeFocused();
+});
+
+test("a lesson's text follows the browser's font size", async ({ page }) => {
+  await open(page, "#two-majorities-always-meet");
+  await page.evaluate(() => document.documentElement.style.setProperty("font-size", "24px"));
+  const text = page.locator("playground-story .text");
+  expect(await text.evaluate((one) => Number.parseFloat(getComputedStyle(one).fontSize))).toBeGreaterThan(20);
+  await expect(goOn(page)).toBeInViewport({ ratio: 1 });
 });
 
 test("axe reports no violations in any view, in light or dark mode", async ({ page }) => {

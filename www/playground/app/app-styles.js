@@ -32,7 +32,7 @@ const anySize = css`
   }
   playground-story {
     grid-area: words;
-    width: clamp(320px, 30cqw, 520px);
+    width: calc(clamp(320px, 30cqw, 520px) + min(16 * var(--growth, 0px), 12cqw));
   }
   .why button {
     min-height: 0;

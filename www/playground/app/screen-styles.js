@@ -30,6 +30,19 @@ const anySize = css`
       "run run" auto
       / auto minmax(0, 1fr);
   }
+  /* A lesson's text grows with the browser's font size. The picture doesn't, as it already fills its room. */
+  :host([screen="lesson"]:not([projected])) {
+    --growth: max(0px, 1rem - 16px);
+    --note-size: calc(var(--s1) + var(--growth));
+    --text-size: calc(var(--s2) + var(--growth));
+    --title-size: calc(var(--s3) + var(--growth));
+  }
+  :where(:host([screen="lesson"]:not([projected]))) playground-story {
+    --s1: var(--note-size);
+    --s2: var(--text-size);
+    --s3: var(--title-size);
+    font-size: var(--s2);
+  }
   /* A notice covers the picture instead of shrinking it. */
   :host([steady]) .notices .notice {
     position: absolute;

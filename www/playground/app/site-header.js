@@ -7,6 +7,7 @@ import { SITE_NAME } from "../../ui/sections.js";
 import { onTheme, switchTheme, theme } from "../../ui/theme.js";
 import { courseAt, playgroundAt } from "../../ui/urls.js";
 import { hasSite, isFile, siteAddress } from "../share/site-address.js";
+import { skipToMain } from "./skip-link.js";
 
 const header = /** @type {HTMLElement} */ (document.querySelector("header.site"));
 /** The home page's URL. Lesson pages are in a subfolder, so the site's relative URLs resolve against this. */
@@ -64,7 +65,7 @@ onTheme(themeFigure);
 themeFigure();
 
 /** @type {Record<string, () => unknown>} */
-const ACTIONS = { help, share, theme: switchTheme };
+const ACTIONS = { help, share, theme: switchTheme, skip: () => skipToMain(document) };
 
 for (const button of header.querySelectorAll("button[data-press]"))
   button.addEventListener("click", () => {

@@ -3,7 +3,7 @@
 import { SHARED } from "../../content/glossary.js";
 import { html, nothing } from "../../ui/element.js";
 import { withNames } from "../../ui/names.js";
-import { spokenOf } from "../../views/player/story/content.js";
+import { announcementOf } from "../../views/player/story/content.js";
 import { STORY } from "../../views/stage/presets.js";
 import { renderBar } from "./bar.js";
 import { renderTools } from "./tools/tools.js";
@@ -129,7 +129,7 @@ export function renderStory(app) {
       ${screen.picture === "sandbox" || screen.name === "rule story" ? nothing : renderTools(app.page, screen)}
       ${modes.wants.belowButton?.() ?? nothing}
     </playground-story>
-    <p class="sr" aria-live="polite">${withNames(spokenOf(content), info)}</p>`;
+    <p class="sr" aria-live="polite">${withNames(announcementOf(content), info)}</p>`;
 }
 
 /**

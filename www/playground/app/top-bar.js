@@ -7,6 +7,7 @@ import { ICONS, SECTIONS, SITE_NAME } from "../../ui/sections.js";
 import { switchTheme } from "../../ui/theme.js";
 import { playgroundAt } from "../../ui/urls.js";
 import { renderPath, sectionOf } from "./path.js";
+import { skipToMain } from "./skip-link.js";
 import { chooser, icon, renderOptions } from "./top-menu.js";
 
 /** @import { SectionKey } from "../../ui/sections.js" */
@@ -35,6 +36,7 @@ export function renderHeader(page, controls = nothing) {
 
   return html`
     <header class="site">
+      <button role="link" data-press="skip" @click=${() => skip(page)}>Skip to content</button>
       <button class="icon" popovertarget="sections" aria-label="Menu">${icon(ICONS.menu)}</button>
       <nav id="sections" popover aria-label="Menu" @keydown=${keepAllButEscape}>
         <a href=${playgroundAt()}>Home</a>${links}<hr>
@@ -72,6 +74,13 @@ function follow(page, section, event) {
   if (!route || ctrlKey || metaKey || shiftKey || altKey) return;
   event.preventDefault();
   page.enter(route);
+}
+
+/** @param {Page} page */
+function skip({ root, screen, runMode: { bar } }) {
+  if (screen().hasSheet) /** @type {HTMLElement | null} */ (root.querySelector("playground-sheet"))?.focus();
+  else if (bar) bar.focusButton();
+  else skipToMain(root);
 }
 
 /**

@@ -18,7 +18,7 @@ import { surveyStory, withAnswers } from "../../views/log-grid/survey.js";
 import { move, toFirstStep, toNamedStep, toStep } from "../../views/player/controls.js";
 import { FeedSource } from "../../views/player/feed-source.js";
 import { answerKey, isTaken, keepKeys, moveOf } from "../../views/player/keys.js";
-import { spokenOf } from "../../views/player/story/content.js";
+import { announcementOf, spokenOf } from "../../views/player/story/content.js";
 import { noticeStyles, RunElement } from "../../views/run/run-element.js";
 import { hasPicture, partsOf, runOf, sourceOf, unknownText } from "./attributes.js";
 import { bandContent, figureBar, figureContent, showsHeadline } from "./controls.js";
@@ -782,7 +782,7 @@ export class Figure extends RunElement {
         ${content && this.hasWords ? this.renderBand(parts, content) : nothing}
         ${this.renderNotice()}
         ${this.menus?.render() ?? nothing}
-        <p class="sr" aria-live="polite">${spokenOf(content)}</p>
+        <p class="sr" aria-live="polite">${announcementOf(content)}</p>
       </div>`;
   }
 

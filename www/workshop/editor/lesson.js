@@ -2,7 +2,7 @@
 
 import { css, define, html, nothing } from "../../ui/element.js";
 import { toStep } from "../../views/player/controls.js";
-import { spokenOf } from "../../views/player/story/content.js";
+import { announcementOf } from "../../views/player/story/content.js";
 import { StoryBar } from "../../views/player/story/story-bar.js";
 import { LESSONS } from "../program/lessons.js";
 
@@ -81,5 +81,5 @@ export function renderLesson(page) {
     ${isEdited ? warning : nothing}
     <lesson-bar .content=${content} @go=${on(go)} @back=${on(() => presenter.goBack())}
       @answer=${on((answer) => presenter.answer(answer))} @step=${on((line) => toStep(player, line))}></lesson-bar>
-    <div class="sr" aria-live="polite">${spokenOf(content)}</div>`;
+    <div class="sr" aria-live="polite">${announcementOf(content)}</div>`;
 }

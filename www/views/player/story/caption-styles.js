@@ -19,6 +19,9 @@ export const captionStyles = css`
   .verdict.wrong strong {
     color: var(--red);
   }
+  .answers:focus {
+    outline: none;
+  }
   dfn {
     font-style: normal;
     text-decoration-line: underline;

@@ -114,12 +114,21 @@ export function contentOf(context) {
 }
 
 /**
- * Returns the text that screen readers announce, in the order in which it is shown.
+ * Returns the caption as plain text, in the order in which it is shown.
  * @param {Pick<Content, "text" | "headline" | "tone"> | null} content
  */
 export function spokenOf(content) {
   const parts = [content?.text, plainText(content?.headline ?? "")].filter(Boolean);
   return (content?.tone ? parts.toReversed() : parts).join(" ");
+}
+
+/**
+ * Returns what screen readers announce: the caption, and any answers with the keys that choose them.
+ * @param {Pick<Content, "text" | "headline" | "tone" | "answers"> | null} content
+ */
+export function announcementOf(content) {
+  const answers = content?.answers.flatMap(({ text, out }, n) => (out ? [] : `Answer ${n + 1}: ${text}`));
+  return `${spokenOf(content)} ${answers?.join("; ") ?? ""}`.trim();
 }
 
 /**

@@ -69,7 +69,11 @@ export const slotStyles = css`
       justify-content: start;
     }
     .answers {
-      display: contents;
+      flex: initial;
+      display: flex;
+      flex-wrap: wrap;
+      gap: inherit;
+      margin: 0;
     }
     .answer {
       gap: 8px;

@@ -42,7 +42,7 @@ import { WordTip } from "./word-tip.js";
  * @property {import("../../../content/glossary.js").Entry[]} violated the violated invariants, with their
  *   definitions
  * @property {unknown} [more] extra content shown after the text
- * @property {{ text: unknown, out?: string, more?: unknown }[]} answers `out` explains why an answer can no
+ * @property {{ text: string, out?: string, more?: unknown }[]} answers `out` explains why an answer can no
  *   longer be chosen
  * @property {Verdict | null} verdict
  * @property {string} [outcome] the correct answer, when it is revealed to an audience
@@ -89,6 +89,7 @@ export class StoryBar extends BaseElement {
   guardedUntil = 0;
   /** True if the focus was inside the bar, on an element that rendering may remove. */
   hadFocus = false;
+  wasAsking = false;
   /** The text that was last fitted into the bar. */
   fitted = "";
 
@@ -147,6 +148,7 @@ export class StoryBar extends BaseElement {
 
     this.tip.learn(this.protocol);
     const { text = "", headline = "", answers = [] } = this.content ?? {};
+    this.wasAsking = this.hasAttribute("asks");
     this.toggleAttribute("asks", answers.length > 0);
 
     // The focused glossary term is about to disappear.
@@ -157,7 +159,9 @@ export class StoryBar extends BaseElement {
   updated() {
     const { content } = this;
     if (!content) return;
-    if (this.hadFocus && !this.renderRoot.activeElement) this.focusButton();
+    const focused = this.renderRoot.activeElement;
+    const isNewQuestion = content.answers.length > 0 && !this.wasAsking;
+    if (focused ? isNewQuestion && focused.matches(".go") : this.hadFocus) this.focusButton();
 
     const { offer, now, headline } = content;
     // These offers mean the same at every step.
@@ -193,9 +197,10 @@ export class StoryBar extends BaseElement {
     );
   }
 
-  /** Moves the focus to the main button. */
+  /** Moves the focus to the answers, or else to the main button. */
   focusButton() {
-    /** @type {HTMLElement | null} */ (this.renderRoot.querySelector(".go"))?.focus();
+    const target = /** @type {HTMLElement | null} */ (this.renderRoot.querySelector(".answers, .go"));
+    target?.focus({ preventScroll: target.matches(".answers") }); // the question has to stay in view
   }
 
   /** Presses the main button, unless its label has only just changed. */
@@ -327,7 +332,7 @@ export class StoryBar extends BaseElement {
         ${more ?? nothing}`;
     });
 
-    return html`<div class="answers" role="group" aria-label="Answers">${buttons}</div>`;
+    return html`<div class="answers" role="group" aria-label="Answers" tabindex="-1">${buttons}</div>`;
   }
 
   /**
