@@ -17,7 +17,7 @@ fn a_removed_server_does_not_make_up_for_a_lost_majority() {
     assert_eq!(
         said,
         "The cluster has stalled. Only 1 of 2 servers is running, and a majority is 2. n2 was removed, so it doesn't \
-         count. c1 retried with n1."
+         count."
     );
 }
 
@@ -29,7 +29,7 @@ fn a_connected_majority_that_makes_no_progress_is_called_stuck() {
     assert_eq!(
         headline(run.as_mut()),
         "The cluster is stuck. It has made no progress for at least 5 s, although n1 and n2 are connected. n2 is \
-         establishing epoch 18. c1 retried with n3."
+         establishing epoch 18."
     );
 }
 
@@ -39,7 +39,7 @@ fn a_stuck_cluster_keeps_its_known_reason() {
     assert_eq!(
         headline(played("raft", script).as_mut()),
         "The cluster is stuck. It has made no progress for at least 5 s, although n2 and n3 are connected. n1 can \
-         send, but can't hear a majority. c1 was redirected to n1."
+         send, but can't hear a majority."
     );
 }
 

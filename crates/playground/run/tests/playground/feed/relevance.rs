@@ -107,3 +107,12 @@ fn a_zab_server_that_refuses_its_leader_is_not_said_to_have_lost_it() {
     assert!(row.starts_with("n1 stopped following n2") && cause.contains("epoch 2"), "{answer:?}");
     assert_eq!(rule, "accept-no-earlier-epoch");
 }
+
+#[test]
+fn the_headline_only_asks_for_an_option_that_is_off() {
+    let asks = |value: &str| {
+        let settings = format!("raft\noption pre-vote {value}\nwithout ask-before-standing");
+        headline(played(&settings, "run 10ms").as_mut()).contains("It only matters with")
+    };
+    assert_eq!(["off", "on"].map(asks), [true, false]);
+}
