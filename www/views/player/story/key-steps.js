@@ -105,11 +105,12 @@ export function storyOf(events, from = 0) {
     const reactions = REACTIONS.map((kinds) => told.filter(({ kind }) => kinds.includes(kind)));
     return [kept.concat(told.filter(isResult), effects, violation ?? []), ...reactions];
   };
-  const first = acts.find(({ position }) => {
-    if (position < from) return false;
-    const [essential, turningPoints] = tiersFrom(position);
-    return fits(acts.length > ALWAYS_TOLD ? [...essential, ...turningPoints] : essential);
-  });
+
+  // A long run would rather lose an episode than its most important reactions.
+  /** @param {number} tiers */
+  const firstThatFits = (tiers) =>
+    acts.find(({ position }) => position >= from && fits(tiersFrom(position).slice(0, tiers).flat()));
+  const first = (acts.length > ALWAYS_TOLD && firstThatFits(2)) || firstThatFits(1);
 
   const [told, ...optional] = tiersFrom(first?.position ?? (acts.at(-1)?.position ?? 0) + 1);
   for (const event of optional.flatMap((tier) => tier.toReversed()))
