@@ -22,14 +22,13 @@ const frameStyles = css`
     gap: 16px;
     padding: 0 12px;
   }
-  /* A figure may be higher than the window, so its controls come right after the cluster and the logs. */
+  /* A figure may be higher than the window, so its controls come right after the cluster. */
   .frame .sandbox[data-size="stack"] {
     grid-template:
       "head" var(--head)
-      "stage" minmax(170px, 52fr)
-      "logs" var(--logs)
+      "stage" minmax(0, 47fr)
       "bar" 92px
-      "panel" minmax(0, 48fr)
+      "panel" minmax(0, 53fr)
       / minmax(0, 1fr);
   }
 `;

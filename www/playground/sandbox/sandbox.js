@@ -53,21 +53,13 @@ import { Stepper } from "./stepper.js";
  * @property {{ client: string } | null} [focusRequest] the client whose command field should get the focus
  */
 
-/**
- * The tabs that a scenario's `look panel` line may name, but whose content is a client's part of another tab.
- * @type {Record<string, string>}
- */
-const TAB_ALIASES = {
-  clients: "server",
-};
-
 /** The calls that change the whole run, rather than act at the current moment. */
 const REWRITES = ["switchBranch", "switchRule", "setOption"];
 
-const TABS_WITH_CARD = ["step", "hand"];
+const TABS_WITH_CARD = ["logs", "step", "hand"];
 
 export class Sandbox {
-  tab = "events";
+  chosenTab = "logs";
   server = "n1";
   selectedLink = "";
   rule = "";
@@ -112,6 +104,11 @@ export class Sandbox {
 
   get size() {
     return sizeOf(this.room);
+  }
+
+  /** The open tab. The logs only have one in a single column. */
+  get tab() {
+    return this.chosenTab === "logs" && this.size !== "stack" ? "events" : this.chosenTab;
   }
 
   /** True if the log grid has no room for its title, switch and legend. */
@@ -187,7 +184,7 @@ export class Sandbox {
     this.noteBranch(false);
     this.violations = frame?.checks.broken.length ?? 0;
 
-    const firstTab = this.host.renderTask ? "task" : "events";
+    const firstTab = this.host.renderTask ? "task" : "logs";
     if (this.tab !== "text") this.select({ tab: frame && isManual(frame) ? "hand" : firstTab });
     this.select({ server: "n1", selectedLink: "", rule: "" });
 
@@ -199,10 +196,10 @@ export class Sandbox {
   }
 
   /** @param {Choice} choice */
-  select(choice) {
-    const alias = TAB_ALIASES[choice.tab ?? ""];
-    const client = choice.focusRequest?.client ?? "c1";
-    Object.assign(this, choice, alias && { tab: alias, server: client }, { cachedView: null });
+  select({ tab = this.chosenTab, ...choice }) {
+    // A scenario's `look panel` line may name the clients, which are part of the Inspect tab.
+    const client = tab === "clients" && { chosenTab: "server", server: choice.focusRequest?.client ?? "c1" };
+    Object.assign(this, choice, { chosenTab: tab, cachedView: null }, client);
     this.owner.redraw();
   }
 
@@ -256,7 +253,7 @@ export class Sandbox {
    * @param {string} [tab]
    * @param {Choice} [choice]
    */
-  async reveal(tab = this.tab, choice = {}) {
+  async reveal(tab = this.chosenTab, choice = {}) {
     await this.load();
     this.host.open?.();
     this.data.refreshSoon();

@@ -64,6 +64,7 @@ export function renderSandbox(sandbox) {
 
   // A menu only holds playback, so the button keeps its label while one is open.
   const isPlaying = state === "playing" || state === "seeking";
+  const logs = renderLogs(sandbox);
 
   return html`
     <div class="sandbox-room" ${sandbox.room.target}>
@@ -74,8 +75,8 @@ export function renderSandbox(sandbox) {
         <div class="head">${sandbox.host.renderStory() ?? renderHeadline(sandbox, info)}</div>
         ${renderTimeBar(sandbox)}
         ${renderCluster(sandbox, info)}
-        ${renderLogs(sandbox)}
-        ${size === "sheet" ? nothing : renderTabs(sandbox)}
+        ${size === "stack" ? nothing : logs}
+        ${size === "sheet" ? nothing : renderTabs(sandbox, logs)}
         ${owner.renderNotice()}
       </div>
     </div>
@@ -130,9 +131,9 @@ function renderLogs(sandbox) {
   const onProgress = ({ detail }) => sandbox.showInLogs({ showsProgress: detail });
 
   return html`
-    <playground-log-grid .player=${player} .renderKey=${renderKey} .card=${sandbox.card} .caption=${sandbox.caption}
-      .compact=${sandbox.hasSmallLogs && !showsLegend} .showsProgress=${showsProgress} @progress=${onProgress}>
-    </playground-log-grid>`;
+    <playground-log-grid slot="logs" .player=${player} .renderKey=${renderKey} .card=${sandbox.card}
+      .caption=${sandbox.caption} ?compact=${sandbox.hasSmallLogs && !showsLegend}
+      .showsProgress=${showsProgress} @progress=${onProgress}></playground-log-grid>`;
 }
 
 /**

@@ -35,7 +35,7 @@ export const sandboxStyles = css`
     --gap: 16px;
     grid-template:
       "head stage panel" minmax(0, 1fr)
-      "logs stage panel" calc(min(var(--servers) * var(--pitch), 30cqh) + 116px)
+      "logs stage panel" calc(min(var(--servers) * var(--pitch), 26cqh) + 116px)
       "tools tools panel" 56px
       "bar bar bar" 68px
       / clamp(300px, 24cqw, 460px) minmax(0, 1fr) clamp(300px, 28.4cqw, 480px);
@@ -87,15 +87,13 @@ export const sandboxStyles = css`
   }
   .sandbox[data-size="stack"] {
     --margin: 12px;
-    --pitch: clamp(23px, 3cqh, 32px);
-    --head: clamp(72px, 13cqh, 104px);
-    --logs: calc(min(var(--servers) * var(--pitch), 24cqh) + 26px);
-    min-height: 560px;
+    --pitch: 22px;
+    --head: clamp(72px, 16cqh - 4px, 104px);
+    min-height: 460px;
     grid-template:
       "head" var(--head)
-      "stage" minmax(170px, 52fr)
-      "logs" var(--logs)
-      "panel" minmax(0, 48fr)
+      "stage" minmax(0, 47fr)
+      "panel" minmax(0, 53fr)
       "bar" 92px
       / minmax(0, 1fr);
   }
@@ -155,8 +153,11 @@ export const sandboxStyles = css`
   .sandbox > playground-log-grid {
     grid-area: logs;
   }
-  .sandbox[data-size="stack"] > playground-log-grid {
-    margin-bottom: 6px;
+  .sandbox .tabs playground-log-grid {
+    --ground: var(--raised);
+    flex: none;
+    max-height: calc(100% - 8px);
+    margin: 4px var(--inset);
   }
 
   .sandbox > .tabs {
@@ -173,9 +174,6 @@ export const sandboxStyles = css`
     padding: 0 var(--inset) 12px;
     border-top: 10px solid var(--raised);
   }
-  .sandbox[data-size="short"] > .tabs {
-    margin-bottom: 8px;
-  }
   .sandbox:is([data-size="short"], [data-size="stack"]) playground-step-card {
     --changes-order: -1;
   }
@@ -183,13 +181,6 @@ export const sandboxStyles = css`
     margin: 0 calc(-1 * var(--margin));
     border-width: 1px 0 0;
     border-radius: 0;
-  }
-  /* The one exception to holding still: a phone's panel only has room for two of the diagram's rows. */
-  .sandbox[data-size="stack"][data-tab="diagram"] > .tabs {
-    grid-row: logs / panel;
-  }
-  .sandbox[data-size="stack"][data-tab="diagram"] > playground-log-grid {
-    display: none;
   }
 
   /* A notice floats over the end of the panel, so that it covers neither the cluster nor the logs. */

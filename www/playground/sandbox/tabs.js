@@ -9,8 +9,11 @@ import { radioItem, section, submenu } from "../../ui/menu-item.js";
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Sandbox } from "./sandbox.js" */
 
-/** @param {Sandbox} sandbox */
-export function renderTabs(sandbox) {
+/**
+ * @param {Sandbox} sandbox
+ * @param {unknown} logs the log grid, which a single column only has room for in a tab
+ */
+export function renderTabs(sandbox, logs) {
   const { owner, host } = sandbox;
   const { player, renderKey } = owner;
   const feedKey = sandbox.tab === "diagram" ? null : renderKey; // the hidden feed needn't keep up
@@ -25,7 +28,7 @@ export function renderTabs(sandbox) {
   return html`
     <section class="tabs" tabindex="-1" aria-label="About this run">
       <playground-panel .view=${sandbox.view} .tab=${sandbox.tab} .isCovered=${Boolean(owner.why?.why)}
-        @tab=${handle((tab) => sandbox.openTab(tab))}
+        .hasLogs=${sandbox.size === "stack"} @tab=${handle((tab) => sandbox.openTab(tab))}
         @more=${handle((request) => offerMore(sandbox, request))}
         @step=${handle((call) => sandbox.stepper.perform(call))}
         @do=${handle((calls) => owner.act(...(Array.isArray(calls[0]) ? calls : [calls])))}
@@ -37,6 +40,7 @@ export function renderTabs(sandbox) {
         @server=${handle((server) => sandbox.select({ server, focusRequest: null }))}>
         ${host.renderTask ? html`<div slot="task">${host.renderTask()}</div>` : nothing}
         <playground-feed slot="events" .player=${player} .renderKey=${feedKey}></playground-feed>
+        ${sandbox.tab === "logs" ? logs : nothing}
         ${renderDiagram(sandbox)} ${renderCard(sandbox)} ${owner.renderWhy()}
       </playground-panel>
     </section>`;

@@ -123,9 +123,10 @@ function playbackItems(sandbox) {
  * @returns {Item[]}
  */
 function logItems(sandbox) {
-  const label = sandbox.owner.renderRoot.querySelector("playground-log-grid")?.progressLabel;
-  if (!sandbox.hasSmallLogs) return [];
+  const grid = sandbox.owner.renderRoot.querySelector("playground-log-grid");
+  if (!grid || !sandbox.hasSmallLogs) return [];
 
+  const label = grid.progressLabel;
   const { showsLegend, showsProgress } = sandbox.logs;
   return [
     checkboxItem("Log legend", showsLegend, (isOn) => sandbox.showInLogs({ showsLegend: isOn })),

@@ -14,7 +14,7 @@ export const panelStyles = css`
 
   .bar {
     display: flex;
-    padding: 0 var(--inset);
+    padding: 0 min(var(--inset), 4.7cqw);
     border-bottom: 1px solid var(--line);
   }
   .tabs {
@@ -22,13 +22,15 @@ export const panelStyles = css`
     flex: 1;
     justify-content: space-between;
     gap: 0 4px;
-    max-width: 21.5em;
+    max-width: 320px;
     margin-right: auto;
+    padding-right: 6px;
   }
   .bar button,
   .bar button:hover:enabled {
     min-height: 40px;
-    padding: 0;
+    margin: 0 -4px;
+    padding: 0 4px;
     border: 0;
     border-radius: 0;
     background: none;
@@ -39,7 +41,7 @@ export const panelStyles = css`
     color: var(--ink);
   }
   .bar button:focus-visible {
-    outline-offset: 1px;
+    outline-offset: -2px;
   }
   .bar :is([aria-selected="true"], .open):enabled {
     color: var(--ink);
@@ -59,7 +61,7 @@ export const panelStyles = css`
     align-items: center;
     justify-content: end;
     gap: 4px;
-    min-width: 24px;
+    min-width: 32px;
   }
   .more svg {
     width: 16px;
@@ -70,17 +72,14 @@ export const panelStyles = css`
     stroke-linejoin: round;
   }
   /* The button has room for any tab's name, so that the tabs before it stay where they are. */
-  @container (width >= 385px) {
-    .more {
-      width: 6.8em;
-    }
+  .more span {
+    display: none;
+    width: 5.2em;
+    text-align: right;
   }
-  @container (width < 385px) {
-    .bar {
-      padding: 0 8px 0 12px;
-    }
-    .more span {
-      display: none;
+  @container (width >= 385px) {
+    .bar:not(:has(#tab-logs)) .more span {
+      display: block;
     }
   }
   @media (forced-colors: active) {
@@ -109,7 +108,7 @@ export const panelStyles = css`
   .body[data-tab="text"] {
     overflow: hidden;
   }
-  .body:is([data-tab="events"], [data-tab="diagram"]) {
+  .body:is([data-tab="logs"], [data-tab="events"], [data-tab="diagram"]) {
     display: flex;
     flex-direction: column;
     padding: 0;
@@ -125,6 +124,9 @@ export const panelStyles = css`
   }
   ::slotted(:is(playground-feed, playground-diagram)) {
     flex: 1 1 0;
+  }
+  [data-tab="logs"] ::slotted(playground-step-card) {
+    padding: 4px var(--inset) 14px;
   }
   ::slotted(playground-diagram) {
     --ground: var(--raised);

@@ -1,4 +1,4 @@
-// The sandbox's tab bar and body. The Task, Events, Diagram and Step tabs show slotted elements. Every other tab is a
+// The sandbox's tab bar and body. Task, Logs, Events, Diagram and Step show slotted elements. Every other tab is a
 // template function, loaded on demand. The less common tabs are in a menu, whose button takes the open one's name.
 
 import { addStyles, BaseElement, define, html, nothing } from "../../ui/element.js";
@@ -54,6 +54,7 @@ import { renderSwitchMarks } from "./switch-marks.js";
  */
 const NAMES = {
   task: "Task",
+  logs: "Logs",
   events: "Events",
   diagram: "Diagram",
   step: "Step",
@@ -69,7 +70,7 @@ const IN_MENU = ["hand", "network", "text", "checks"];
 /** A panel that is narrower than this has the diagram in the menu too, in pixels. */
 const NARROW = 284;
 /** The tabs that need no code of their own to be loaded. */
-const PRELOADED = ["task", "events", "step"];
+const PRELOADED = ["task", "logs", "events", "step"];
 
 export class Panel extends BaseElement {
   static properties = {
@@ -77,6 +78,7 @@ export class Panel extends BaseElement {
     tab: { attribute: false },
     bodies: { attribute: false },
     isCovered: { attribute: false },
+    hasLogs: { attribute: false },
     isNarrow: { state: true },
   };
 
@@ -99,6 +101,7 @@ export class Panel extends BaseElement {
     this.tab = "events";
     /** True while a slotted “Why?” box covers the open tab. */
     this.isCovered = false;
+    this.hasLogs = false;
     this.isNarrow = false;
     /**
      * The tabs that have loaded.
@@ -114,7 +117,12 @@ export class Panel extends BaseElement {
   /** The tabs that this run has. */
   get tabs() {
     const { hasTask, hasRules, loadEditor } = this.view ?? {};
-    const missing = [!hasTask && "task", !hasRules && "rules", !loadEditor && "text"];
+    const missing = [
+      !hasTask && "task",
+      !this.hasLogs && "logs",
+      !hasRules && "rules",
+      !loadEditor && "text",
+    ];
     return Object.keys(NAMES).filter((tab) => !missing.includes(tab));
   }
 
@@ -162,10 +170,13 @@ export class Panel extends BaseElement {
   /**
    * @param {PanelView} view
    * @param {string} tab
+   * @returns {unknown}
    */
   renderBody(view, tab) {
     if (tab === "task" || tab === "diagram") return html`<slot name=${tab}></slot>`;
     if (tab === "events") return html`${renderSwitchMarks(view, this.sender)}<slot name="events"></slot>`;
+    if (tab === "logs")
+      return html`<slot name="logs"></slot><slot name="card">${this.renderBody(view, "events")}</slot>`;
     if (tab === "step") return html`<slot name="card"></slot>`;
 
     const body = named(this.bodies[tab]?.(view, this.sender), view.info);

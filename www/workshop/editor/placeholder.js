@@ -7,7 +7,7 @@ import { css, html } from "../../ui/element.js";
 export const placeholderStyles = css`
   .sandbox > .placeholder {
     display: grid;
-    grid-area: head / head / logs / logs;
+    grid-area: head / head / stage / stage;
     place-content: center;
     justify-items: center;
     gap: 28px;

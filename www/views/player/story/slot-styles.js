@@ -90,5 +90,8 @@ export const slotStyles = css`
     .acts {
       justify-content: start;
     }
+    hr {
+      display: none;
+    }
   }
 `;
