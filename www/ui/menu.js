@@ -185,13 +185,17 @@ export class Menu extends BaseElement {
     this.addEventListener("contextmenu", this.onOutside);
     // The browser's Back and Forward buttons replace the view that the items act on.
     window.addEventListener("popstate", this.dismiss);
+    this.sameWidth.addEventListener("change", this.dismiss);
   }
 
   disconnectedCallback() {
     super.disconnectedCallback();
     window.removeEventListener("popstate", this.dismiss);
+    this.sameWidth.removeEventListener("change", this.dismiss);
   }
 
+  /** A new width moves the menu's button. The height doesn't count, because a phone's bars and keyboard change it. */
+  sameWidth = matchMedia(`(${innerWidth - 1}px <= width <= ${innerWidth + 1}px)`);
   dismiss = () => this.bubble("dismiss", null);
 
   updated() {
