@@ -176,10 +176,12 @@ function onward(session, label) {
  * @returns {Partial<Talk>}
  */
 function stepping(session) {
+  const skip = onward(session, "Skip");
+  const isAtStart = session.state === "attack" && session.game.round === 0 && session.at === 0;
   return {
     button: ["Next", () => session.step()],
     isSteady: true,
-    links: [["Back", () => session.back()], onward(session, "Skip")],
+    links: isAtStart ? [skip] : [skip, ["Back", () => session.back()]],
   };
 }
 
