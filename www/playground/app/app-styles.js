@@ -89,6 +89,7 @@ const anySize = css`
 const portrait = css`
   /* Long captions and content below the button scroll, so the stage keeps a minimum size. */
   :host {
+    --words: clamp(252px, 44dvh, 292px);
     overflow-y: auto;
     grid-template: "bar" auto "stage" 1fr "run" minmax(auto, max-content) "words" max-content / minmax(0, 1fr);
   }
@@ -97,11 +98,11 @@ const portrait = css`
   }
   playground-story {
     width: auto;
-    min-height: 292px;
+    min-height: var(--words);
   }
   /* Answers replace the timeline so the stage keeps its size. */
   playground-story[asks] {
-    min-height: 348px;
+    min-height: calc(var(--words) + 56px);
   }
   playground-story[asks] ~ .run {
     display: none;

@@ -13,8 +13,8 @@ const MAX_BESIDE = 6;
 
 /** The page's type is larger than a figure's. Logs that a lesson is about get half its picture. */
 const sizesFor = (/** @type {Survey} */ { isAboutLogs }) => ({
-  ring: { width: 460, roomy: 362, usual: 196, tight: 196 },
-  pitch: { roomy: 32, usual: 22, tight: 22, beside: isAboutLogs ? 46 : 38, alone: 56 },
+  ring: { width: 460, roomy: 362, usual: 196, tight: 140 },
+  pitch: { roomy: 32, usual: 22, tight: 19, beside: isAboutLogs ? 46 : 38, alone: 56 },
   beside: { width: 340, share: isAboutLogs ? 0.5 : 0.44, maxHeight: 640 },
 });
 

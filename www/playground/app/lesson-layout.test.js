@@ -7,8 +7,8 @@ const LAPTOP = { width: 920, height: 510 };
 test.each([
   ["a desktop", 5, { width: 970, height: 760 }, "stacked"],
   ["a short laptop", 5, LAPTOP, "beside"],
-  ["a phone", 5, { width: 366, height: 370 }, "stacked"],
-  ["a phone that has no room for the ring", 9, { width: 366, height: 370 }, "logs"],
+  ["a phone", 5, { width: 366, height: 292 }, "stacked"],
+  ["a phone that has no room for the ring", 9, { width: 366, height: 292 }, "logs"],
 ])("a lesson that needs the ring and the logs, on %s", (_, rows, box, arrangement) => {
   expect(lessonLayout(BOTH, { rows }, box).arrangement).toBe(arrangement);
 });

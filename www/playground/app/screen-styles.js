@@ -115,13 +115,20 @@ const portrait = css`
   :host([steady]) {
     grid-template:
       "bar" auto
-      "stage" minmax(200px, 1fr)
+      "stage" minmax(180px, 1fr)
       "run" auto
-      "words" 348px
+      "words" clamp(250px, 44dvh, 348px)
       / minmax(0, 1fr);
   }
   :host([steady]) playground-story {
     min-height: 0;
+  }
+  @container (height < 760px) {
+    playground-story:is([steady], [asks]) {
+      --s2: 0.9375rem;
+      --s3: 1.0625rem;
+      line-height: 1.35;
+    }
   }
   .picture {
     margin: 0 12px;
@@ -144,10 +151,8 @@ const portrait = css`
 
   /* The cards need more room than a lesson's answers. If they need more still, the page scrolls. */
   :host([screen="game"]) {
-    grid-template: "bar" auto "stage" max(280px, 100dvh - 480px) "words" minmax(max-content, 1fr) / minmax(
-        0,
-        1fr
-      );
+    --board: max(min(43dvh, 280px), 100dvh - 480px);
+    grid-template: "bar" auto "stage" var(--board) "words" minmax(max-content, 1fr) / minmax(0, 1fr);
   }
   /* The answer comes first, and the picture scrolls into view below it. */
   :host([screen="report"]) playground-story {

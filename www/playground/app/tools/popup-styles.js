@@ -32,14 +32,14 @@ const anySize = css`
     margin-bottom: var(--why-height);
   }
   /* On a low screen, the chain of causes needs more of the column, and the caption is set smaller. */
-  @container (height < 760px) and (orientation: landscape) {
+  @container (520px < height < 760px) and (orientation: landscape) {
     playground-story,
     playground-why {
-      --why-height: calc(100cqh - 360px);
+      --why-height: calc(100cqh - 320px);
     }
     playground-story:has(~ playground-why) {
-      --text-height: 52%;
-      --s2: var(--s1);
+      --text-height: 44%;
+      font-size: var(--s1);
     }
   }
   main > playground-lanes {
@@ -63,7 +63,7 @@ const small = css`
     max-height: 54cqh;
     padding: 12px 16px;
   }
-  playground-story:has(~ *) {
+  playground-story:has(~ playground-why) {
     margin-bottom: 0;
   }
 `;

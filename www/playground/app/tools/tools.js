@@ -17,13 +17,13 @@ export function renderTools(page, { name, bar, hasTools }) {
   if (!player.frame) return nothing;
   if (!hasTools) return html`<span slot="tools">${renderPause(page)}</span>`;
 
-  // Show at most three items below the main button.
+  // Show at most three items below the main button, unless a goal needs them.
   const linkCount = player.isFixed ? Number.POSITIVE_INFINITY : (runMode.content?.links.length ?? 0);
-  const offersWrite = isAtGoal(player.frame) || name !== "lesson";
+  const offersWrite = isAtGoal(player.frame) ? !player.isFixed : name !== "lesson" && linkCount < 1;
 
   return html`
     <span slot="tools">
-      ${offersWrite && linkCount < 1 ? renderWrite(page, player.frame) : nothing}
+      ${offersWrite ? renderWrite(page, player.frame) : nothing}
       ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
       ${bar === "none" ? renderSmallPlayback(page) : nothing}
       ${firstScreen.isReplaying ? renderPause(page) : nothing}

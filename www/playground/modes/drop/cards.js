@@ -1,7 +1,7 @@
 // <playground-cards> shows the rule cards, each with a thumbnail of its story. Pressing one emits `pick` with its index.
 
 import { BaseElement, css, define, html, media, nothing } from "../../../ui/element.js";
-import { PORTRAIT } from "../../../ui/media-queries.js";
+import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
 import { base, controls } from "../../../ui/styles.js";
 import { stageShapes } from "../../../views/pictures/stage.js";
 import { explainViolation } from "../../../views/player/violation.js";
@@ -85,7 +85,7 @@ const cardStyles = css`
 `;
 
 /** On a phone, the cards form one row that scrolls sideways. */
-const portraitStyles = css`
+const smallStyles = css`
   :host {
     padding: 2px 0 4px;
   }
@@ -109,7 +109,7 @@ const portraitStyles = css`
 export class Cards extends BaseElement {
   static properties = { cards: { attribute: false } };
 
-  static styles = [base, controls, cardStyles, media(PORTRAIT, portraitStyles)];
+  static styles = [base, controls, cardStyles, media(`${PORTRAIT}, ${LOW}`, smallStyles)];
 
   /**
    * The moment that each thumbnail shows so far.

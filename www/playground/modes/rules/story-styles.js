@@ -301,7 +301,7 @@ const buttons = css`
     margin-left: 14px;
   }
   .rule-story ::part(earlier)::before {
-    border-top: 9px solid var(--red);
+    border: 4.5px solid var(--red);
   }
   .rule-story ::part(live)::before {
     border-color: var(--now);
@@ -385,7 +385,7 @@ const portrait = css`
   [data-view="run"] > ::part(said) {
     --s2: 15px;
     --s3: 17px;
-    min-height: 10em;
+    min-height: min(10em, 22cqh);
   }
   /* A large cluster needs the room of the caption that isn't selected, so only its label is left. */
   @container (height < 740px) {

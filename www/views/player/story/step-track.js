@@ -21,7 +21,7 @@ const styles = css`
   }
   span::before {
     content: "";
-    border-top: 5px solid var(--line);
+    border: 2.5px solid var(--line);
     border-radius: 5px;
   }
   .past::before {
@@ -33,7 +33,7 @@ const styles = css`
     }
   }
   span.now::before {
-    border-top: 9px solid var(--ink);
+    border: 4.5px solid var(--ink);
   }
 
   :host([dots]) span {

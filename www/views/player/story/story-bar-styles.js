@@ -180,7 +180,7 @@ const columnStyles = css`
     }
     .said {
       gap: 6px;
-      min-height: 184px;
+      min-height: min(184px, 26cqh);
       max-height: 40cqh;
       padding-bottom: 14px;
       align-content: end;
@@ -192,10 +192,13 @@ const columnStyles = css`
       font-size: var(--s3);
     }
     .answers {
-      gap: 6px;
+      gap: 4px;
+      margin-bottom: 0;
     }
     .answer {
-      min-height: 44px;
+      min-height: 38px;
+      padding: 4px 12px;
+      font-size: var(--s2);
     }
     b {
       margin: 6px 0;
@@ -205,6 +208,7 @@ const columnStyles = css`
     }
     .go:not(.plain) {
       flex: 0 0 100%;
+      min-height: clamp(44px, 7cqh, 56px);
     }
     hr {
       display: none;
@@ -221,8 +225,9 @@ const columnStyles = css`
       mask: linear-gradient(270deg, #0000, #000 20px);
     }
     /* Three links only fit across a phone in small print. */
-    .links:has(.link + .link + .link) {
-      gap: 14px;
+    :host(:is([steady], [asks])) :is(.links, .go.plain),
+    .links:has(button + .link + .link) {
+      gap: 16px;
       font-size: var(--s1);
     }
     /* The note would push these links off the screen. */
@@ -258,7 +263,7 @@ const columnStyles = css`
       padding-inline: 20px;
     }
     :host([asks]) {
-      grid-template-rows: minmax(0, 1fr) auto;
+      grid-template-rows: minmax(max-content, 1fr) minmax(0, auto);
     }
     :host([asks]) b {
       font-size: var(--s3);
@@ -369,14 +374,6 @@ const steadyStyles = css`
     :host([steady][asks]) {
       grid-template-rows: 0 minmax(max-content, 1fr) max-content;
     }
-    :host([steady]) .answers {
-      gap: 4px;
-      margin-bottom: 0;
-    }
-    :host([steady]) .answer {
-      min-height: 40px;
-      padding-block: 6px;
-    }
     :host([steady]) .said {
       gap: 4px;
       padding: 0 0 8px;
@@ -389,6 +386,9 @@ const steadyStyles = css`
     }
     :host([steady]) .answer {
       min-height: 32px;
+    }
+    :host([steady]) .acts {
+      font-size: var(--s1);
     }
     :host([steady]) hr {
       height: 4px;

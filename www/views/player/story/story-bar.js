@@ -275,14 +275,13 @@ export class StoryBar extends BaseElement {
   }
 
   /**
-   * Renders the answers or the main button, followed by at most three secondary controls. The back button is
-   * the first to be dropped, because it has a keyboard shortcut.
+   * Renders the answers or the main button, followed by the secondary controls.
    * @param {Content} content
    */
   renderActions({ offer, lastAction, answers, links, note, tone, isAlone }) {
     const className = answers.length ? "plain" : offer.lit ? "first" : "";
 
-    const hasBack = !isAlone && tone !== "standalone" && links.length <= 2;
+    const hasBack = !isAlone && tone !== "standalone";
     const backLabel = lastAction ? "Undo" : "Back";
     const goBack = () => this.emit("back", null);
     const back = html`
