@@ -134,7 +134,7 @@ function clippedInTopBar(page) {
 }
 
 test("nothing is clipped, overlapping or off screen at any screen size", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page);
   await follow(page, "a-leader-in-the-minority-talks-to-itself");
   await expect(step(page)).toHaveText(/^Step 1 /);
@@ -146,7 +146,7 @@ test("nothing is clipped, overlapping or off screen at any screen size", async (
   });
   for (const [width, height] of [
     [360, 740],
-    [390, 800],
+    [390, 664],
     [640, 420],
     [1024, 700],
     [1440, 900],
@@ -181,7 +181,7 @@ test("nothing is clipped, overlapping or off screen at any screen size", async (
 });
 
 test("on a phone, the message diagram leaves a lesson's logs and answers uncovered", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page, "#a-leader-makes-six-messy-logs-its-own/3");
   await chooseOption(page, "Message diagram");
   for (const name of [/^n1/, /^n7/]) await page.getByRole("row", { name }).click({ trial: true });

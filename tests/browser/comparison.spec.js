@@ -146,7 +146,7 @@ test("a run without actions is compared for as long as it was watched", async ({
 });
 
 test("answers are reachable on a phone, and the layout fits every screen size", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   const { comparison, link } = await compared(LESSON);
   await page.goto(`./#${link}`);
   await playUntil(page, caption(page), comparison.story.steps[0].text);
@@ -160,7 +160,7 @@ test("answers are reachable on a phone, and the layout fits every screen size", 
   await expect(answer).toBeInViewport();
   expect((await answer.boundingBox()).height).toBeGreaterThanOrEqual(28);
   for (const [width, height] of [
-    [390, 800],
+    [390, 664],
     [1024, 700],
     [1440, 900],
   ]) {

@@ -7,7 +7,7 @@ import { expect, test } from "./support/playground.js";
 const sentence = (page, words) => bar(page).locator(".text b", { hasText: words });
 
 /** A phone's screen. */
-const PHONE = { width: 390, height: 844 };
+const PHONE = { width: 390, height: 664 };
 
 /**
  * For each game: the input method, the cards tried in each round, the buttons that lead to the last round,

@@ -6,7 +6,7 @@ import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
 const LAPTOP = { width: 1366, height: 650 };
-const PHONE = { width: 390, height: 800 };
+const PHONE = { width: 390, height: 664 };
 const LESSON = "#a-leader-makes-six-messy-logs-its-own/3";
 const RULE_STORY = "#rules/raft/commit-own-term-only";
 

@@ -83,7 +83,7 @@ test("nothing moves when the user attacks, steps or opens a tab", async ({ page 
 });
 
 test("on a phone, the code and the cluster take turns, and the task is shown with both", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto("./write.html");
   await expect(headline(page)).toBeInViewport();
   await expect(code(page)).toBeVisible();

@@ -11,7 +11,7 @@ import { clashes, lostIn, thingsOf, tight, unnamedLeaders, wordsOf } from "./box
 import { open, root, scenarios } from "./engines.js";
 
 /**
- * Stage sizes: a 1440 × 900 page with and without the history, 1024 × 768, 390 × 800, embedded figures, and
+ * Stage sizes: a 1440 × 900 page with and without the history, 1024 × 768, a tall phone, embedded figures, and
  * very tight spaces.
  */
 const STAGES = [

@@ -30,7 +30,7 @@ if (process.env.CAMPAIGN === "full")
         await page.getByRole("link", { name: "To the figure" }).first().click();
         await expectFigure(page);
       }
-      await page.setViewportSize({ width: 390, height: 780 });
+      await page.setViewportSize({ width: 390, height: 664 });
       await page.reload();
       await expectFigure(page);
       await page.goto(`${site.origin}/${framed}`);

@@ -192,7 +192,7 @@ function removeNewerApis() {
 test("a figure and its menus work in an early-2023 browser", async ({ page, watch, show }) => {
   watch.expectError(/Popover is not a function/); // glossary tooltips are unavailable
   await page.addInitScript(removeNewerApis);
-  await page.setViewportSize({ width: 390, height: 780 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await show(figureWith(three));
   await proceed(page);
   await playUntil(page, page.locator("dfn"));

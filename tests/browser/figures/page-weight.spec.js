@@ -34,7 +34,7 @@ function watchShifts() {
 for (const width of [1280, 390])
   test(`loading figures causes no layout shift on a ${width}-pixel page`, async ({ page, site, baseURL }) => {
     await page.addInitScript(watchShifts);
-    await page.setViewportSize({ width, height: 800 });
+    await page.setViewportSize({ width, height: 664 });
     const article = `${figure}<p>The article goes on.</p>`.repeat(2);
     const late = `<script type="module">addEventListener("load", () => requestAnimationFrame(() => requestAnimationFrame(() => import("${baseURL}embed.js"))));</script>`;
     await page.goto(site.put("/article", html(article, late)));

@@ -8,7 +8,7 @@ import { ask, test as base, expect, figureWith, three } from "./article.js";
 /** Uses a separate context, because mobile emulation can't be undone on the shared page. */
 const test = base.extend({
   page: async ({ browser, baseURL }, use) => {
-    const phone = { hasTouch: true, isMobile: true, viewport: { width: 390, height: 800 } };
+    const phone = { hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 } };
     const context = await controlledContext(browser, { baseURL, ...phone });
     await use(await context.newPage());
     await context.close();

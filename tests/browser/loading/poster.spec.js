@@ -32,7 +32,7 @@ for (const [width, height] of [
   [1440, 900],
   [1366, 650],
   [1024, 768],
-  [390, 800],
+  [390, 664],
 ])
   test(`at ${width} × ${height} nothing moves when the live scene takes over`, async ({ page, site }) => {
     await page.setViewportSize({ width, height });

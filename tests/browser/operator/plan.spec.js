@@ -60,7 +60,7 @@ test("on a phone, the map's controls don't overlap or leave the screen", async (
     await page.goto(`./#plan/etcd/${plan}`);
     await expect(page.locator(".place")).toHaveCount(plan.split(",").length);
     for (const width of [320, 390]) {
-      await page.setViewportSize({ width, height: 800 });
+      await page.setViewportSize({ width, height: 664 });
       const misplaced = await page.locator(".ground :is(button, select, .trip, h3)").evaluateAll((all) => {
         const boxes = all.map((control) => [
           control.ariaLabel ?? control.textContent,

@@ -83,6 +83,8 @@ function layoutOf(page) {
   ]).then(Object.fromEntries);
 }
 
+const WITHOUT_LOGS = { "playground-log-grid": [], "playground-log-grid tbody th": [] };
+
 for (const { width, height } of SCREENS) {
   test(`nothing moves when the user steps, acts, asks why or opens a tab, at ${width}×${height}`, async ({
     page,
@@ -101,14 +103,17 @@ for (const { width, height } of SCREENS) {
     for (const [n, move] of [...OPENING, ...seededMoves(width)].entries()) {
       await MOVES[move](page);
       await settled(page);
-      expect(await layoutOf(page), `move ${n + 1}, ${move}`).toEqual(layout);
+      // A phone's logs are one of its tabs.
+      const isOnOtherTab = await page.getByRole("tab", { name: "Logs", selected: false }).isVisible();
+      const expected = isOnOtherTab ? { ...layout, ...WITHOUT_LOGS } : layout;
+      expect(await layoutOf(page), `move ${n + 1}, ${move}`).toEqual(expected);
       expect(await clippedTexts(page), `move ${n + 1}, ${move}`).toEqual([]);
     }
   });
 }
 
 test("nothing moves during Figure 8 on a phone, and the track carries its labels", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page, "?play=free");
   await button(page, "Experiments").click();
   await page.getByRole("menuitem", { name: "Figure 8", exact: true }).click();

@@ -285,7 +285,7 @@ test("a lesson opens in the sandbox at the same moment, also after a reload", { 
 });
 
 test("a phone reaches the folded actions through the time bar's menu", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await openLed(page);
   await chooseOption(page, "Other partitions", "Choose sides");
   for (const name of ["n1", "n3", "Partition"]) await button(page, name).click();
@@ -297,6 +297,23 @@ test("a phone reaches the folded actions through the time bar's menu", async ({ 
   await expect(page.locator("playground-log-grid .legend")).toBeVisible();
   await chooseOption(page, "Type a command");
   await expect(page.getByRole("tabpanel").getByRole("textbox")).toBeFocused();
+});
+
+test("a small phone has room for any tab and the main buttons, and rotating it closes a menu", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 375, height: 553 });
+  await openLed(page);
+  await expect(page.getByRole("row", { name: /^n5/ })).toBeInViewport({ ratio: 0.99 });
+  await page.getByRole("tab", { name: "Rules" }).click();
+  expect((await page.getByRole("tabpanel").boundingBox()).height).toBeGreaterThan(130);
+  for (const name of ["Step", "Submit x=1", "Partition"])
+    await expect(button(page, name)).toBeInViewport({ ratio: 0.99 });
+
+  await button(page, "Experiments").click();
+  await expect(page.getByRole("menu")).toBeVisible();
+  await page.setViewportSize({ width: 667, height: 331 });
+  await expect(page.getByRole("menu")).toBeHidden();
 });
 
 test("at 200 % zoom, the cluster, the logs and the main buttons are all on screen", async ({ page }) => {
@@ -348,7 +365,7 @@ test("one attribute embeds the sandbox", { tag: "@everyday" }, async ({ page }) 
 
 test("a scrolled feed says when new events are out of view", async ({ page }) => {
   await writeOnBothSides(page);
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await settled(page);
   const feed = page.locator("playground-feed");
   const cue = button(page, "↑ New events");

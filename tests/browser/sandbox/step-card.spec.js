@@ -12,7 +12,7 @@ const card = (page) => page.getByRole("article", { name: "This step" });
 /** The sizes of a small laptop and of a phone. */
 const SCREENS = [
   { width: 1366, height: 650 },
-  { width: 390, height: 800 },
+  { width: 390, height: 664 },
 ];
 /** More steps than five servers take to elect a leader, or to commit a command. */
 const MAX_STEPS = 20;

@@ -8,7 +8,7 @@ const SIZES = [
   [1440, 900],
   [1024, 700],
   [640, 420],
-  [390, 800],
+  [390, 664],
 ];
 const COUNTS = [3, 5, 7, 9];
 /**
@@ -32,7 +32,7 @@ test("stage labels don't overlap at any screen size", async ({ page }) => {
 
 test("no shape on the stage falls back to the default black fill", async ({ page }) => {
   for (const size of [
-    { width: 390, height: 800 },
+    { width: 390, height: 664 },
     { width: 1280, height: 800 },
   ]) {
     await page.setViewportSize(size);

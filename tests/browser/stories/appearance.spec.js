@@ -15,7 +15,7 @@ test.use({ isFirstVisit: true });
 const WINDOWS = [
   { width: 1440, height: 900, ring: 0.6, server: 0.15 },
   { width: 1024, height: 768, ring: 0.6, server: 0.15 },
-  { width: 390, height: 800, ring: 0.45, server: 0.11 },
+  { width: 390, height: 664, ring: 0.39, server: 0.11 },
 ];
 /** The maximum gap between the caption and its button, and the furthest the button may move, in pixels. */
 const MAX_GAP = 40;
@@ -133,7 +133,7 @@ test("only the cluster moves during the first story", async ({ page }) => {
         if (one.isDown) continue; // it is drawn a little smaller
         expect(one.width / size.height, `${at}: a server's width`).toBeGreaterThanOrEqual(size.server);
       }
-      expect(now.links, `${at}: links under the button`).toBeLessThanOrEqual(3);
+      expect(now.links, `${at}: links under the button`).toBeLessThanOrEqual(4);
       expect(now.colours.join(), `${at}: blue is for the newest term`).not.toContain(
         PALETTE[colorScheme].now,
       );

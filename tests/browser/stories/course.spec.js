@@ -49,7 +49,7 @@ test("the course doesn't load the engine, fits every width and passes axe", asyn
   page.on("request", (request) => asked.push(request.url()));
   await page.goto("./course.html");
   for (const width of [360, 800, 1440]) {
-    await page.setViewportSize({ width, height: 800 });
+    await page.setViewportSize({ width, height: 664 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
   }
   expect(await violationsInAnyLight(page)).toEqual([]);

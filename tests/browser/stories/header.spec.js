@@ -35,7 +35,7 @@ test("the static pages and the live page have the same header at every width", a
   const layouts = async () => {
     const all = [];
     for (const width of [1440, 960, 390]) {
-      await page.setViewportSize({ width, height: 800 });
+      await page.setViewportSize({ width, height: 664 });
       const parts = await page.locator("header.site :is(a, button):visible").all();
       for (const part of parts) {
         const { x, y } = await part.boundingBox();
@@ -57,7 +57,7 @@ test("the static pages and the live page have the same header at every width", a
 test("a lesson's header fits on either side of its breakpoints", async ({ page }) => {
   await open(page, "#a-majority-is-not-enough-for-an-entry-of-an-older-term");
   for (const width of [1340, 1300, 1200, 1100, 1024, 960, 959, 600]) {
-    await page.setViewportSize({ width, height: 800 });
+    await page.setViewportSize({ width, height: 664 });
     await expect(page.getByRole("button", { name: "Share" }), `${width}`).toBeInViewport({ ratio: 1 });
     expect((await path(page).boundingBox()).width, `${width}`).toBeGreaterThan(120);
   }
@@ -66,7 +66,7 @@ test("a lesson's header fits on either side of its breakpoints", async ({ page }
 test("the sandbox's header fits on either side of its breakpoints", async ({ page }) => {
   await open(page, "?sandbox#rules/multi-paxos/promise-higher-only");
   for (const width of [1400, 1340, 1339, 1240, 1239, 1200, 1100, 1099, 960, 959]) {
-    await page.setViewportSize({ width, height: 800 });
+    await page.setViewportSize({ width, height: 664 });
     await settled(page);
     await expect(page.getByRole("button", { name: "Share" }), `${width}`).toBeInViewport({ ratio: 1 });
   }
@@ -132,7 +132,7 @@ test("a puzzle's breadcrumb leads to Play, and the puzzles' old address still li
 });
 
 test("on a phone, the menu opens the sandbox and the header names it", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto("./?play=history");
   await playUntil(page, bar(page), "Drop a history");
   await chooseInHeader(page, "Sandbox");

@@ -28,7 +28,7 @@ const SIZES = [
   { width: 1440, height: 900, sample: ["a-hole-is-filled-before-anything-behind-it-can-run"] },
   { width: 1366, height: 650, sample: [LOG_REPAIR, THREE_PROTOCOLS, "a-lock-does-not-stop-a-late-write"] },
   { width: 820, height: 1180, sample: ["linearizability-and-stale-reads"] },
-  { width: 390, height: 800, sample: [LOG_REPAIR, THREE_PROTOCOLS] },
+  { width: 390, height: 664, sample: [LOG_REPAIR, THREE_PROTOCOLS] },
   { width: 844, height: 390, sample: [FIGURE_8] },
 ];
 
@@ -89,7 +89,7 @@ for (const [n, { sample, ...size }] of SIZES.entries()) {
 test("Log repair labels all its entries on a phone, and shows nextIndex at the step about it", async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page, `#${LOG_REPAIR}`);
   const grid = page.getByRole("table", { name: "Logs" });
   await expect(grid.locator("th[data-index]")).toHaveCount(12);
@@ -115,7 +115,7 @@ test("without a ring, a row's server opens its menu and messages run in the marg
 });
 
 test("on a phone, x=2 shows its own number in all three protocols", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page, `#${THREE_PROTOCOLS}/14`);
   const onFirstServer = page.locator("playground-log-grid tbody tr:first-child [data-pinned]");
   await expect(onFirstServer).toHaveText(["t1x=2", "2.3x=2", "(1,2)x=2"]);

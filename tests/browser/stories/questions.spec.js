@@ -71,7 +71,7 @@ test("a protocol can be chosen as the answer in a side-by-side view", async ({ p
 test("on a phone, the highlighted button doesn't move after a wrong answer or a long caption", async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   for (const key of ["a-heartbeat-commits-an-entry-that-it-never-checked", "which-value-will-be-chosen"]) {
     await page.goto("about:blank");
     await page.goto(`./#${key}`);

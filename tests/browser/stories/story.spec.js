@@ -175,7 +175,7 @@ test("a number key counts once the answers have been visible long enough, even i
 });
 
 test("on a phone, the first story's menu leads to the other protocols", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page);
   await chooseInMenu(page, "Watch ZAB");
   await expect(page.getByRole("group", { name: "Options" })).toBeHidden();

@@ -23,7 +23,7 @@ const SIZES = [
   { name: "1366 × 650", width: 1366, height: 650, path: "" },
   { name: "1024 × 768", width: 1024, height: 768, path: "", key: "ArrowRight" },
   { name: "640 × 420, embedded", width: 640, height: 420, path: "embed.html" },
-  { name: "390 × 800", width: 390, height: 800, path: "" },
+  { name: "390 × 664", width: 390, height: 664, path: "" },
 ];
 
 const dealtTo = (size) => LESSONS.filter((_, n) => (n + SEED) % SIZES.length === size);

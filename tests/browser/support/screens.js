@@ -3,6 +3,6 @@ export const SCREENS = [
   { width: 1440, height: 900 },
   { width: 1366, height: 650 },
   { width: 820, height: 1180 },
-  { width: 390, height: 800 },
+  { width: 390, height: 664 },
   { width: 844, height: 390 },
 ];
