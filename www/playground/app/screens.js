@@ -129,7 +129,7 @@ function isInSandbox({ run, mode, choices }) {
 function barOf(bar, { run, mode, size }) {
   if (mode.isProjected) return "none";
   if (bar === "lanes" && !run.isOnStory) return bar; // nothing else could move such a comparison
-  if (size === "low" && !mode.screens.includes("rule story")) return "none";
+  if (size === "low" && !mode.screens.includes("rules")) return "none"; // a rule's steps fit beside its button
   if (bar === "lanes" && size === "portrait") return "steps";
   return bar === "steps" && !run.isOnStory ? "track" : bar;
 }

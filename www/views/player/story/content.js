@@ -143,7 +143,7 @@ function linksOf({ story: { onStory, pause, end }, frame, offer, away = "", movi
 
   if (offer.kind === "return" && impact && !moving && !away)
     return [
-      { kind: "rewatch", words: "Watch it again" },
+      { kind: "rewatch", words: "Replay" },
       ...(searches ? [/** @type {const} */ ({ kind: "breaks", words: "What else can break?" })] : []),
     ];
 

@@ -90,7 +90,7 @@ test("with a rule off, the damage comes first and the invariant's name last", ()
   });
   const back = /** @type {any} */ ({ kind: "return", words: "Switch it on again", lit: true });
   const { links } = contentOf({ ...ended(), impact, offer: back, searches: true });
-  expect(links.map(({ words }) => words)).toEqual(["Watch it again", "What else can break?"]);
+  expect(links.map(({ words }) => words)).toEqual(["Replay", "What else can break?"]);
 });
 
 test("a headline doesn't strike out data unless a server is missing it", () => {

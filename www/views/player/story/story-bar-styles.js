@@ -227,7 +227,7 @@ const columnStyles = css`
     /* Three links only fit across a phone in small print. */
     :host(:is([steady], [asks])) :is(.links, .go.plain),
     .links:has(button + .link + .link) {
-      gap: 16px;
+      gap: 14px;
       font-size: var(--s1);
     }
     /* The note would push these links off the screen. */
