@@ -3,6 +3,7 @@
 import { withNames } from "../../ui/names.js";
 import { textWidth } from "../draw/labels.js";
 import { NOTE_GAP } from "./removed.js";
+import { sum } from "./widths.js";
 
 /** @import { Frame } from "../../engine/types" */
 
@@ -14,6 +15,7 @@ import { NOTE_GAP } from "./removed.js";
  * @property {number} bottom the last row
  * @property {string} text the group's label, if `row` is in this band
  * @property {number} row the row that the label belongs to
+ * @property {boolean} [isInRow] true if the label fits in the empty columns of that row
  */
 
 /** The space after a row's last value, which keeps it clear of a band's edge. In pixels. */
@@ -68,4 +70,39 @@ export function labelWidth({ text }, size) {
       Math.max(textWidth(text.slice(0, index), size), textWidth(text.slice(index + 1), size)) * BOLD,
   );
   return Math.ceil(whole <= MAX_LABEL * size ? whole : Math.min(whole, ...halves)) + 3 * NOTE_GAP;
+}
+
+/**
+ * Moves each band's label to the space after the numbered columns, or else to the empty end of one of its rows.
+ * @param {Band[]} bands
+ * @param {Pick<import("./model.js").Grid, "rows" | "columns" | "sideWidth" | "values">} grid
+ * @param {number} size the font size
+ * @returns {Band[]}
+ */
+export function placeLabels(bands, { rows, columns, sideWidth, values }, size) {
+  const room = rows.map(({ cells, removed }) => {
+    const empty = cells.length - 1 - cells.findLastIndex(({ kind }) => kind !== "empty");
+    const widths = columns.slice(columns.length - empty).map(({ width }) => width);
+    return removed?.text || values.length > 0 ? 0 : sideWidth + sum(widths);
+  });
+
+  return bands.map((band) => {
+    const { text, top, bottom } = band;
+    if (!text) return band;
+
+    const own = rows[band.row];
+    if (!own.removed?.text && !own.group && labelWidth(band, size) <= sideWidth) {
+      own.group = text;
+      return { ...band, text: "" };
+    }
+
+    const width = textWidth(text, size) * BOLD + 3 * NOTE_GAP;
+    const row = [band.row, ...rows.keys()].find(
+      (n) => n >= top && n <= bottom && !rows[n].group && room[n] >= width,
+    );
+    if (row === undefined) return band;
+
+    room[row] = 0;
+    return { ...band, row, isInRow: true };
+  });
 }

@@ -22,7 +22,7 @@ import { progressKeys, variableName } from "./progress.js";
 import { LogQueries } from "./queries.js";
 import { neededWidth, reserveFor } from "./reserve.js";
 import { renderBand, renderServer, serverHeads, serverSpace, serverStyles, sharedTerm } from "./servers.js";
-import { lossesInStep, variablesAround } from "./survey.js";
+import { hasShownConflicts, lossesInStep, variablesAround } from "./survey.js";
 import { classes, renderPill, renderTable, widthOf } from "./table.js";
 import { MAX_COLUMNS, NAMES_WIDTH, namesWidth } from "./widths.js";
 
@@ -294,6 +294,7 @@ export class LogGrid extends BaseElement {
       insides: queries.insides.filter(isWanted),
       losses: this.lossesAt(frame),
       mentions: this.mentionsAt(frame),
+      keepsConflicts: survey !== null && hasShownConflicts(survey, frame),
       repeatsTerms: this.caption !== "",
       names: space?.names ?? namesWidth({ info, size }),
       showsGroups: this.servers,

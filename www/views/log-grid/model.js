@@ -5,7 +5,7 @@ import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { withNames } from "../../ui/names.js";
 import { stateWords } from "../draw/entry.js";
 import { isEqual } from "../draw/equal.js";
-import { bandsOf, labelWidth } from "./bands.js";
+import { bandsOf, placeLabels } from "./bands.js";
 import { isBlank } from "./cells.js";
 import { fitColumns } from "./fit.js";
 import { NO_MENTIONS, pinsOf } from "./mentions.js";
@@ -37,6 +37,7 @@ import { namesWidth, sum, valueWidth } from "./widths.js";
  * @property {Map<string, NonNullable<NodeFrame["lost"]>>} losses the entries to strike out, by server
  * @property {string} [seenAs] limits the grid to what this server or client knows
  * @property {Mentions} [mentions] what the text on screen names, which is never folded
+ * @property {boolean} [keepsConflicts] true to mark conflicting entries even during a question
  * @property {boolean} [repeatsTerms] true if a named entry shows its own term where its column has room
  * @property {boolean} [showsProgress] true to show all the leader's variables, and not just the named ones
  * @property {number} [names] the width of the column of names, if it isn't the usual one
@@ -64,7 +65,7 @@ import { namesWidth, sum, valueWidth } from "./widths.js";
  * @property {string} corner the heading of the column of names
  * @property {(Column & { title: string, width: number, isPinned?: boolean })[]} columns
  * @property {number} sideWidth the space after the entries, for removed ones and the labels of groups
- * @property {Band[]} bands a band only has its label if no row has room for it
+ * @property {Band[]} bands a band only has its label if that doesn't fit in this space
  * @property {{ title: string, width: number }[]} values the columns after that: the leader's variables
  *   that aren't log positions, and each server's state machine
  * @property {GridRow[]} rows
@@ -146,31 +147,16 @@ export function haveSameLogs(a, b, showsAcks = false) {
  */
 export function gridOf(input) {
   const { frame, info, logs = [], seenAs = "" } = input;
-  const rows = rowsOf(frame, logs, seenAs);
+  const rows = rowsOf(frame, logs, seenAs, input.keepsConflicts);
   const pins = pinsIn(rows, input);
   const grid = decidesOneValue(info) ? proposalGrid(rows, pins, input) : logGrid(rows, pins, input);
-  const bands = input.showsGroups ? bandsOf(frame, info).map((band) => labelled(band, grid, input)) : [];
+  const bands = input.showsGroups ? placeLabels(bandsOf(frame, info), grid, input.size) : [];
 
   const shown = new Set(grid.rows.flatMap(({ cells }) => cells.map(({ state }) => state)));
   const words = /** @type {[EntryState, string][]} */ (Object.entries(stateWords(info, frame)));
   const legend = words.filter(([state]) => shown.has(state)).map(([state, words]) => ({ state, words }));
   const hasBar = grid.rows.some(({ cells }) => cells.some(({ bar }) => bar));
   return { ...grid, bands, legend, hasBar };
-}
-
-/**
- * Moves a band's label into its row, if there is room for it after the entries.
- * @param {Band} band
- * @param {Pick<Grid, "rows" | "sideWidth">} grid
- * @param {Input} input
- * @returns {Band}
- */
-function labelled(band, { rows, sideWidth }, { size }) {
-  const row = rows[band.row];
-  if (!band.text || row.removed?.text || row.group || labelWidth(band, size) > sideWidth) return band;
-
-  row.group = band.text;
-  return { ...band, text: "" };
 }
 
 /**

@@ -38,12 +38,13 @@ const URGENCY = /** @type {const} */ (["conflicts", "uncommitted", "unlearned", 
  * @param {Frame} frame
  * @param {ServerLog[]} logs the results of any calls to `logs`
  * @param {string} seenAs the server or client whose point of view is shown, if any
+ * @param {boolean} [keepsConflicts] true if the story has already shown which entries can't be committed
  * @returns {Row[]}
  */
-export function rowsOf(frame, logs, seenAs) {
+export function rowsOf(frame, logs, seenAs, keepsConflicts = false) {
   const { nodes, groups, log } = frame;
   const sideOf = (/** @type {NodeFrame} */ { name }) => groups.findIndex((group) => group.includes(name));
-  const shown = withoutSpoilers(frame);
+  const shown = withoutSpoilers(frame, keepsConflicts);
 
   const rows = nodes.map((node, n) => {
     const pages = logs.filter(({ name }) => name === node.name);
@@ -103,13 +104,18 @@ function knownTo(viewer, row) {
  * Returns a function that hides whatever would give away the answer to the story's question: which entries
  * will be overwritten and, if that is the question, which are committed without a server knowing.
  * @param {Frame} frame
+ * @param {boolean} keepsConflicts
  * @returns {<T extends Cell | LogSegment>(entry: T) => T}
  */
-function withoutSpoilers(frame) {
+function withoutSpoilers(frame, keepsConflicts) {
   const answers = openAnswers(frame);
   if (answers.length === 0) return (entry) => entry;
   const isLine = asksForLine(answers);
-  return (entry) => ({ ...entry, conflicts: false, chosen: entry.chosen && (entry.committed || !isLine) });
+  return (entry) => ({
+    ...entry,
+    conflicts: keepsConflicts && entry.conflicts,
+    chosen: entry.chosen && (entry.committed || !isLine),
+  });
 }
 
 /**

@@ -130,10 +130,10 @@ export function renderServer(
  * Renders a band. A label that has no room in a row sits on the band's lower edge.
  * @param {Band} band
  */
-export function renderBand({ group, top, bottom, text }) {
+export function renderBand({ group, top, bottom, text, row, isInRow }) {
   return html`
     <div class=${classes("band", group % 2 === 1 && "second")} .style=${`--top:${top};--bottom:${bottom}`}>
-      ${text ? html`<b>${text}</b>` : nothing}
+      ${text ? html`<b .style=${`--rise:${isInRow ? bottom - row + 0.5 : 0}`}>${text}</b>` : nothing}
     </div>`;
 }
 
@@ -241,9 +241,9 @@ export const serverStyles = css`
   .band b {
     position: absolute;
     z-index: 3;
-    right: 12px;
-    bottom: -9px;
-    max-width: 45%;
+    right: 4px;
+    bottom: calc(var(--rise) * var(--row) - 10px);
+    max-width: 90%;
     padding: 0 5px;
     overflow: hidden;
     border: inherit;

@@ -142,6 +142,16 @@ export function lossesInStep({ steps }, frame, losses) {
 }
 
 /**
+ * True if the step before this one marks entries that can't be committed. Hiding them would seem to revive them.
+ * @param {Survey} survey
+ * @param {Frame} frame
+ */
+export function hasShownConflicts({ steps }, frame) {
+  const before = steps[steps.findIndex((one) => isSameStep(one.frame, frame)) - 1];
+  return before?.frame.nodes.some(({ cells }) => cells.some(({ conflicts }) => conflicts)) ?? false;
+}
+
+/**
  * Returns the variables that the steps on either side of a frame name, so that their markers stay while the run
  * plays from one to the other. It's empty at a step, whose own text decides.
  * @param {Survey} survey

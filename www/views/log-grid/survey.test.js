@@ -5,7 +5,7 @@ import { lineOfStep, stepsOf } from "../player/story/story.js";
 import { gridOf } from "./model.js";
 import { logNeedsOf } from "./picture-layout.js";
 import { reserveFor } from "./reserve.js";
-import { lossesInStep, surveyOf, variablesAround } from "./survey.js";
+import { hasShownConflicts, lossesInStep, surveyOf, variablesAround } from "./survey.js";
 
 const LOG_REPAIR = "a-leader-makes-six-messy-logs-its-own";
 
@@ -137,4 +137,31 @@ test("a variable that a step names stays while the run plays to that step", () =
   const { frame } = survey.steps[1];
   expect(variablesAround(survey, { position: frame.position - 1, pause: null })).toEqual(["nextIndex"]);
   expect(variablesAround(survey, survey.steps[2].frame)).toEqual([]);
+});
+
+/** Returns the grid of a lesson's step, in a phone's width. */
+function gridAt(key, number) {
+  const { info, survey } = surveyed(key);
+  const step = survey.steps[number - 1];
+  const grid = { info, width: 374, size: 14, names: 34, showsGroups: true };
+  const keepsConflicts = hasShownConflicts(survey, step.frame);
+  return gridOf({ ...step, ...grid, keepsConflicts, reserve: reserveFor(survey.steps, grid) });
+}
+
+test("a question only hides which entries can't be committed if the story hasn't shown that yet", () => {
+  const states = (key, number) => gridAt(key, number).legend.map(({ state }) => state);
+  expect(states("a-leader-in-the-minority", 6)).toContain("conflicts");
+  expect(states("which-entry-will-be-lost", 2)).not.toContain("conflicts");
+});
+
+test("on a phone, a group's label goes after a log that leaves room for it", () => {
+  expect(gridAt(LOG_REPAIR, 2).bands).toMatchObject([
+    { row: 2, isInRow: true },
+    { row: 5, isInRow: true },
+  ]);
+});
+
+test("a joint configuration's column has room for all its members", () => {
+  const { rows, columns } = gridAt("two-groups-decide-together", 2);
+  expect(columns[2].width).toBeGreaterThan(textWidth(rows[0].cells[2].text + rows[0].cells[2].mark, 14));
 });

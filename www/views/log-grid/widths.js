@@ -82,10 +82,12 @@ export function columnWidths(titles, rows, size) {
  * @param {GridCell} cell
  * @param {number} size
  */
-export function cellWidth({ kind, text, mark = "", tab, joinsLeft }, size) {
+export function cellWidth({ kind, text, mark = "", tab, joinsLeft, flags }, size) {
   const gap = joinsLeft ? 0 : CELL_GAP;
   if (mark && !text) return Math.ceil(textWidth(mark, size)) + PADDING.loneMark + (tab ? STRIPE : 0) + gap;
-  return markWidth(mark, size) + paddedWidth(kind === "entry" ? text.slice(0, MAX_TEXT) : text, size) + gap;
+
+  const isCommand = kind === "entry" && !flags?.includes("plain");
+  return markWidth(mark, size) + paddedWidth(isCommand ? text.slice(0, MAX_TEXT) : text, size) + gap;
 }
 
 /**
