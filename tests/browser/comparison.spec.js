@@ -93,7 +93,7 @@ test("a comparison link opens, plays and jumps to the first difference", { tag: 
   await playFor(page, 1_000);
   expect(await at(page)).toBe(pausedAt);
 
-  await page.getByRole("button", { name: /^Go to the first difference/ }).click();
+  await page.getByRole("button", { name: /^Go to the difference/ }).click();
   await expect.poll(() => at(page)).toBe(comparison.difference.at);
   await expect(sentence(page)).toContainText(comparison.difference.text);
   const { Run } = await loadEngine();

@@ -1,4 +1,4 @@
-// Compares two branches of a run side by side, starting from the point where they diverge.
+// Compares two branches of a run side by side, opening at the moment that their summary describes.
 
 /** @import { Comparison, NamedBranch, RunConstructor } from "../types" */
 
@@ -51,7 +51,8 @@ export class BranchSides {
     }
 
     const { text, at } = runs[0].difference(this.branches[1].text);
-    const openAt = scale === "time" && at ? at : forkAt;
+    // A difference without a time of its own, such as who leads, describes the end of the runs.
+    const openAt = scale === "time" && at ? at : until;
     const sides = this.branches.map(({ name }, n) => {
       return { key: "", name: `${LETTERS[n]}: ${name}`, gaps: [], without: 0, lacks: [] };
     });

@@ -119,6 +119,8 @@ export class ComparisonRun {
     const sides = this.infos.map((_, side) => ({
       ...this.source.frame(side, at),
       ...spotlights[side],
+      // The messages of a run in which the step looks at nothing would draw the eye away from the others.
+      ...(spotlights[side]?.looks.length === 0 && { messages: [] }),
     }));
 
     const changes = sides.flatMap(({ nextAt }) => nextAt ?? []);

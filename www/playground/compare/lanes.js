@@ -15,9 +15,10 @@ import { base, controls } from "../../ui/styles.js";
 import { ENTRY_CSS, stateOfCopy, stateWords } from "../../views/draw/entry.js";
 import { neededWidth } from "../../views/log-grid/reserve.js";
 import { sideOf } from "../../views/log-grid/survey.js";
+import { sum } from "../../views/log-grid/widths.js";
 import { answerNamed, openAnswers } from "../../views/player/story/picture-answers.js";
 import { explainViolation } from "../../views/player/violation.js";
-import { arrangeLogs, arrangeRings } from "./arrangement.js";
+import { arrangeLogs, arrangeRings, GAP } from "./arrangement.js";
 import { laneStyles } from "./lane-styles.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
@@ -86,6 +87,10 @@ export class Lanes extends BaseElement {
   /** @param {import("lit").PropertyValues} changed */
   willUpdate(changed) {
     if (changed.has("survey")) this.measure();
+
+    // If the runs take turns, a step that only looks at some of them brings one of those forward.
+    const isLookedAt = this.player?.frame?.sides?.map(({ looks }) => looks.length > 0) ?? [];
+    if (changed.has("caption") && new Set(isLookedAt).size > 1) this.turn = isLookedAt.indexOf(true);
   }
 
   render() {
@@ -99,8 +104,12 @@ export class Lanes extends BaseElement {
       : arrangeRings(sides.length, box);
     const turn = Math.min(this.turn, sides.length - 1);
     const shown = arrangement === "turns" ? [turn] : sides.map((_, n) => n);
+    // An equal share of the spare width gives either every grid a margin for its messages, or none.
+    const share = `(100% - ${sum(widths) + GAP * (widths.length - 1)}px) / ${widths.length}`;
     const columns =
-      showsLogs && arrangement === "columns" ? widths.map((width) => `${width}fr`).join(" ") : "";
+      showsLogs && arrangement === "columns"
+        ? widths.map((width) => `calc(${width}px + ${share})`).join(" ")
+        : "";
     const track = html`
       <playground-lane-track .player=${this.player} .renderKey=${this.player?.cursor}></playground-lane-track>`;
 

@@ -127,7 +127,7 @@ export class ComparisonMode extends VisitingMode {
       ...(branches
         ? []
         : [{ kind: "numbers", words: this.showsTables ? "Show the timeline" : "Show the numbers" }]),
-      ...(difference && !hasStory ? [{ kind: "difference", words: "Go to the first difference" }] : []),
+      ...(difference && !hasStory ? [{ kind: "difference", words: "Go to the difference" }] : []),
       { kind: "cancel", words: "Stop comparing" },
     ];
 
