@@ -113,7 +113,7 @@ test("a figure shows a story's steps and questions, and can return to the story"
   await expect(page.getByRole("menu")).toHaveCount(0);
   const whatIf = page.getByRole("button", { name: "See what would happen" });
   await playUntil(page, whatIf);
-  await expect(page.getByText("You said:")).toBeVisible();
+  await expect(page.getByText("You chose")).toBeVisible();
   await whatIf.click();
   await expect(caption(page)).toContainText("“n1: it asked first” would be right without this rule: ");
   await accept(page, "Back to the story");

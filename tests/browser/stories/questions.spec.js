@@ -34,7 +34,7 @@ test("an entry can be chosen in the log grid", async ({ page }) => {
   const entries = page.locator("playground-log-grid .cell.answer");
   await expect(entries).toHaveCount(6);
   await entries.filter({ hasText: "x=3" }).first().click();
-  await playUntil(page, verdict(page), "You said:");
+  await playUntil(page, verdict(page), "You chose");
   await playUntil(page, page.getByRole("button", { name: "See what would happen" }));
   await ask(page, "which-transaction-will-be-deleted");
   await page.locator("playground-log-grid .cell.answer").filter({ hasText: "x=3" }).click();
@@ -54,7 +54,7 @@ test("the commit line can be dragged to answer how much will be committed", asyn
   await page.mouse.down();
   await page.mouse.move(entry.x + entry.width, entry.y, { steps: 4 });
   await page.mouse.up();
-  await playUntil(page, verdict(page), "You said:");
+  await playUntil(page, verdict(page), "You chose");
   const chosen = await page.evaluate(() => [
     ...document.querySelector("consensus-app").story.answers.values(),
   ]);
@@ -65,7 +65,7 @@ test("a protocol can be chosen as the answer in a side-by-side view", async ({ p
   await page.goto("./#who-will-keep-the-write/4");
   await playUntil(page, answers(page));
   await page.locator(".side.answer").filter({ hasText: "ZAB" }).click();
-  await playUntil(page, verdict(page), "You said:");
+  await playUntil(page, verdict(page), "You chose");
 });
 
 test("on a phone, the highlighted button doesn't move after a wrong answer or a long caption", async ({

@@ -2,4 +2,4 @@
 
 export const INTRODUCTION =
   "This is Raft: servers that keep your data safe even when some of them crash. Paxos and ZAB are here too.";
-export const HINT = "Or click any server, or cut a line.";
+export const HINT = "Or click any server, or cut a link.";

@@ -18,9 +18,11 @@ const ROUNDS = 3;
 const CUT = "consensus-playground.cut";
 /** A time after the story's first pause, in microseconds. */
 const LATER = 5_000_000;
+/** The caption of the run without the rule, up to its violation. */
+const FATAL_VOTE = "Without the rule, n2 votes for n3, which doesn't have x=1.";
 
 export class FirstScreen {
-  /** @param {Pick<Page, "root" | "player" | "story" | "lesson" | "reportErrors">} page */
+  /** @param {Pick<Page, "root" | "player" | "story" | "lesson" | "presenter" | "reportErrors">} page */
   constructor(page) {
     this.page = page;
     this.round = 0;
@@ -46,6 +48,13 @@ export class FirstScreen {
     const { story, lesson } = this.page;
     if (!lesson.isFirst || storedText(CUT)) return false;
     return (story.onStory && story.isOver) || this.invitation !== null;
+  }
+
+  /** True during the first story's own run without its rule, until the user acts in it. */
+  get isRuleOff() {
+    const { player, story, lesson, presenter } = this.page;
+    const isInvited = lesson.isFirst && story.last?.pause?.does === "without";
+    return isInvited && player.isWithoutRule && !presenter.reaction.text;
   }
 
   /** Remembers that the user has cut a link in the first story, and no longer needs the hint. */
@@ -94,12 +103,16 @@ export class FirstScreen {
   }
 
   /**
-   * Returns the story bar's content for the first screen.
+   * Returns the story bar's content for the first screen, and for its story's run without the rule.
    * @param {Content} content
    * @returns {Content}
    */
   content(content) {
     const { invitation } = this;
+    const { impact } = this.page.presenter;
+    // The broken guarantee's name would mean nothing yet.
+    if (this.isRuleOff && content.tone === "failure" && impact) return { ...content, detail: impact.how };
+    if (this.isRuleOff && !impact) return { ...content, text: FATAL_VOTE };
     if (!invitation) return content;
 
     const { text } = content.steps[0] ?? content;

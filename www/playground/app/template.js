@@ -96,7 +96,8 @@ function renderPicture(app, { picture, hasDiagram }) {
   if (picture === "lesson") return page.lessonPicture.render(diagram);
 
   // The first story doesn't mention terms, so it leaves them out until the user goes their own way or asks why.
-  const isIntroduction = page.lesson.isFirst && (player.frame?.onStory ?? true) && !why?.why;
+  const isIntroduction =
+    page.lesson.isFirst && (page.story.onStory || page.firstScreen.isRuleOff) && !why?.why;
   const preset = { ...STORY, terms: !isIntroduction };
   return diagram ?? html`<playground-stage .fixed=${player.isFixed} .preset=${preset}></playground-stage>`;
 }

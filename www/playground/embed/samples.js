@@ -56,7 +56,7 @@ export function samplesOf(info, survey) {
 
 /** @param {import("../../engine/types").Answer[]} [answers] those of the previous step's question */
 function longestVerdict(answers = []) {
-  const verdicts = answers.map(({ text }) => `✓ You were right. You said: ${text}`);
+  const verdicts = answers.map(({ text }) => `✓ You were right. You chose “${text}”`);
   const link = answers.some(({ without }) => without.length > 0) ? " See it go wrong without the rule" : "";
   return verdicts.reduce((longest, one) => (one.length > longest.length ? one : longest), "") + link;
 }

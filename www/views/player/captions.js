@@ -49,7 +49,7 @@ export function changedRules({ off, extra }) {
 export const WITHOUT = "Here's the same run again, without that rule.";
 export const AHEAD = "The story continues from here, but with one rule switched off.";
 /** The caption of such a run from its first violation to its ending, which gets the only headline. */
-export const UNFOLDING = "A guarantee has just been broken. Watch what that leads to.";
+export const UNFOLDING = "A guarantee has just been broken. Watch what happens next.";
 
 export class Captions {
   /**

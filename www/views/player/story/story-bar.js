@@ -348,7 +348,7 @@ export class StoryBar extends BaseElement {
 
     return html`
       <p class="verdict ${isRight ? "" : "wrong"}" role="status" title=${question}>
-        <strong>${isRight ? "✓ You were right." : "✗ Not quite."}</strong> You said: ${words}
+        <strong>${isRight ? "✓ You were right." : "✗ Not quite."}</strong> You chose “${words}”
         ${shown < 0 ? nothing : html`<button class="plain" @click=${showRun}>${label}</button>`}
       </p>`;
   }
