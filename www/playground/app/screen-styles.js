@@ -127,6 +127,7 @@ const portrait = css`
     playground-story:is([steady], [asks]) {
       --s2: 0.9375rem;
       --s3: 1.0625rem;
+      font-size: var(--s2);
       line-height: 1.35;
     }
   }

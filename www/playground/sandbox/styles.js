@@ -87,7 +87,7 @@ export const sandboxStyles = css`
   }
   .sandbox[data-size="stack"] {
     --margin: 12px;
-    --pitch: 22px;
+    --pitch: 21px;
     --head: clamp(72px, 16cqh - 4px, 104px);
     min-height: 460px;
     grid-template:
@@ -156,7 +156,7 @@ export const sandboxStyles = css`
   .sandbox .tabs playground-log-grid {
     --ground: var(--raised);
     flex: none;
-    max-height: calc(100% - 8px);
+    max-height: calc(100% - 14px);
     margin: 4px var(--inset);
   }
 

@@ -149,7 +149,7 @@ export const serverStyles = css`
     text-align: right;
   }
   .server {
-    --size: min(var(--row) - 5px, var(--diameter));
+    --size: clamp(14px, var(--row) - 5px, var(--diameter));
     display: flex;
     align-items: center;
     gap: ${GAP}px;
@@ -162,7 +162,7 @@ export const serverStyles = css`
     width: calc(max(var(--size), 28px) + var(--long-name));
     height: var(--size);
     min-height: 0;
-    border: 2px solid var(--hue);
+    border: min(2px, var(--size) / 9) solid var(--hue);
     border-radius: var(--size);
     background: var(--raised);
     color: var(--ink);

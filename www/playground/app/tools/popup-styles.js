@@ -37,7 +37,7 @@ const anySize = css`
     playground-why {
       --why-height: calc(100cqh - 320px);
     }
-    playground-story:has(~ playground-why) {
+    :host > playground-story:has(~ playground-why) {
       --text-height: 44%;
       font-size: var(--s1);
     }

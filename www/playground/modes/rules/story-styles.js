@@ -334,6 +334,7 @@ const small = css`
     --caption-padding: 4px 12px 12px;
     line-height: 1.3;
   }
+  .rule-story > .steps,
   .rule-story > ::part(acts) {
     border: 0;
   }

@@ -86,6 +86,7 @@ export const slotStyles = css`
   @container headline (height >= 120px) {
     :host {
       grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+      padding-bottom: 10px;
     }
     .acts {
       justify-content: start;

@@ -172,21 +172,13 @@ const columnStyles = css`
     align-content: center;
     color: var(--dim);
   }
-  @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
-    :host,
-    :host([asks]) {
-      padding: 8px 16px calc(4px + env(safe-area-inset-bottom));
-      grid-template-rows: minmax(0, 1fr) auto;
-    }
+  @container (width < 520px) or ((width < 900px) and (orientation: portrait)) or (height < 520px) {
     .said {
       gap: 6px;
-      min-height: min(184px, 26cqh);
-      max-height: 40cqh;
       padding-bottom: 14px;
-      align-content: end;
     }
-    :host([asks]) .said {
-      min-height: 0;
+    b {
+      margin: 6px 0;
     }
     :host([asks]) b {
       font-size: var(--s3);
@@ -198,17 +190,30 @@ const columnStyles = css`
     .answer {
       min-height: 38px;
       padding: 4px 12px;
-      font-size: var(--s2);
     }
-    b {
-      margin: 6px 0;
+    .go:not(.plain) {
+      min-height: clamp(44px, 7cqh, 56px);
+    }
+  }
+  @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
+    :host,
+    :host([asks]) {
+      padding: 8px 16px calc(4px + env(safe-area-inset-bottom));
+      grid-template-rows: minmax(0, 1fr) auto;
+    }
+    .said {
+      min-height: min(184px, 26cqh);
+      max-height: 40cqh;
+      align-content: end;
+    }
+    :host([asks]) .said {
+      min-height: 0;
     }
     b.wide {
       font-size: var(--s3);
     }
     .go:not(.plain) {
       flex: 0 0 100%;
-      min-height: clamp(44px, 7cqh, 56px);
     }
     hr {
       display: none;
@@ -254,42 +259,18 @@ const columnStyles = css`
   }
   @container (height < 520px) {
     .said {
-      gap: 6px;
       min-height: 0;
-      padding-bottom: 14px;
-    }
-    .go:not(.plain) {
-      min-height: 48px;
-      padding-inline: 20px;
     }
     :host([asks]) {
       grid-template-rows: minmax(max-content, 1fr) minmax(0, auto);
     }
-    :host([asks]) b {
-      font-size: var(--s3);
-    }
-    .answers {
-      gap: 6px;
-    }
     .answer {
-      min-height: 38px;
-      padding: 4px 12px;
       font-size: var(--s1);
     }
   }
   @container (width < 760px) and (height < 520px) {
     b {
       font-size: var(--s3);
-    }
-  }
-  @container (520px <= width < 760px) and (height < 520px) {
-    .said {
-      gap: 2px;
-      padding-bottom: 10px;
-      font-size: var(--s1);
-    }
-    b {
-      margin: 6px 0;
     }
   }
   .said[data-tight] {
@@ -383,12 +364,10 @@ const steadyStyles = css`
     :host([steady]) {
       --headline: var(--s2);
       --text-height: 70%;
+      font-size: var(--s1);
     }
     :host([steady]) .answer {
       min-height: 32px;
-    }
-    :host([steady]) .acts {
-      font-size: var(--s1);
     }
     :host([steady]) hr {
       height: 4px;
@@ -399,7 +378,6 @@ const steadyStyles = css`
     :host([steady]) .said {
       gap: 2px;
       padding: 0 0 4px;
-      font-size: var(--s1);
       line-height: 1.3;
     }
   }
