@@ -9,6 +9,7 @@ import { gifOf } from "../../www/playground/share/gif.js";
 
 const SCREEN = { width: 1280, height: 800 };
 const LAPTOP = { width: 1366, height: 680 };
+const DIAGRAM = { width: 820, height: 600 };
 const FIGURE = { width: 820, height: 460 };
 /** The screen time between two frames of the animation, and how long a frame is shown, in milliseconds. */
 const STRIDE_MS = 900;
@@ -28,7 +29,7 @@ export async function takeScreenshots(browser, address) {
     const context = await controlledContext(browser, { viewport, colorScheme: "light" });
     const page = await context.newPage();
     await page.goto(`${address}${path}`);
-    await page.locator("playground-stage .server").first().waitFor();
+    await page.locator("playground-stage .server, playground-diagram svg").first().waitFor();
     await settled(page);
     return page;
   };
@@ -36,7 +37,11 @@ export async function takeScreenshots(browser, address) {
   return {
     "sandbox.gif": gif,
     "sandbox.png": still,
-    "rules.png": await shotOf(await open("#rules/raft/commit-own-term-only/4", LAPTOP)),
+    "rules.png": await shotOf(await open("#rules/raft", LAPTOP)),
+    "fork.png": await shotOf(await open("#rules/raft/commit-own-term-only/8", LAPTOP)),
+    "diagram.png": await shotOf(
+      await open("embed.html?show=messages+caption#a-proposer-takes-up-what-it-finds/5", DIAGRAM),
+    ),
     "figure.png": await shotOf(await open(`embed.html${link}`, FIGURE)),
     "failure.png": await failingProgram(await open("write.html", SCREEN)),
   };
