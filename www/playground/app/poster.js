@@ -1,4 +1,5 @@
-// Hands over from the poster, the static first scene in index.html, to the live page.
+// Hands over from the poster, the static first scene in index.html, to the live page once the engine is running, and
+// carries out any click that came early.
 
 import { delay } from "../../ui/pending.js";
 
