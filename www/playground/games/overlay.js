@@ -5,8 +5,8 @@
 import { directionAt, distance, lerp, overlap, pointAt } from "../../views/draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../../views/draw/labels.js";
 import { positionOf } from "../../views/stage/layout.js";
+import { linkOf } from "../../views/stage/paths.js";
 import { fixedParts } from "../../views/stage/picture.js";
-import { linkOf } from "../../views/stage/routes.js";
 
 /** @import { Box, Point } from "../../views/draw/geometry.js" */
 /** @import { MessageFrame } from "../../engine/types" */

@@ -14,7 +14,7 @@ export function round(value) {
  * @param {Point} b
  */
 export function distance(a, b) {
-  return Math.hypot(b.x - a.x, b.y - a.y);
+  return Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2);
 }
 
 /**
@@ -134,31 +134,6 @@ export function segmentsCross(a, b, c, d) {
 }
 
 /**
- * Returns a curve between two points, with a gap at each end. It is offset slightly to its right so that the
- * two directions don't overlap.
- * @param {Point} from
- * @param {Point} to
- * @param {number} gapFrom
- * @param {number} gapTo
- * @param {number} [bow] how far it bends to its right; negative values bend it to the left
- * @returns {Curve}
- */
-export function curveBetween(from, to, gapFrom, gapTo, bow = 0) {
-  const length = distance(from, to) || 1;
-  const ux = (to.x - from.x) / length;
-  const uy = (to.y - from.y) / length;
-
-  /** @type {(p: Point, along: number, aside: number) => Point} */
-  const shift = (p, along, aside) => ({
-    x: p.x + ux * along - uy * aside,
-    y: p.y + uy * along + ux * aside,
-  });
-
-  const middle = lerp(from, to, 0.5);
-  return { a: shift(from, gapFrom, 4), c: shift(middle, 0, 4 + bow), b: shift(to, -gapTo, 4) };
-}
-
-/**
  * Returns the point at t on a curve.
  * @param {Curve} curve
  * @param {number} t
@@ -181,18 +156,23 @@ export function directionAt({ a, c, b }, t) {
 }
 
 /**
- * Returns the part of a curve from t0 to t1, as an SVG path.
+ * Returns the part of a curve from t0 to t1.
  * @param {Curve} curve
  * @param {number} t0
  * @param {number} t1
+ * @returns {Curve}
  */
-export function curvePart(curve, t0, t1) {
-  const start = pointAt(curve, t0);
-  const end = pointAt(curve, t1);
-  const control = lerp(lerp(curve.a, curve.c, t0), lerp(curve.c, curve.b, t0), t1);
+export function section(curve, t0, t1) {
+  const c = lerp(lerp(curve.a, curve.c, t0), lerp(curve.c, curve.b, t0), t1);
+  return { a: pointAt(curve, t0), c, b: pointAt(curve, t1) };
+}
 
-  const text = (/** @type {Point} */ { x, y }) => `${round(x)} ${round(y)}`;
-  return `M${text(start)}Q${text(control)} ${text(end)}`;
+/**
+ * Returns a curve as an SVG path.
+ * @param {Curve} curve
+ */
+export function curvePath({ a, c, b }) {
+  return `M${round(a.x)} ${round(a.y)}Q${round(c.x)} ${round(c.y)} ${round(b.x)} ${round(b.y)}`;
 }
 
 /**
@@ -245,3 +225,11 @@ export function pointsAlong(curve) {
 export function squareAround({ x, y }, r) {
   return { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
 }
+
+/** @type {(box: Box, margin: number) => Box} */
+export const padded = ({ x, y, w, h }, margin) => ({
+  x: x - margin,
+  y: y - margin,
+  w: w + 2 * margin,
+  h: h + 2 * margin,
+});

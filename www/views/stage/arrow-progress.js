@@ -43,7 +43,7 @@ export function hasHead({ message, emphasis }, scene) {
  * Places each message on its route. Stationary messages on one link line up, with the first in front.
  * @param {Route[]} routes
  * @param {Scene} scene
- * @param {Box[]} [labels] the messages' labels. An arrowhead passes under them, but doesn't stop there
+ * @param {Box[]} [labels] the labels and tags. An arrowhead passes under them, but doesn't stop there
  * @returns {Arrow[]}
  */
 export function arrowsOn(routes, scene, labels = []) {
@@ -58,7 +58,7 @@ export function arrowsOn(routes, scene, labels = []) {
     if (isStationary) queues.set(path, ahead + 1);
 
     const length = Math.max(1, distance(path.a, path.b));
-    const [first, last] = rangeOf(route, routes);
+    const [first, last] = rangeOf(route);
     const gap = still ? STILL_BEHIND / length : WAITING_BEHIND;
     const reached = Math.max(first, first + progress(message, at, still) * (last - first) - ahead * gap);
 
@@ -77,7 +77,7 @@ export function arrowsOn(routes, scene, labels = []) {
  */
 export function leavesRoomForHeads(routes, scene, labels) {
   return routes.every((route) => {
-    const range = rangeOf(route, routes);
+    const range = rangeOf(route);
     return (
       !hasHead(route, scene) || clearOf(labels, route.path, range[0], range, headOf(scene.layout)) !== null
     );
@@ -87,24 +87,14 @@ export function leavesRoomForHeads(routes, scene, labels) {
 /**
  * Returns the first and the last position that an arrowhead may have.
  * @param {Route} route
- * @param {Route[]} routes
  * @returns {[number, number]}
  */
-function rangeOf(route, routes) {
-  const { message, path, end } = route;
+function rangeOf({ message, path, end }) {
   const length = Math.max(1, distance(path.a, path.b));
-  const last = message.isPast ? end - Math.min(end / 4, gapAtEnd(route, routes) / length) : end;
+  // A lost message leaves room for its cross.
+  const gap = message.lost ? STILL_BEHIND : NUDGE;
+  const last = message.isPast ? end - Math.min(end / 4, gap / length) : end;
   return [Math.min(end / 2, JUST_SENT / length), last];
-}
-
-/**
- * Returns the room that a past message's arrowhead leaves for its cross, or for the disc of its reply, in pixels.
- * @param {Route} route
- * @param {Route[]} routes
- */
-function gapAtEnd({ message: { from, to, lost } }, routes) {
-  const isAnswered = routes.some(({ message, disc }) => disc && message.from === to && message.to === from);
-  return lost || isAnswered ? STILL_BEHIND : NUDGE;
 }
 
 /**

@@ -1,11 +1,11 @@
 // Draws an arrow for each message in flight, from its sender to its current position.
 
 import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
-import { curvePart, directionAt, pointAt, round } from "../draw/geometry.js";
+import { curvePath, directionAt, pointAt, round, section } from "../draw/geometry.js";
 import { currentOp } from "./client-text.js";
 import { headOf } from "./layout.js";
 import { messageText } from "./message-text.js";
-import { linkOf } from "./routes.js";
+import { linkOf } from "./paths.js";
 import { group, isFull, movedTo, part, pressable, silent } from "./scene.js";
 
 /** @import { MessageFrame } from "../../engine/types" */
@@ -59,10 +59,7 @@ function falseAnswerShapes(scene) {
 
     const { path } = linkOf(leader, name, scene.layout);
     const points = cornersAt(PLAIN_HEAD, path, 1, path.b, scene);
-    const children = [
-      part("trail", "path", { d: curvePart(path, 0, 1) }),
-      part("head", "polygon", { points }),
-    ];
+    const children = [part("trail", "path", { d: curvePath(path) }), part("head", "polygon", { points })];
     return [group(`wrong ${name}`, silent("flight wrong"), children)];
   });
 }
@@ -108,10 +105,9 @@ function sharedPaths(arrows, scene) {
  * @param {Scene} scene
  */
 function classesOf({ message, tone, emphasis }, { pointOfView = null }) {
-  const forms = [message.reply && "reply", message.routine && "routine", message.waiting && "waiting"];
-  return (
-    [tone, ...forms, emphasis].filter(Boolean).join(" ") + unseenClass(knowsMessage(pointOfView, message))
-  );
+  const { reply, routine, waiting } = message;
+  const forms = `${reply ? " reply" : ""}${routine ? " routine" : ""}${waiting ? " waiting" : ""}`;
+  return `${tone}${forms}${emphasis && ` ${emphasis}`}${unseenClass(knowsMessage(pointOfView, message))}`;
 }
 
 /**
@@ -222,7 +218,7 @@ function trailShape(arrow, reach) {
  * @param {number} reach
  */
 function trailOf({ path, t }, reach) {
-  return curvePart(path, Math.max(0, t - reach), t);
+  return curvePath(section(path, Math.max(0, t - reach), t));
 }
 
 /**
@@ -235,7 +231,7 @@ function trailOf({ path, t }, reach) {
 function lostShapes(path, t, end) {
   const { x, y } = pointAt(path, end);
   return [
-    part("rest", "path", { d: curvePart(path, t, end) }),
+    part("rest", "path", { d: curvePath(section(path, t, end)) }),
     part("cross", "path", {
       d: `M${-ARM} ${-ARM}l${2 * ARM} ${2 * ARM}m0 ${-2 * ARM}l${-2 * ARM} ${2 * ARM}`,
       ...movedTo(x, y),

@@ -16,7 +16,7 @@ import { enclosure } from "./enclosure.js";
  * @property {Point[] | null} enclosure the closed line around them, if there is one
  */
 /** @typedef {{ home: Point, sides: number[] }} Client a client's position, and the sides that it can reach */
-/** @typedef {Pick<Layout, "centre" | "radius" | "halo" | "shore" | "client" | "width" | "height">} RingLayout */
+/** @typedef {Pick<Layout, "centre" | "radius" | "halo" | "shore" | "client" | "width" | "height" | "taken">} RingLayout */
 
 /** Where a straight line may pass through a gap between two servers, as a fraction of the gap. */
 const THROUGH = [0.5, 0.58, 0.42, 0.65, 0.35];
@@ -81,7 +81,8 @@ export function borderOf(sides, order, points, clients, layout) {
       const a = inGap(starts[0], s);
       const b = count === 2 ? { x: a.x, y: a.y + 1 } : inGap(starts[1], t);
       return [toEdge(b, a, layout), toEdge(a, b, layout)];
-    }).filter(([a, b]) => points.every((point) => distanceToSegment(point, a, b) >= layout.halo + 2));
+    }).filter((line) => points.every((point) => distanceToBorder([line], point) >= layout.halo + 2));
+    lines.push(...lines.flatMap((line) => turnedBelowClients(line, layout)));
     const costs = lines.map((line) => costOf([line], clients, members, layout));
     if (lines.length > 0) return [lines[costs.indexOf(Math.min(...costs))]];
   }
@@ -96,6 +97,22 @@ export function borderOf(sides, order, points, clients, layout) {
       : [curveRound(hull(group), gapBefore(starts[n]), gapBefore(starts[n] + group.length), layout)],
   );
   return [...rays, ...curves];
+}
+
+/**
+ * Returns a straight line with its upper end turned outwards, so that it passes below the client in that corner.
+ * @param {Point[]} line
+ * @param {RingLayout} layout
+ * @returns {Point[][]} empty if there is no room for that
+ */
+function turnedBelowClients(line, { client, width, taken }) {
+  const [top, bottom] = [...line].sort((a, b) => a.y - b.y);
+  const y = client.h + 3 * INSET;
+  if (top.y >= y || bottom.y <= y) return [];
+
+  const corner = lerp(top, bottom, (y - top.y) / (bottom.y - top.y));
+  const end = { x: corner.x < width / 2 ? INSET : width - INSET, y };
+  return taken.some((box) => crosses([[end, corner]], box)) ? [] : [[end, corner, bottom]];
 }
 
 /**
@@ -187,8 +204,7 @@ export function crosses(border, { x, y, w, h }) {
     { x: x + w, y: y + h },
     { x, y: y + h },
   ];
-  // A line that passes through has to cross two edges, so three are enough to check.
-  return corners.slice(1).some((corner, n) => separates(border, corners[n], corner));
+  return corners.some((corner, n) => separates(border, corner, corners[(n + 1) % corners.length]));
 }
 
 /**

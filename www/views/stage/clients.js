@@ -258,15 +258,6 @@ function chipParts(name, op, states, lists, reserved, { client: { w, h, lines },
   const reach = lists.map((list) => `→ ${list}`);
   const details = reach.length > 0 ? reach : states;
 
-  // The Retry button leaves no room for the name on the first line.
-  if (op && reserved && lines > 1)
-    return [
-      box,
-      words("name", `${name} `, left, below, small),
-      words("command", `${fitted([op.chip], w - padding - reserved, small)} `, left, baseline, small),
-      words("state", fitted(details, w / 2 - start, small), start, below, small),
-    ];
-
   // A single line only has room for the servers or the command, and the border can't show the servers.
   if (lines === 1 && reach.length > 0 && !reserved)
     return [
@@ -277,7 +268,7 @@ function chipParts(name, op, states, lists, reserved, { client: { w, h, lines },
 
   const hasSign = lines === 1 ? !reserved : op !== undefined && reach.length > 0;
   const sign = hasSign ? states[states.length - 1] : "";
-  const end = w / 2 - padding - Math.max(reserved, textWidth(sign, small));
+  const end = w / 2 - padding - Math.max(lines > 1 ? 0 : reserved, textWidth(sign, small));
   const command = op && end - start > small ? fitted([op.chip], end - start, small) : "";
 
   return [
@@ -285,7 +276,9 @@ function chipParts(name, op, states, lists, reserved, { client: { w, h, lines },
     words("name", `${name} `, left, baseline, small),
     words("command", `${command} `, start, baseline, small),
     ...(sign ? [words("sign", `${sign} `, end, baseline, small, { class: "state" })] : []),
-    ...(lines > 1 ? [words("state", fitted(details, w - 2 * padding + 6, small), left, below, small)] : []),
+    ...(lines > 1
+      ? [words("state", fitted(details, w - padding - reserved, small), left, below, small)]
+      : []),
   ];
 }
 
@@ -302,7 +295,7 @@ function retryShape(name, line, layout) {
   const w = sizes.small * RETRY_WIDTH;
   const h = sizes.small * (client.lines === 3 ? 1.6 : 1.4);
   const inCard = cardOf(2, layout).middleOf(0) + 1;
-  const middle = [0, -client.h / 2 + h / 2 + 2, inCard][client.lines - 1];
+  const middle = [0, client.h / 2 - h / 2 - 2, inCard][client.lines - 1];
 
   const attrs = { class: "retry", tabindex: 0, role: "button", "aria-label": `Retry ${name}'s request` };
   const spot = movedTo(x + client.w / 2 - w / 2 - (client.lines === 3 ? 6 : 2), y + middle);

@@ -3,12 +3,13 @@ import { clashes, lostIn, thingsOf, wordsOf } from "../../../tests/unit/boxes.js
 import { Run } from "../../../tests/unit/engines.js";
 import { termsOf } from "../../engine/terms.js";
 import { STALE_LEADER, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
-import { pointAt } from "../draw/geometry.js";
+import { overlap, pointAt, squareAround } from "../draw/geometry.js";
 import { distanceToBorder } from "./border.js";
 import { serverLists, statesOf } from "./client-text.js";
 import { quorumOf } from "./islands.js";
 import { computeLayout, layoutKey } from "./layout.js";
 import { nextTimer } from "./notes.js";
+import { linkOf } from "./paths.js";
 import { picture } from "./picture.js";
 import { SANDBOX } from "./presets.js";
 import { routesOf } from "./routes.js";
@@ -95,6 +96,19 @@ describe("with a leader on each side of a partition", () => {
     expect(find(small, "n1").attrs["aria-label"]).toBe("n1 term 2, follower, follows n2. Actions");
   });
 
+  test.each(SIZES)("at %i × %i, no arrow between servers can cross a side's label", (...size) => {
+    const one = sceneAt(STALE_LEADER, TWO_LEADERS, size);
+    const names = one.frame.nodes.map(({ name }) => name);
+    const points = names.flatMap((a) =>
+      names.flatMap((b) => (a === b ? [] : linkOf(a, b, one.layout).points)),
+    );
+    const labels = wordsOf(picture(one)).filter(({ key }) => key.startsWith("side"));
+    expect(labels.map((box) => points.some((point) => overlap(box, squareAround(point, 4))))).toEqual([
+      false,
+      false,
+    ]);
+  });
+
   test("a dropped message ends on the red line", () => {
     const { path, end } = routesOf(scene, termsOf(scene.frame)).find(({ message }) => message.lost);
     expect(distanceToBorder(scene.layout.border, pointAt(path, end))).toBeLessThan(1);
@@ -108,6 +122,20 @@ describe("with a leader on each side of a partition", () => {
         "island quorum",
       );
     }
+  });
+
+  test("the sides aren't labelled after a membership change with a rule off", () => {
+    const nodes = scene.frame.nodes.map((node) => ({
+      ...node,
+      cells: [{ ...node.cells[0], kind: "members" }],
+    }));
+    const labelWith = (off) => find(picture({ ...scene, frame: { ...scene.frame, nodes, off } }), "side 0");
+    expect(labelWith([])).toBeDefined();
+    expect(labelWith([{ key: "joint-consensus" }])).toBeUndefined();
+  });
+
+  test("the servers come before the links in the tab order", () => {
+    expect(shapes.indexOf(find(shapes, "n5"))).toBeLessThan(shapes.indexOf(find(shapes, "links")));
   });
 
   test("a crashed server doesn't count towards a quorum", () => {
@@ -163,13 +191,27 @@ test("a broadcast to eight peers has one label", () => {
   expect(labelsOf(picture(sceneAt(text, run.frame().at)))).toEqual(["RequestVote"]);
 });
 
-test("a candidate has a mark for each vote", () => {
-  const run = Run.fromText("consensus 1\nprotocol raft\nservers 5\nfire n1 election\nrun 100ms\n");
-  while ((run.frame().nodes[0].supporters?.length ?? 0) < 2) run.step();
-  const frame = run.frame();
-  const layout = computeLayout(frame, SANDBOX, ...SIZES[0]);
-  const { children } = find(picture({ frame, info: run.info(), at: frame.at, layout }), "n1");
-  expect(children.filter(({ attrs }) => attrs.class === "vote")).toHaveLength(2);
+test.each(["n1", "n2"])("a broadcast's label isn't on the arrow to a crashed %s", (crashed) => {
+  const scene = sceneAt(`consensus 1\nprotocol raft\ncrash ${crashed}\nfire n3 election\nrun 1s\n`, 100);
+  const labelled = scene.frame.messages.filter(({ id }) => find(picture(scene), `label m${id}`));
+  expect(labelled.map(({ to }) => to === crashed)).toEqual([false]);
+});
+
+test("while no time passes, timers are only drawn for a caption about them", () => {
+  const hasTimer = (caption) => {
+    const scene = sceneAt(`consensus 1\nprotocol raft\nfire n1 election\ncaption "${caption}"\nstop\n`, 1);
+    return find(picture({ ...scene, still: true }), "n2 timer") !== undefined;
+  };
+  expect(["n2 has an election timeout.", "n1 asks for votes."].map(hasTimer)).toEqual([true, false]);
+});
+
+test.each(SIZES)("at %i × %i, Retry doesn't move a client's name", (...size) => {
+  const scene = sceneAt(STALE_LEADER, TWO_LEADERS, size);
+  const nameWith = (retry) => {
+    const clients = scene.frame.clients.map((client) => ({ ...client, retry }));
+    return find(find(picture({ ...scene, frame: { ...scene.frame, clients } }), "c1").children, "name");
+  };
+  expect(nameWith("retry c1")).toEqual(nameWith(undefined));
 });
 
 test("a voter says whom it voted for until the election is won, although its own state stays the same", () => {

@@ -149,10 +149,9 @@ const outlinedGroups = (frame) => namedGroups(frame).filter((one) => !isTag(one)
  * Draws each label for a single server as a dark tag on its lower edge, or next to the entry that is already there.
  * @param {Scene} scene
  * @param {Box[]} entries the entries on the servers' edges
- * @param {Box[]} taken the tags' boxes are added to it
- * @returns {Shape[]}
+ * @returns {{ shape: Shape, box: Box }[]}
  */
-export function tagShapes({ frame, layout, info }, entries, taken) {
+export function tagsOf({ frame, layout, info }, entries) {
   const size = layout.sizes.small;
   const covered = [...entries];
 
@@ -177,8 +176,7 @@ export function tagShapes({ frame, layout, info }, entries, taken) {
       const boxes = spots.map((spot) => boxAt({ w, h }, onStage(spot, w, h - 6, layout)));
       const box = boxes.find((one) => covered.every((other) => !overlap(one, other))) ?? boxes[0];
       covered.push(box);
-      taken.push(box);
-      return labelShape({ key: `tag ${n}`, class: "tag", text, size }, box);
+      return { shape: labelShape({ key: `tag ${n}`, class: "tag", text, size }, box), box };
     });
 }
 

@@ -3,12 +3,13 @@
 
 import { unseenClass } from "../../engine/point-of-view.js";
 import { isQuorum } from "../../engine/quorums.js";
-import { distance, distanceOutside, distanceToSegment, hull, lerp, round } from "../draw/geometry.js";
+import { distance, distanceOutside, hull, lerp, padded, round } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
-import { crosses, distanceToBorder, isOnSide } from "./border.js";
+import { crosses, isOnSide } from "./border.js";
 import { isLabelled } from "./groups.js";
 import { labelShape } from "./labels.js";
 import { positionOf } from "./layout.js";
+import { leastCrossed } from "./paths.js";
 import { group, part, silent } from "./scene.js";
 
 /** @import { Frame } from "../../engine/types" */
@@ -17,9 +18,11 @@ import { group, part, silent } from "./scene.js";
 /** @import { Layout } from "./layout.js" */
 
 /** The distance between the positions that are tried for a label, in pixels. */
-const STEP = 8;
+const STEP = 7;
+/** The space between a label and anything else, in pixels. */
+const MARGIN = 4;
 /** The maximum distance from an island's server to the centre of its label, beyond the shore, in pixels. */
-const MAX_GAP = 110;
+const MAX_GAP = 80;
 
 /**
  * Counts the voting servers that are running on one side.
@@ -45,7 +48,12 @@ export function quorumOf(side, { nodes, groups, meter, quorums }) {
  * during a question it could give the answer away.
  * @param {Frame} frame
  */
-const showsQuorums = ({ isChangingMembers, pause }) => !isChangingMembers && pause?.kind !== "ask";
+function showsQuorums({ isChangingMembers, pause, off, nodes }) {
+  // With a rule off, even a finished change can leave each side with a quorum of its own.
+  const mayDisagree =
+    off.length > 0 && nodes.some(({ cells }) => cells.some(({ kind }) => kind === "members"));
+  return !isChangingMembers && !mayDisagree && pause?.kind !== "ask";
+}
 
 /** @param {Point[]} points */
 const through = (points) => `M${points.map(({ x, y }) => `${round(x)} ${round(y)}`).join("L")}`;
@@ -89,18 +97,19 @@ export function islandShapes({ frame, layout, pointOfView }) {
  */
 export function islandLabels(scene, taken) {
   const { frame, layout, pointOfView } = scene;
-  if (!showsQuorums(frame)) return [];
+  if (layout.sides.length === 0 || pointOfView || !showsQuorums(frame)) return [];
 
   const boxes = labelBoxes.get(layout) ?? placeLabels(layout);
   labelBoxes.set(layout, boxes);
 
   return layout.sides.flatMap(({ servers: side }, n) => {
     const box = boxes[n];
-    if (!box || pointOfView || isLabelled(side, scene) || !isFree(box, taken, layout)) return [];
+    if (!box || isLabelled(side, scene) || !isFree(box, taken, layout)) return [];
 
     taken.push(box);
-    const { count: text, status: more } = quorumOf(side, frame);
+    const { count: text, status } = quorumOf(side, frame);
     const { small } = layout.sizes;
+    const more = box.h > 2 * small ? status : "";
     const size = layout.isCompact ? small : layout.sizes.text;
     const label = { key: `side ${n}`, class: "plain side", text, more, size, small };
     return [labelShape(label, box)];
@@ -112,37 +121,31 @@ export function islandLabels(scene, taken) {
  * @param {Point} point
  * @param {Point[]} servers
  */
-function nearest({ x, y }, servers) {
-  let smallest = Number.POSITIVE_INFINITY;
-  for (const server of servers) smallest = Math.min(smallest, (server.x - x) ** 2 + (server.y - y) ** 2);
-  return Math.sqrt(smallest);
-}
+const nearest = (point, servers) => Math.min(...servers.map((server) => distance(point, server)));
 
 /** @type {WeakMap<Layout, (Box | undefined)[]>} */
 const labelBoxes = new WeakMap();
 
 /**
- * Finds a free place for each side's label: near the border and its own servers, and away from their links.
+ * Finds a free place for each side's label: near its own servers, and away from their messages.
  * @param {Layout} layout
  */
 function placeLabels(layout) {
   const { small, text } = layout.sizes;
-  const size = {
-    w: textWidth("no quorum", small) + 4,
+  const full = {
+    w: textWidth("no quorum", small),
     h: (layout.isCompact ? small : text) * 1.25 + small * 1.2,
   };
-  const taken = [...layout.taken];
+  // A phone may only have room for the count.
+  const sizes = layout.isCompact ? [full, { w: textWidth("2 of 5", small), h: small }] : [full];
+  const taken = layout.taken.map((box) => padded(box, MARGIN));
   const isEnclosed = layout.sides.some(({ enclosure }) => enclosure);
 
-  /** @type {{ spot: Point, toBorder: number }[]} */
+  /** @type {Point[]} */
   const spots = [];
-  for (let x = size.w / 2 + 2; layout.sides.length > 0 && x < layout.width; x += STEP)
-    for (let y = size.h / 2 + 2; y < layout.height; y += STEP)
-      if (isFree(boxAt(size, { x, y }), taken, layout))
-        spots.push({ spot: { x, y }, toBorder: isEnclosed ? 0 : distanceToBorder(layout.border, { x, y }) });
+  for (let x = STEP; x < layout.width; x += STEP)
+    for (let y = STEP; y < layout.height; y += STEP) spots.push({ x, y });
 
-  /** @type {Point | null} */
-  let previous = null;
   const everyone = layout.sides.flatMap(({ servers }) => servers.map((name) => positionOf(layout, name)));
   const open = layout.sides.flatMap(({ servers, enclosure }) => (enclosure ? [] : servers));
   const mainland = hull(open.map((name) => positionOf(layout, name)));
@@ -162,31 +165,17 @@ function placeLabels(layout) {
       return isOnSide(layout.border, spot, servers) && (isNearest || !isEnclosed);
     };
 
-    /** @param {(typeof spots)[number]} candidate */
-    const cost = ({ spot, toBorder }) => {
-      const toServer = nearest(spot, servers);
-      const isOnLink = servers.some((a, n) =>
-        servers.slice(n + 1).some((b) => distanceToSegment(spot, a, b) < size.w * 0.6),
-      );
-      // Two labels are easiest to compare if they face each other across the line.
-      const toOther = previous && layout.sides.length === 2 ? distance(spot, previous) : 0;
-      const cost = isEnclosed ? toServer : toBorder + toServer * 0.5 + toOther * 0.4;
-      return cost + (isOnLink ? 120 : 0) - spot.y * 0.05;
-    };
-
     // A label that is far from its servers wouldn't seem to be about them.
-    const nearby = spots.filter(({ spot }) => nearest(spot, servers) < layout.shore + MAX_GAP);
-    const ranked = nearby.map((one) => ({ ...one, cost: cost(one) })).sort((a, b) => a.cost - b.cost);
-    const best = ranked.find(
-      ({ spot }) =>
-        isFree(boxAt(size, spot), taken, layout) &&
-        isOwn(spot) &&
-        !crosses(layout.border, boxAt({ w: size.w + 8, h: size.h + 6 }, spot)),
-    );
-    if (!best) return undefined;
+    const middle = servers.reduce((mean, point, n) => lerp(mean, point, 1 / (n + 1)));
+    const own = spots
+      .filter((spot) => nearest(spot, servers) < layout.shore + MAX_GAP && isOwn(spot))
+      .sort((a, b) => distance(a, middle) - distance(b, middle));
+    const boxes = sizes
+      .flatMap((size) => own.map((spot) => boxAt(size, spot)))
+      .filter((box) => isFree(box, taken, layout) && !crosses(layout.border, padded(box, MARGIN)));
 
-    previous = best.spot;
-    taken.push(boxAt(size, best.spot));
-    return taken.at(-1);
+    const best = leastCrossed(boxes, side.servers, layout);
+    if (best) taken.push(best);
+    return best;
   });
 }

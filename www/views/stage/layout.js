@@ -132,3 +132,9 @@ export function positionOf(layout, place) {
  * @param {Pick<Layout, "radius">} layout
  */
 export const headOf = ({ radius }) => Math.max(8, Math.min(14, radius * 0.17 + 2));
+
+/**
+ * Returns the radius of a reply's disc, in pixels.
+ * @param {Pick<Layout, "radius">} layout
+ */
+export const discRadius = ({ radius }) => Math.max(7, Math.min(11.5, radius / 3.6));

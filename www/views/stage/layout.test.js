@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { distance, overlap, segmentsCross } from "../draw/geometry.js";
-import { boxAt } from "../draw/labels.js";
-import { distanceToBorder } from "./border.js";
-import { computeLayout } from "./layout.js";
+import { distance, distanceToSegment, overlap, pointAt, segmentsCross } from "../draw/geometry.js";
+import { boxAt, textWidth } from "../draw/labels.js";
+import { distanceToBorder, separates } from "./border.js";
+import { computeLayout, discRadius } from "./layout.js";
+import { linkOf } from "./paths.js";
 import { SANDBOX, STORY, WITHOUT_TERMS } from "./presets.js";
 import { RADIUS } from "./ring-fit.js";
 
@@ -83,6 +84,36 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
     },
   );
 
+  test.each([2, 3, 4, 5])("with %i servers, every arrow is readable and has its own lane", (count) => {
+    for (const preset of [SANDBOX, STORY]) {
+      const layout = computeLayout(cluster(count), preset, width, height);
+      const { positions, term } = layout;
+
+      for (const [from, p] of positions)
+        for (const [to, q] of positions) {
+          if (from === to || (from[0] === "c" && to[0] === "c")) continue;
+          const { path } = linkOf(from, to, layout);
+          const { a, b } = path;
+          const what = `${from} to ${to}`;
+          expect(distance(a, b), what).toBeGreaterThan(24);
+          expect(
+            (b.x - a.x) * (q.x - p.x) + (b.y - a.y) * (q.y - p.y),
+            `${what} points forwards`,
+          ).toBeGreaterThan(0);
+
+          const gaps = linkOf(to, from, layout).points.map((point) => distance(point, pointAt(path, 0.5)));
+          expect(Math.min(...gaps), `${what} and its reply`).toBeGreaterThan(12);
+
+          if (from[0] === "c") continue;
+          const w = Math.min(term.w, textWidth("ballot 2.3", term.size) + term.size * 0.9);
+          const pill = [-1, 1].map((side) => ({ x: p.x + (side * (w - term.h)) / 2, y: p.y + term.y }));
+          expect(distanceToSegment(a, ...pill) - term.h / 2, `the disc of ${what}`).toBeGreaterThanOrEqual(
+            discRadius(layout),
+          );
+        }
+    }
+  });
+
   test("neighbours are cut off by one straight line, and other sides are enclosed", () => {
     const layoutOf = (...groups) =>
       computeLayout(
@@ -109,6 +140,18 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
       expect([after.positions, after.radius]).toEqual([before.positions, before.radius]);
     }
   });
+});
+
+test("on a wide stage, the border turns to keep a client with its servers", () => {
+  const groups = [
+    ["n1", "n2"],
+    ["n3", "n4", "n5"],
+  ];
+  const { border, positions } = computeLayout(cluster(5, groups, 1), STORY, 1300, 590);
+  expect(["n1", "n5"].map((name) => separates(border, positions.get("c1"), positions.get(name)))).toEqual([
+    false,
+    true,
+  ]);
 });
 
 test("nine servers on a phone keep their roles and terms", () => {

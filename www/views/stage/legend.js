@@ -5,7 +5,7 @@ import { decidesOneValue } from "../../engine/terms.js";
 import { SIZES } from "../../ui/colour.js";
 import { capital } from "../../ui/format.js";
 import { stateWords } from "../draw/entry.js";
-import { curveBetween, outline } from "../draw/geometry.js";
+import { outline } from "../draw/geometry.js";
 import { arrowsOn } from "./arrow-progress.js";
 import { arrowShapes } from "./arrows.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
@@ -35,13 +35,13 @@ const TERMS = { newest: "2", current: new Set(["2"]), stale: new Set(["n2"]) };
 const WITH_LEADER = {
   leading: "The leader is filled in.",
   idle: "A follower. If the ring runs out before it hears from a leader, it tries to take over.",
-  seeking: "This server is trying to become the leader. Each tick is a vote for it.",
+  seeking: "This server is trying to become the leader.",
   stale: "This leader doesn't know that it has been replaced.",
 };
 const WITHOUT_LEADER = {
   leading: "This server is proposing a value.",
   idle: "This server only answers others. A ring counts down to its own next attempt.",
-  seeking: "This server is collecting promises. Each tick is one.",
+  seeking: "This server is collecting promises.",
   stale: "Its proposal has been overtaken.",
 };
 
@@ -104,7 +104,7 @@ function serverSigns(scene, nodes) {
   return [
     sign(`${texts.leading} ${current}`, { kind: "leading" }),
     sign(texts.idle, { kind: "idle", timers }),
-    sign(texts.seeking, { kind: "seeking", supporters: ["n1", "n3"] }),
+    sign(texts.seeking, { kind: "seeking" }),
     sign(`${old} ${texts.stale}`, { name: "n2", kind: "leading", term: "1" }),
     sign("A crashed server. Its disk survives.", { up: false }),
   ];
@@ -167,7 +167,7 @@ function commitBarSign(entrySign, committed) {
  * @returns {Sign[]}
  */
 function messageSigns(scene) {
-  const path = curveBetween({ x: 0, y: CENTRE.y - 4 }, { x: SIGN.width, y: CENTRE.y - 4 }, 12, 12);
+  const path = { a: { ...CENTRE, x: 12 }, c: CENTRE, b: { ...CENTRE, x: SIGN.width - 12 } };
   /**
    * @param {string} text
    * @param {string} tone

@@ -2,8 +2,9 @@
 // the keyboard.
 
 import { unseenClass } from "../../engine/point-of-view.js";
-import { curvePart, directionAt, distance, lerp, pointAt } from "../draw/geometry.js";
+import { curvePath, directionAt, lerp, pointAt } from "../draw/geometry.js";
 import { positionOf } from "./layout.js";
+import { bodiesOf, partsOutside } from "./paths.js";
 import { group, isFull, part, pressable } from "./scene.js";
 
 /** @import { Layout } from "./layout.js" */
@@ -71,29 +72,21 @@ function linkShape(a, b, isCutThere, isCutBack, layout, isKnown) {
   const isOpen = !isCutThere && !isCutBack;
   const isOneWay = isCutThere !== isCutBack;
 
-  const path = straightBetween(a, b, layout);
-  const d = curvePart(path, 0, 1);
+  const [start, end] = [a, b].map((name) => positionOf(layout, name));
+  const path = { a: start, c: lerp(start, end, 0.5), b: end };
+  // Links follow the servers in the tab order, so they are painted later and have to leave gaps for them.
+  const bodies = [...layout.positions.keys()].flatMap((name) => bodiesOf(name, { ...layout, log: null }, 2));
+  const d = partsOutside(path, bodies).map(curvePath).join("");
+
   const line = part("line", "path", { d, class: isOpen ? "open" : isOneWay ? "open half" : "cut" });
   const children = [line, part("hit", "path", { d })];
-  if (isOneWay) children.push(isCutThere ? barShape(path, 0.62, 1) : barShape(path, 0.38, -1));
+  if (isOneWay) children.push(isCutThere ? barShape(path, 0.56, 1) : barShape(path, 0.44, -1));
 
   const [from, to] = isCutThere ? [a, b] : [b, a];
   const cut = isOneWay ? `cut from ${from} to ${to}` : "cut both ways";
   const label = `Link between ${a} and ${b}${isOpen ? ". Cut it" : `, ${cut}. Actions`}`;
   const className = `link${isOpen ? "" : unseenClass(isKnown)}`;
   return group(`${a}-${b}`, pressable(`${a}-${b}`, className, label, !isOpen), children);
-}
-
-/**
- * @param {string} a
- * @param {string} b
- * @param {Layout} layout
- */
-function straightBetween(a, b, layout) {
-  const p = positionOf(layout, a);
-  const q = positionOf(layout, b);
-  const off = (layout.halo + 2) / (distance(p, q) || 1);
-  return { a: lerp(p, q, off), c: lerp(p, q, 0.5), b: lerp(p, q, 1 - off) };
 }
 
 /**

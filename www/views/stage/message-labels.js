@@ -8,8 +8,8 @@ import { boxAt, isFree, textWidth } from "../draw/labels.js";
 import { leavesRoomForHeads } from "./arrow-progress.js";
 import { chipOf } from "./cargo.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
+import { discRadius } from "./layout.js";
 import { showsCargo, wordingsOf } from "./message-text.js";
-import { discRadius } from "./route-shapes.js";
 import { group, movedTo, part, silent, words } from "./scene.js";
 import { hasSpotlight } from "./spotlight.js";
 
@@ -84,21 +84,25 @@ function broadcastsOf(routes, scene) {
   }
 
   const lengthOf = (/** @type {Route} */ { path, end }) => distance(path.a, path.b) * end;
+  const arrivalOf = (/** @type {Route} */ { message }) => (canArrive(message, scene) ? message.dueAt : -1);
   return [...broadcasts.values()].map((broadcast) =>
-    broadcast.sort((a, b) => b.message.dueAt - a.message.dueAt || lengthOf(b) - lengthOf(a)),
+    broadcast.sort((a, b) => arrivalOf(b) - arrivalOf(a) || lengthOf(b) - lengthOf(a)),
   );
 }
 
 /**
- * Whether a message gets a label. A heartbeat only does if the step is about it, and commands that travel with
- * their arrow speak for themselves.
+ * Whether a message gets a label. A heartbeat or a message to a crashed server only does if the step is about it,
+ * and commands that travel with their arrow speak for themselves.
  * @param {Route} route
  * @param {Scene} scene
  */
 function isLabelled({ message, emphasis }, scene) {
   if (emphasis === "aside" || (message.routine && !hasSpotlight(scene.frame))) return false;
-  return !showsCargo(message, scene);
+  return !showsCargo(message, scene) && (emphasis === "looked" || canArrive(message, scene));
 }
+
+/** @type {(message: Route["message"], scene: Scene) => boolean} */
+const canArrive = ({ to }, { frame }) => !frame.nodes.some(({ name, up }) => !up && name === to);
 
 /**
  * Whether a message is under the pointer or has the focus.

@@ -94,7 +94,7 @@ export function wordingsOf(message, scene) {
   if (label.includes(kind)) return [{ text: label }, { text: kind }];
   // The dashes already mark a reply, so its name gives way to what it says.
   if (reply) return [{ text: label }];
-  return [{ text: routine ? kind : `${kind}: ${label}` }, { text: label }];
+  return routine ? [{ text: kind }] : [{ text: `${kind}: ${label}` }, { text: label }];
 }
 
 /**

@@ -50,6 +50,11 @@ test("a label shows the entry that is carried, and loses its name first", () => 
   expect(saidIn("paxos", wordings(FULL)).Accept).toEqual(["Accept x=1", "x=1"]);
 });
 
+test("a heartbeat has one name, however short its arrow is", () => {
+  const heartbeat = { kind: "AppendEntries", label: "heartbeat", routine: true, entries: [] };
+  expect(wordings(FULL)(heartbeat, {})).toEqual(["AppendEntries"]);
+});
+
 test("a reply's label says what it answers", () => {
   expect(saidIn("raft", wordings(FULL))).toMatchObject({
     RequestVoteReply: ["vote"],

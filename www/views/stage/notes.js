@@ -5,12 +5,13 @@ import { isManual } from "../../engine/manual-mode.js";
 import { lastHeardFrom } from "../../engine/point-of-view.js";
 import { formatMoment, formatTime } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
-import { distance } from "../draw/geometry.js";
+import { distance, overlap, padded } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
 import { crosses } from "./border.js";
 import { labelShape } from "./labels.js";
-import { isServer, positionOf } from "./layout.js";
+import { boxOf, isServer, positionOf } from "./layout.js";
 import { lossWords } from "./lost-entries.js";
+import { leastCrossed } from "./paths.js";
 import { isFull } from "./scene.js";
 import { showsLack } from "./server-logs.js";
 
@@ -23,7 +24,7 @@ import { showsLack } from "./server-logs.js";
 const DIRECTIONS = 24;
 /** A note that is longer than this, in characters, is broken into two lines. */
 const ONE_LINE = 14;
-/** With more candidates than this, only the marks on them count their votes. */
+/** With more candidates than this, their votes aren't counted. */
 const MAX_COUNTS = 3;
 
 /** @param {NodeFrame} node */
@@ -42,7 +43,10 @@ export function noteShapes(scene, taken) {
     if (!note?.text) return [];
     const lines = note.more ? [note.text, note.more] : twoLines(note.text);
     const [text, more] = lines.map((line) => withNames(line, scene.info));
-    const box = boxNextTo(node.name, text, more, layout, taken, note.isRed);
+    const box = boxNextTo(node.name, text, more, layout, taken, {
+      isUrgent: note.isRed,
+      staysOutside: note.staysOutside,
+    });
     if (!box) return [];
     const className = note.isRed ? "plain remark red" : "plain remark";
     return [
@@ -54,7 +58,7 @@ export function noteShapes(scene, taken) {
 /**
  * @param {NodeFrame} node
  * @param {Scene} scene
- * @returns {{ text: string, more?: string, isRed?: boolean } | null}
+ * @returns {{ text: string, more?: string, isRed?: boolean, staysOutside?: boolean } | null}
  */
 function noteOf(node, scene) {
   const { frame, info, still, layout, pointedAt, pointOfView } = scene;
@@ -72,7 +76,9 @@ function noteOf(node, scene) {
     return { text: lossWords(node, frame) || node.note, isRed: node.lost !== undefined };
 
   if (!isCandidate(node) || !isFull(scene) || layout.isCompact || pointOfView) return null;
-  return frame.nodes.filter(isCandidate).length <= MAX_COUNTS ? { text: node.note } : null;
+  return frame.nodes.filter(isCandidate).length <= MAX_COUNTS
+    ? { text: node.note, staysOutside: true }
+    : null;
 }
 
 /**
@@ -132,7 +138,7 @@ export function timerLabel(scene, taken) {
 
   // The short form is for stages that have little room between the servers.
   for (const text of [timer.name.replace(/timer$/, "timeout"), "timeout"]) {
-    const box = boxNextTo(node.name, text, longest, layout, taken, true);
+    const box = boxNextTo(node.name, text, longest, layout, taken, { isUrgent: true });
     if (!box) continue;
     const label = { key: "timeout", class: "plain remark", text, size: layout.sizes.small };
     return (at) => [labelShape({ ...label, more: `in ${remaining(at)}` }, box)];
@@ -148,9 +154,10 @@ export function timerLabel(scene, taken) {
  * @param {string} more
  * @param {Layout} layout
  * @param {Box[]} taken
- * @param {boolean} [isUrgent] true if it may cover the paths of messages and the border
+ * @param {{ isUrgent?: boolean, staysOutside?: boolean }} options whether it may cover the border, and whether it has
+ *   to leave the inside of the ring to the arrows
  */
-function boxNextTo(name, text, more, layout, taken, isUrgent = false) {
+function boxNextTo(name, text, more, layout, taken, { isUrgent, staysOutside }) {
   const { small } = layout.sizes;
   const size = { w: Math.max(textWidth(text, small), textWidth(more, small)), h: small * (more ? 2.5 : 1.3) };
   const centre = positionOf(layout, name);
@@ -169,20 +176,20 @@ function boxNextTo(name, text, more, layout, taken, isUrgent = false) {
     spots.push({ x: centre.x, y: centre.y + y + Math.sign(y) * (h / 2 + size.h / 2 + 5) });
 
   const others = [...layout.positions].filter(([other]) => other !== name && isServer(other));
-  const box = spots
+  const boxes = spots
     // A note that is nearer to another server would seem to be about that one.
     .filter((spot) => others.every(([, other]) => distance(spot, other) > distance(spot, centre) * 1.15))
-    // On a phone, the inside of the ring is needed for arrows.
-    .filter(
-      (spot) =>
-        isUrgent ||
-        !layout.isCompact ||
-        distance(spot, layout.centre) > distance(centre, layout.centre) * 0.8,
-    )
+    .filter((spot) => !staysOutside || distance(spot, layout.centre) > distance(centre, layout.centre) * 0.8)
     .sort((a, b) => distance(b, layout.centre) - distance(a, layout.centre))
     .map((spot) => boxAt(size, spot))
-    .find((one) => isFree(one, taken, layout) && (isUrgent || !crosses(layout.border, one)));
+    .filter((one) => isFree(one, taken, layout) && (isUrgent || !crosses(layout.border, one)));
 
+  // A note that almost touches a client's card would seem to be about the client.
+  const cards = [...layout.positions.keys()].flatMap((other) =>
+    isServer(other) ? [] : boxOf(layout, other),
+  );
+  const apart = boxes.filter((one) => !cards.some((card) => overlap(card, padded(one, 2 * small))));
+  const box = leastCrossed(apart.length > 0 ? apart : boxes, [name], layout);
   if (box) taken.push(box);
   return box;
 }

@@ -11,7 +11,7 @@ import { arrowsOn } from "./arrow-progress.js";
 import { arrowShapes } from "./arrows.js";
 import { cargoShapes } from "./cargo.js";
 import { clientShapes } from "./clients.js";
-import { groupLabels, groupShapes, tagShapes } from "./groups.js";
+import { groupLabels, groupShapes, tagsOf } from "./groups.js";
 import { highlighted } from "./highlights.js";
 import { islandLabels, islandShapes } from "./islands.js";
 import { linksShape } from "./links.js";
@@ -24,7 +24,6 @@ import { strokeShapes } from "./scissors.js";
 import { serverLogs } from "./server-logs.js";
 import { cutOff, serverShape, timerRing } from "./servers.js";
 
-/** @import { Terms } from "../../engine/terms.js" */
 /** @import { Layout } from "./layout.js" */
 /** @import { Scene, Shape } from "./scene.js" */
 
@@ -39,13 +38,14 @@ const lastParts = new WeakMap();
  * @returns {Shape[]}
  */
 export function picture(scene) {
-  const { below, timers, servers, routes, above, labelBoxes, taken, timeout } = fixedParts(scene);
+  const { below, timers, servers, links, routes, above, labelBoxes, taken, timeout } = fixedParts(scene);
   const arrows = arrowsOn(routes, scene, labelBoxes);
 
   const shapes = [
     ...below,
     ...timers.map((drawAt) => drawAt(scene.at)),
     ...servers,
+    links,
     ...arrowShapes(arrows, scene),
     ...above,
     ...cargoShapes(arrows, scene, taken),
@@ -84,38 +84,24 @@ export function fixedParts(scene) {
 }
 
 /**
- * Whether everything that a server's shape takes from the rest of the cluster is unchanged.
- * @param {{ scene: Scene, terms: Terms }} last
- * @param {Scene["frame"]} frame
- * @param {Terms} terms
- */
-function hasSameContext(last, frame, terms) {
-  /** @type {(one: Scene["frame"], terms: Terms) => unknown[]} */
-  const contextOf = (one, { current, stale }) => [
-    cutOff(one),
-    [...current],
-    [...stale],
-    one.nodes.map((node) => openVoteOf(node, one)),
-  ];
-  return isEqual(contextOf(last.scene.frame, last.terms), contextOf(frame, terms));
-}
-
-/**
  * Labels are placed in order of importance, and each adds its box to `taken`.
  * @param {Scene} scene
- * @param {{ scene: Scene, terms: Terms, servers: Shape[] }} [last] the previous frame's parts
+ * @param {{ scene: Scene, context: unknown[], servers: Shape[] }} [last] the previous frame's parts
  */
 function buildFixedParts(scene, last) {
   const { frame, layout } = scene;
   const terms = termsOf(frame);
 
-  // An event changes one server at most, and the frame keeps the objects of the others.
-  const kept = last && hasSameContext(last, frame, terms) ? last : undefined;
+  // An event changes one server at most, and the frame keeps the objects of the others. Their shapes can be kept
+  // too, unless something that they take from the rest of the cluster has changed.
+  const votes = frame.nodes.map((node) => openVoteOf(node, frame));
+  const context = [cutOff(frame), [...terms.current], [...terms.stale], votes];
+  const kept = isEqual(last?.context, context) ? last : undefined;
 
   const routes = routesOf(scene, terms);
   const logs = serverLogs(scene);
-  const taken = [...layout.taken, ...logs.boxes];
-  const tags = tagShapes(scene, logs.boxes, taken);
+  const tags = tagsOf(scene, logs.boxes);
+  const taken = [...layout.taken, ...logs.boxes, ...tags.map(({ box }) => box)];
   const above = [
     ...logs.shapes,
     ...islandLabels(scene, taken),
@@ -126,17 +112,16 @@ function buildFixedParts(scene, last) {
   above.push(
     ...labels.map((label) => messageLabelShape(label, scene)),
     ...discShapes(routes, scene),
-    ...tags,
+    ...tags.map(({ shape }) => shape),
   );
 
   return {
     scene,
-    terms,
+    context,
     routes,
     below: [
       ...islandShapes(scene),
       ...groupShapes(scene),
-      linksShape(scene),
       routesShape(routes, scene),
       ...frame.clients.flatMap((client) => clientShapes(client, scene)),
     ],
@@ -144,8 +129,9 @@ function buildFixedParts(scene, last) {
     servers: frame.nodes.map((node, n) =>
       kept?.scene.frame.nodes[n] === node ? kept.servers[n] : serverShape(node, scene, terms),
     ),
+    links: linksShape(scene),
     above,
-    labelBoxes: labels.map(({ box }) => box),
+    labelBoxes: [...tags, ...labels].map(({ box }) => box),
     timeout: timerLabel(scene, taken),
     taken,
   };

@@ -2,24 +2,18 @@
 // says yes or no.
 
 import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
-import { curvePart, distance, pointAt, round } from "../draw/geometry.js";
+import { curvePath, distance, pointAt, round } from "../draw/geometry.js";
 import { hasHead } from "./arrow-progress.js";
+import { discRadius } from "./layout.js";
 import { group, part, silent } from "./scene.js";
 import { DISC_MARKS } from "./spotlight.js";
 
 /** @import { Curve } from "../draw/geometry.js" */
-/** @import { Layout } from "./layout.js" */
 /** @import { Route } from "./routes.js" */
 /** @import { Scene, Shape } from "./scene.js" */
 
 /** The radius of a disc before it is scaled to suit the servers, in pixels. */
 const DISC = 10;
-
-/**
- * Returns the radius of a reply's disc, in pixels.
- * @param {Pick<Layout, "radius">} layout
- */
-export const discRadius = ({ radius }) => DISC * Math.min(1.15, Math.max(0.7, radius / 36));
 
 /**
  * Draws the routes, as one SVG path per style. A message that will be lost has a dotted line to its cross instead.
@@ -41,7 +35,7 @@ export function routesShape(routes, scene) {
   }
 
   const paths = [...styles].map(([className, curves]) =>
-    part(className, "path", { d: [...curves].map((curve) => curvePart(curve, 0, 1)).join("") }),
+    part(className, "path", { d: [...curves].map(curvePath).join("") }),
   );
   return group("routes", silent("routes"), paths);
 }

@@ -1,7 +1,7 @@
 // Draws one entry of each server's log on its lower edge, next to an entry that the server has just lost.
 
 import { stateOfCopy, stateOfEntry } from "../draw/entry.js";
-import { overlap, round } from "../draw/geometry.js";
+import { overlap, padded, round } from "../draw/geometry.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
 import { boxOf, positionOf } from "./layout.js";
 import { entryOnRing, isRead, lastOf } from "./log-end.js";
@@ -42,7 +42,7 @@ export function serverLogs(scene) {
 
   return {
     shapes: logs.map(({ shape }) => shape),
-    boxes: logs.map(({ box: { x, y, w, h } }) => ({ x: x - 3, y: y - 3, w: w + 6, h: h + 6 })),
+    boxes: logs.map(({ box }) => padded(box, 3)),
   };
 }
 

@@ -41,7 +41,7 @@ const LARGE_RADIUS = 54;
  * @returns {Shape}
  */
 export function serverShape(node, scene, terms) {
-  const { layout, pointOfView, info, won } = scene;
+  const { layout, info, won } = scene;
   const { x, y } = positionOf(layout, node.name);
   const form = node.up ? node.kind : "down";
   const isOrdinary = form === "idle" && !node.paused && !node.membership && !node.isLiar;
@@ -54,7 +54,6 @@ export function serverShape(node, scene, terms) {
     part("body", "circle", { r: form === "leading" ? layout.radius : layout.radius - 1.5 }),
     ...textShapes(nameOf(node.name, scene.info), showsRole ? roles : [], layout),
     ...(layout.term && node.term !== "?" ? [termShape(node.term, info.protocol.term, layout.term)] : []),
-    ...(pointOfView && pointOfView.place !== node.name ? [] : voteShapes(node, layout)),
     ...diskShapes(node, layout.radius),
   ];
 
@@ -209,31 +208,6 @@ function termShape(term, word, { w: room, h, y, size }) {
 }
 
 /**
- * Draws a tick on a candidate's right edge for each vote that it has counted.
- * @param {NodeFrame} node
- * @param {Layout} layout
- * @returns {Shape[]}
- */
-function voteShapes({ up, supporters = [] }, { radius }) {
-  const r = round(Math.max(4, Math.min(11, radius * 0.2)));
-  const step = (2 * r + 1.5) / radius;
-  const tick = [
-    `M${round(-r * 0.45)} 0`,
-    `l${round(r * 0.32)} ${round(r * 0.36)}`,
-    `l${round(r * 0.58)} ${round(-r * 0.7)}`,
-  ].join("");
-
-  return (up ? supporters : []).map((name, n) => {
-    const angle = (n - (supporters.length - 1) / 2) * step;
-    const spot = movedTo(radius * Math.cos(angle), radius * Math.sin(angle));
-    return group(`vote ${name}`, { ...spot, class: "vote" }, [
-      part("disc", "circle", { r }),
-      part("tick", "path", { d: tick }),
-    ]);
-  });
-}
-
-/**
  * Draws the icon for a disk with pending writes, on the left edge so that it clears the term.
  * It is red if the disk is slow or hung.
  * @param {NodeFrame} node
@@ -260,6 +234,16 @@ function diskShapes({ up, disk }, radius) {
 }
 
 /**
+ * Timers are left out while no time passes, unless the author's caption is about them.
+ * @param {Scene} scene
+ */
+function showsTimers({ frame, info, still }) {
+  if (!still || !(info.byHand || isManual(frame))) return true;
+  const caption = info.story.findLast(({ text, line }) => text && line < frame.line);
+  return /election time(out|r)/i.test(caption?.text ?? "");
+}
+
+/**
  * Prepares the ring that shows the time left until a server's timer fires or its lease expires.
  * @param {NodeFrame} node
  * @param {Scene} scene
@@ -267,10 +251,10 @@ function diskShapes({ up, disk }, radius) {
  * @returns {((at: number) => Shape) | null} draws the ring at a given time; null if there is none
  */
 export function timerRing(node, scene, terms) {
-  const { frame, info, layout, still } = scene;
+  const { layout } = scene;
   const timer = node.timers.find(({ ring, dueAt, setAt }) => ring && dueAt > setAt);
   const shown = timer ?? node.lease;
-  if (!node.up || node.paused || !shown || (still && (info.byHand || isManual(frame)))) return null;
+  if (!node.up || node.paused || !shown || !showsTimers(scene)) return null;
 
   const { x, y } = positionOf(layout, node.name);
   const r = round(Math.min(layout.radius + Math.max(5, layout.radius * 0.1), layout.halo - 1));

@@ -86,27 +86,6 @@ test.each([
     expect(cells.map(({ chip }) => chip)).toEqual(expect.arrayContaining([...everGold]));
 });
 
-test("a ZAB server only has ticks for the votes that name it", () => {
-  const run = Run.fromText("consensus 1\nprotocol zab\nservers 5\nrun 1s\n");
-  const info = run.info();
-  const seen = new Set();
-
-  for (let at = 0; at < 300_000; at += 5_000) {
-    run.seekTime(at);
-    const frame = run.frame();
-    const shapes = picture({ frame, info, at, layout: computeLayout(frame, SANDBOX, 900, 600), still: true });
-
-    for (const { name, votedFor } of frame.nodes.filter((node) => node.votedFor)) {
-      const parts = shapesIn(shapes.find(({ key }) => key === name));
-      const ticks = parts.filter(({ attrs }) => attrs.class === "vote");
-      expect(ticks.length > 0, `${name} at ${at}`).toBe(votedFor === name);
-      seen.add(votedFor === name);
-    }
-  }
-
-  expect(seen).toEqual(new Set([true, false]));
-});
-
 test.each(["raft", "multi-paxos", "zab"])(
   "an exported picture of %s shows what the sandbox shows",
   (protocol) => {
