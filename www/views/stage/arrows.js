@@ -6,6 +6,7 @@ import { currentOp } from "./client-text.js";
 import { headOf } from "./layout.js";
 import { messageText } from "./message-text.js";
 import { linkOf } from "./paths.js";
+import { CROWD } from "./routes.js";
 import { group, isFull, movedTo, part, pressable, silent } from "./scene.js";
 
 /** @import { MessageFrame } from "../../engine/types" */
@@ -13,8 +14,6 @@ import { group, isFull, movedTo, part, pressable, silent } from "./scene.js";
 /** @import { Arrow } from "./arrow-progress.js" */
 /** @import { Scene, Shape } from "./scene.js" */
 
-/** With more messages than this, only the tip of each arrow is drawn, and the arrows share SVG paths. */
-const MAX_FULL_ARROWS = 24;
 /** The length of a shortened arrow, as a fraction of its path. */
 const SHORT_REACH = 0.25;
 /** Half the width of the cross where a message is lost. */
@@ -31,7 +30,7 @@ export function arrowShapes(arrows, scene) {
    * @param {number} reach
    */
   const separate = (arrow, reach) => arrowShape(arrow, scene, [trailShape(arrow, reach)]);
-  if (arrows.length <= MAX_FULL_ARROWS)
+  if (arrows.length <= CROWD)
     return [...falseAnswerShapes(scene), ...arrows.map((arrow) => separate(arrow, 1))];
 
   const shared = arrows.filter((arrow) => sharesPath(arrow, scene));

@@ -38,8 +38,6 @@ const BAND = 1.24;
 const RIM = 6;
 /** The distance from a small server's centre at which a tag clears its role, in pixels. */
 const MIN_TAG_OFFSET = 28;
-/** With more messages than this, labels don't try to avoid their paths. */
-const MAX_AVOIDED = 24;
 
 /**
  * Returns the majority to draw. A count only gets a band once it includes two servers. The full picture leaves
@@ -229,8 +227,9 @@ export function groupLabels(scene, routes, taken) {
   lastSpots.set(layout, spots);
 
   const labels = labelsOf(scene);
-  const avoided = labels.length > 0 && routes.length <= MAX_AVOIDED ? routes : [];
-  const busy = avoided
+  if (labels.length === 0) return [];
+
+  const busy = routes
     .filter(({ message, emphasis }) => emphasis === "looked" || (!emphasis && !message.routine))
     .flatMap(({ path }) => pointsAlong(path).map((point) => squareAround(point, headOf(layout))));
 

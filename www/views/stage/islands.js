@@ -17,8 +17,8 @@ import { group, part, silent } from "./scene.js";
 /** @import { Scene, Shape } from "./scene.js" */
 /** @import { Layout } from "./layout.js" */
 
-/** The distance between the positions that are tried for a label, in pixels. */
-const STEP = 7;
+/** The distance between the positions that are tried for a label, as a fraction of the stage's width. */
+const STEP = 1 / 52;
 /** The space between a label and anything else, in pixels. */
 const MARGIN = 4;
 /** The maximum distance from an island's server to the centre of its label, beyond the shore, in pixels. */
@@ -121,7 +121,8 @@ export function islandLabels(scene, taken) {
  * @param {Point} point
  * @param {Point[]} servers
  */
-const nearest = (point, servers) => Math.min(...servers.map((server) => distance(point, server)));
+const nearest = (point, servers) =>
+  servers.reduce((min, server) => Math.min(min, distance(point, server)), Infinity);
 
 /** @type {WeakMap<Layout, (Box | undefined)[]>} */
 const labelBoxes = new WeakMap();
@@ -141,10 +142,11 @@ function placeLabels(layout) {
   const taken = layout.taken.map((box) => padded(box, MARGIN));
   const isEnclosed = layout.sides.some(({ enclosure }) => enclosure);
 
+  const step = layout.width * STEP;
   /** @type {Point[]} */
   const spots = [];
-  for (let x = STEP; x < layout.width; x += STEP)
-    for (let y = STEP; y < layout.height; y += STEP) spots.push({ x, y });
+  for (let x = step; x < layout.width; x += step)
+    for (let y = step; y < layout.height; y += step) spots.push({ x, y });
 
   const everyone = layout.sides.flatMap(({ servers }) => servers.map((name) => positionOf(layout, name)));
   const open = layout.sides.flatMap(({ servers, enclosure }) => (enclosure ? [] : servers));
@@ -159,10 +161,12 @@ function placeLabels(layout) {
      * @param {Point} spot
      */
     const isOwn = (spot) => {
+      if (!isEnclosed) return isOnSide(layout.border, spot, servers);
+
       const isNearest = nearest(spot, servers) * 1.15 < nearest(spot, others);
       const isOffshore = isNearest && distanceOutside(spot, mainland) > layout.radius;
       if (side.enclosure) return isOffshore || isOnSide(layout.border, spot, servers);
-      return isOnSide(layout.border, spot, servers) && (isNearest || !isEnclosed);
+      return isNearest && isOnSide(layout.border, spot, servers);
     };
 
     // A label that is far from its servers wouldn't seem to be about them.

@@ -37,11 +37,13 @@ export function linksShape(scene) {
 
   const servers = frame.nodes.map((node) => node.name);
   const cut = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
+  // Links follow the servers in the tab order, so they are painted later and have to leave gaps for them.
+  const bodies = [...layout.positions.keys()].flatMap((name) => bodiesOf(name, { ...layout, log: null }, 2));
   const shapes = servers.flatMap((a, n) =>
     servers.slice(n + 1).map((b) => {
       const isCutThere = cut.has(`${a}-${b}`);
       const isCutBack = cut.has(`${b}-${a}`);
-      const shape = linkShape(a, b, isCutThere, isCutBack, layout, !pointOfView);
+      const shape = linkShape(a, b, isCutThere, isCutBack, scene, bodies);
       if (crossed.split(" ").includes(shape.key)) shape.attrs.class += " crossed";
       if (servers.length > MAX_REACHABLE && !isCutThere && !isCutBack) shape.attrs.tabindex = -1;
       return shape;
@@ -64,18 +66,16 @@ export function linksShape(scene) {
  * @param {string} b
  * @param {boolean} isCutThere true if a cannot reach b
  * @param {boolean} isCutBack true if b cannot reach a
- * @param {Layout} layout
- * @param {boolean} isKnown false if the current point of view can't see cuts
+ * @param {Scene} scene
+ * @param {import("./paths.js").Body[]} bodies
  * @returns {Shape}
  */
-function linkShape(a, b, isCutThere, isCutBack, layout, isKnown) {
+function linkShape(a, b, isCutThere, isCutBack, { layout, pointOfView }, bodies) {
   const isOpen = !isCutThere && !isCutBack;
   const isOneWay = isCutThere !== isCutBack;
 
   const [start, end] = [a, b].map((name) => positionOf(layout, name));
   const path = { a: start, c: lerp(start, end, 0.5), b: end };
-  // Links follow the servers in the tab order, so they are painted later and have to leave gaps for them.
-  const bodies = [...layout.positions.keys()].flatMap((name) => bodiesOf(name, { ...layout, log: null }, 2));
   const d = partsOutside(path, bodies).map(curvePath).join("");
 
   const line = part("line", "path", { d, class: isOpen ? "open" : isOneWay ? "open half" : "cut" });
@@ -85,7 +85,7 @@ function linkShape(a, b, isCutThere, isCutBack, layout, isKnown) {
   const [from, to] = isCutThere ? [a, b] : [b, a];
   const cut = isOneWay ? `cut from ${from} to ${to}` : "cut both ways";
   const label = `Link between ${a} and ${b}${isOpen ? ". Cut it" : `, ${cut}. Actions`}`;
-  const className = `link${isOpen ? "" : unseenClass(isKnown)}`;
+  const className = `link${isOpen ? "" : unseenClass(!pointOfView)}`;
   return group(`${a}-${b}`, pressable(`${a}-${b}`, className, label, !isOpen), children);
 }
 

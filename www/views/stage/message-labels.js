@@ -78,9 +78,7 @@ function broadcastsOf(routes, scene) {
     if (!isLabelled(route, scene)) continue;
     const { from, sentAt, kind, label } = route.message;
     const key = `${from} ${sentAt} ${kind} ${label}`;
-    const broadcast = broadcasts.get(key);
-    if (broadcast) broadcast.push(route);
-    else broadcasts.set(key, [route]);
+    broadcasts.set(key, [...(broadcasts.get(key) ?? []), route]);
   }
 
   const lengthOf = (/** @type {Route} */ { path, end }) => distance(path.a, path.b) * end;
@@ -109,7 +107,7 @@ const canArrive = ({ to }, { frame }) => !frame.nodes.some(({ name, up }) => !up
  * @param {Route} route
  * @param {Scene} scene
  */
-function isPicked({ message }, { pointedAt, focused }) {
+export function isPicked({ message }, { pointedAt, focused }) {
   return Boolean(pointedAt || focused) && (pointedAt === `m${message.id}` || focused === `m${message.id}`);
 }
 

@@ -8,6 +8,7 @@ import { distance, pointAt } from "../draw/geometry.js";
 import { computeLayout, layoutKey } from "./layout.js";
 import { fixedParts, picture } from "./picture.js";
 import { SANDBOX } from "./presets.js";
+import { CROWD } from "./routes.js";
 
 const SIZE = [790, 610];
 /** The number of events that are drawn in each run. */
@@ -63,7 +64,7 @@ describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
         const truths = replies.map(({ from, to, refusal }) => `disc ${from} ${to} ${refusal ? "no" : "yes"}`);
         const refused = truths.filter((key) => key.endsWith("no"));
         expect([...discs].filter((key) => !truths.includes(key))).toEqual([]);
-        expect(refused.filter((key) => !discs.has(key))).toEqual([]);
+        expect(refused.filter((key) => !discs.has(key))).toEqual(routes.length > CROWD ? refused : []);
         refusals += refused.length;
       }
 

@@ -1,7 +1,7 @@
 // Finds the paths between servers and clients. Each direction has its own lane, and a pair of lanes curves if it
 // would otherwise be too short to read or run into something. Paths depend only on the layout, so they never move.
 
-import { distance, lerp, pointAt, pointsAlong, section } from "../draw/geometry.js";
+import { distance, lerp, padded, pointAt, pointsAlong, section } from "../draw/geometry.js";
 import { crossingAt } from "./border.js";
 import { discRadius, headOf, isServer, positionOf } from "./layout.js";
 
@@ -21,7 +21,7 @@ const LANE = { end: 0.75, control: 2 };
 /** The length that an arrow needs for a disc, a head and some line between them, in disc radii. */
 const READABLE = 4;
 /** The width of a long term or entry, such as `ballot 2.3`, in ems. */
-const ATTACHMENT_WIDTH = 5.4;
+const ATTACHMENT_WIDTH = 5.5;
 /** How far a message gets if the border is right next to its sender. A shorter arrow would have no direction. */
 const MIN_FLIGHT = 0.15;
 /** The space between an arrow and a server's halo or a client's card, in pixels. */
@@ -71,15 +71,15 @@ function linkAlong(path, layout) {
  * @returns {Box | undefined}
  */
 export function leastCrossed(boxes, servers, layout) {
-  const margin = discRadius(layout);
   const traffic = servers.flatMap((a) =>
     [...layout.positions.keys()].flatMap((b) =>
       a === b ? [] : [linkOf(a, b, layout), linkOf(b, a, layout)],
     ),
   );
-  return cheapest(boxes, ({ x, y, w, h }) => {
-    const body = [{ x: x + w / 2, y: y + h / 2, dx: w / 2, dy: h / 2, r: margin }];
-    return traffic.filter(({ points }) => points.some((point) => gapTo(body, point) < 0)).length;
+  return cheapest(boxes, (box) => {
+    const { x, y, w, h } = padded(box, discRadius(layout));
+    const isInside = (/** @type {Point} */ p) => p.x > x && p.x < x + w && p.y > y && p.y < y + h;
+    return traffic.filter(({ points }) => points.some(isInside)).length;
   });
 }
 

@@ -15,10 +15,10 @@ import { groupLabels, groupShapes, tagsOf } from "./groups.js";
 import { highlighted } from "./highlights.js";
 import { islandLabels, islandShapes } from "./islands.js";
 import { linksShape } from "./links.js";
-import { messageLabelShape, messageLabels } from "./message-labels.js";
+import { isPicked, messageLabelShape, messageLabels } from "./message-labels.js";
 import { noteShapes, timerLabel } from "./notes.js";
 import { discShapes, routesShape } from "./route-shapes.js";
-import { routesOf } from "./routes.js";
+import { CROWD, routesOf } from "./routes.js";
 import { sameButClock, sameButFrame } from "./scene.js";
 import { strokeShapes } from "./scissors.js";
 import { serverLogs } from "./server-logs.js";
@@ -99,6 +99,10 @@ function buildFixedParts(scene, last) {
   const kept = isEqual(last?.context, context) ? last : undefined;
 
   const routes = routesOf(scene, terms);
+  const detailed = routes.filter(
+    (route) => routes.length <= CROWD || route.emphasis === "looked" || isPicked(route, scene),
+  );
+
   const logs = serverLogs(scene);
   const tags = tagsOf(scene, logs.boxes);
   const taken = [...layout.taken, ...logs.boxes, ...tags.map(({ box }) => box)];
@@ -106,12 +110,12 @@ function buildFixedParts(scene, last) {
     ...logs.shapes,
     ...islandLabels(scene, taken),
     ...noteShapes(scene, taken),
-    ...groupLabels(scene, routes, taken),
+    ...groupLabels(scene, detailed, taken),
   ];
-  const labels = messageLabels(routes, scene, taken);
+  const labels = messageLabels(detailed, scene, taken);
   above.push(
     ...labels.map((label) => messageLabelShape(label, scene)),
-    ...discShapes(routes, scene),
+    ...discShapes(detailed, scene),
     ...tags.map(({ shape }) => shape),
   );
 
@@ -122,7 +126,7 @@ function buildFixedParts(scene, last) {
     below: [
       ...islandShapes(scene),
       ...groupShapes(scene),
-      routesShape(routes, scene),
+      routesShape(detailed, scene),
       ...frame.clients.flatMap((client) => clientShapes(client, scene)),
     ],
     timers: frame.nodes.flatMap((node) => timerRing(node, scene, terms) ?? []),

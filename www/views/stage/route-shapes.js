@@ -41,7 +41,7 @@ export function routesShape(routes, scene) {
 }
 
 /**
- * Draws a disc where each reply starts. Unlike a label, it is never left out. Replies on one link that say the same
+ * Draws a disc where each reply starts. Unlike a label, it needs no free space. Replies on one link that say the same
  * share a disc, and those that differ stand side by side, the latest next to the sender.
  * @param {Route[]} routes
  * @param {Scene} scene

@@ -21,6 +21,9 @@ import { discOf, drawnMessages, isAside, isLookedAt } from "./spotlight.js";
 /** How far along its path a lost message disappears, on a cut link and on a lossy one. */
 const LOST_AT = { cut: 0.5, loss: 0.74 };
 
+/** With more messages than this, those that a step doesn't name are only drawn as short arrows. */
+export const CROWD = 24;
+
 /**
  * @param {Scene} scene
  * @param {Terms} terms
