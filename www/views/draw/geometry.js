@@ -98,6 +98,16 @@ export function distanceToSegment(p, a, b) {
 }
 
 /**
+ * Returns the distance from a point to the nearest of some polylines.
+ * @param {Point[][]} lines
+ * @param {Point} point
+ */
+export function distanceToLines(lines, point) {
+  const gaps = lines.flatMap((line) => line.slice(1).map((end, n) => distanceToSegment(point, line[n], end)));
+  return Math.min(...gaps);
+}
+
+/**
  * Returns the distance from a point to a hull, or 0 if the point is inside it.
  * @param {Point} p
  * @param {Point[]} corners

@@ -2,7 +2,7 @@
 // in between two servers, curves round the smaller side and leaves between two others. If a side's servers
 // aren't neighbours, it closes around every side but the largest.
 
-import { distance, distanceOutside, distanceToSegment, hull, lerp, segmentsCross } from "../draw/geometry.js";
+import { distance, distanceOutside, distanceToLines, hull, lerp, segmentsCross } from "../draw/geometry.js";
 import { boxAt } from "../draw/labels.js";
 import { enclosure } from "./enclosure.js";
 
@@ -81,7 +81,7 @@ export function borderOf(sides, order, points, clients, layout) {
       const a = inGap(starts[0], s);
       const b = count === 2 ? { x: a.x, y: a.y + 1 } : inGap(starts[1], t);
       return [toEdge(b, a, layout), toEdge(a, b, layout)];
-    }).filter((line) => points.every((point) => distanceToBorder([line], point) >= layout.halo + 2));
+    }).filter((line) => points.every((point) => distanceToLines([line], point) >= layout.halo + 2));
     lines.push(...lines.flatMap((line) => turnedBelowClients(line, layout)));
     const costs = lines.map((line) => costOf([line], clients, members, layout));
     if (lines.length > 0) return [lines[costs.indexOf(Math.min(...costs))]];
@@ -205,19 +205,6 @@ export function crosses(border, { x, y, w, h }) {
     { x, y: y + h },
   ];
   return corners.some((corner, n) => separates(border, corner, corners[(n + 1) % corners.length]));
-}
-
-/**
- * Returns the distance from a point to the border.
- * @param {Border} border
- * @param {Point} point
- */
-export function distanceToBorder(border, point) {
-  let nearest = Number.POSITIVE_INFINITY;
-  for (const line of border)
-    for (let n = 1; n < line.length; n += 1)
-      nearest = Math.min(nearest, distanceToSegment(point, line[n - 1], line[n]));
-  return nearest;
 }
 
 /**

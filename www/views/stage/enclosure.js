@@ -1,6 +1,6 @@
 // Computes the closed border around one side of a partition, for when the sides' servers aren't neighbours.
 
-import { distance, distanceOutside, distanceToSegment, hull, lerp } from "../draw/geometry.js";
+import { distance, distanceOutside, distanceToLines, hull, lerp } from "../draw/geometry.js";
 
 /** @import { Point } from "../draw/geometry.js" */
 
@@ -43,20 +43,10 @@ export function enclosure(points, isInside, { centre, radius, shore }) {
   const lines = hubs.map((hub) => around(arms.flatMap((arm) => [...arm, hub])));
 
   // Take the first line that has all the room it could use, or else the one with the most.
-  const rooms = lines.map((line) => Math.min(shore + radius / 2, clearanceOf(line, others)));
-  return lines[rooms.indexOf(Math.max(...rooms))];
-}
-
-/**
- * Returns the distance from a line to the nearest of some points.
- * @param {Point[]} line
- * @param {Point[]} points
- */
-function clearanceOf(line, points) {
-  const pieces = line.slice(1);
-  return Math.min(
-    ...points.flatMap((point) => pieces.map((end, n) => distanceToSegment(point, line[n], end))),
+  const rooms = lines.map((line) =>
+    Math.min(shore + radius / 2, ...others.map((other) => distanceToLines([line], other))),
   );
+  return lines[rooms.indexOf(Math.max(...rooms))];
 }
 
 /**

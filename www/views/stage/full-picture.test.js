@@ -3,8 +3,7 @@ import { clashes, lostIn, thingsOf, wordsOf } from "../../../tests/unit/boxes.js
 import { Run } from "../../../tests/unit/engines.js";
 import { termsOf } from "../../engine/terms.js";
 import { STALE_LEADER, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
-import { overlap, pointAt, squareAround } from "../draw/geometry.js";
-import { distanceToBorder } from "./border.js";
+import { distanceToLines, overlap, pointAt, squareAround } from "../draw/geometry.js";
 import { serverLists, statesOf } from "./client-text.js";
 import { quorumOf } from "./islands.js";
 import { computeLayout, layoutKey } from "./layout.js";
@@ -111,7 +110,7 @@ describe("with a leader on each side of a partition", () => {
 
   test("a dropped message ends on the red line", () => {
     const { path, end } = routesOf(scene, termsOf(scene.frame)).find(({ message }) => message.lost);
-    expect(distanceToBorder(scene.layout.border, pointAt(path, end))).toBeLessThan(1);
+    expect(distanceToLines(scene.layout.border, pointAt(path, end))).toBeLessThan(1);
   });
 
   test("the sides aren't labelled during a question or a membership change", () => {

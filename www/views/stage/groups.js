@@ -8,6 +8,7 @@ import {
   distanceBetween,
   distanceOutside,
   hull,
+  lerp,
   outline,
   overlap,
   pointsAlong,
@@ -322,13 +323,10 @@ function labelAt(members, { layout }, label) {
     { x, y: y - layout.halo - h / 2 - 4 },
   ]);
 
-  const middle = { x: average(spots.map(({ x }) => x)), y: average(spots.map(({ y }) => y)) };
+  const middle = spots.reduce((mean, spot, n) => lerp(mean, spot, 1 / (n + 1)), layout.centre);
   const candidates = [...(spots.length > 2 ? [middle] : []), ...inside, ...outside];
   return { ...label, small, w, h, candidates: candidates.map(({ x, y }) => onStage({ x, y }, w, h, layout)) };
 }
-
-/** @param {number[]} values */
-const average = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /**
  * Returns the nearest position at which a label fits on the stage.

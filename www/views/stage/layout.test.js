@@ -1,7 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { distance, distanceToSegment, overlap, pointAt, segmentsCross } from "../draw/geometry.js";
+import {
+  distance,
+  distanceToLines,
+  distanceToSegment,
+  overlap,
+  pointAt,
+  segmentsCross,
+} from "../draw/geometry.js";
 import { boxAt, textWidth } from "../draw/labels.js";
-import { distanceToBorder, separates } from "./border.js";
+import { separates } from "./border.js";
 import { computeLayout, discRadius } from "./layout.js";
 import { linkOf } from "./paths.js";
 import { SANDBOX, STORY, WITHOUT_TERMS } from "./presets.js";
@@ -78,7 +85,7 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
           const isAcross = crossings(border, positions.get(groups[0][0]), point) % 2 === 1;
           expect(isAcross, `${name} in ${what}`).toBe(groups[1].includes(name));
           // With nine servers on a phone, the line may touch a server's outline.
-          expect(distanceToBorder(border, point), `${name} in ${what}`).toBeGreaterThan(radius - 1.5);
+          expect(distanceToLines(border, point), `${name} in ${what}`).toBeGreaterThan(radius - 1.5);
         }
       }
     },

@@ -19,7 +19,7 @@ import { isPicked, messageLabelShape, messageLabels } from "./message-labels.js"
 import { noteShapes, timerLabel } from "./notes.js";
 import { discShapes, routesShape } from "./route-shapes.js";
 import { CROWD, routesOf } from "./routes.js";
-import { sameButClock, sameButFrame } from "./scene.js";
+import { sameButFrame } from "./scene.js";
 import { strokeShapes } from "./scissors.js";
 import { serverLogs } from "./server-logs.js";
 import { cutOff, serverShape, timerRing } from "./servers.js";
@@ -76,9 +76,10 @@ function withNamedLabel(shape, info) {
  */
 export function fixedParts(scene) {
   const last = lastParts.get(scene.layout);
-  if (last && sameButClock(last.scene, scene)) return last;
+  const similar = last && sameButFrame(last.scene, scene) ? last : undefined;
+  if (similar?.scene.frame === scene.frame) return similar;
 
-  const parts = buildFixedParts(scene, last && sameButFrame(last.scene, scene) ? last : undefined);
+  const parts = buildFixedParts(scene, similar);
   lastParts.set(scene.layout, parts);
   return parts;
 }

@@ -50,15 +50,6 @@ export const isSubject = (name, { frame }) =>
   frame.looks.some((look) => look.kind === "place" && look.place === name);
 
 /**
- * Whether two scenes differ only in time.
- * @param {Scene} a
- * @param {Scene} b
- */
-export function sameButClock(a, b) {
-  return a.frame === b.frame && sameButFrame(a, b);
-}
-
-/**
  * Whether two scenes differ only in time and in their frames.
  * @param {Scene} a
  * @param {Scene} b
