@@ -16,7 +16,7 @@ import { enclosure } from "./enclosure.js";
  * @property {Point[] | null} enclosure the closed line around them, if there is one
  */
 /** @typedef {{ home: Point, sides: number[] }} Client a client's position, and the sides that it can reach */
-/** @typedef {Pick<Layout, "centre" | "radius" | "halo" | "shore" | "client" | "width" | "height" | "taken">} RingLayout */
+/** @typedef {Pick<Layout, "centre" | "radius" | "halo" | "shore" | "client" | "width" | "height" | "inset" | "taken">} RingLayout */
 
 /** Where a straight line may pass through a gap between two servers, as a fraction of the gap. */
 const THROUGH = [0.5, 0.58, 0.42, 0.65, 0.35];
@@ -82,7 +82,8 @@ export function borderOf(sides, order, points, clients, layout) {
       const b = count === 2 ? { x: a.x, y: a.y + 1 } : inGap(starts[1], t);
       return [toEdge(b, a, layout), toEdge(a, b, layout)];
     }).filter((line) => points.every((point) => distanceToLines([line], point) >= layout.halo + 2));
-    lines.push(...lines.flatMap((line) => turnedBelowClients(line, layout)));
+    const turned = lines.flatMap((line) => turnedAtClient(line, layout));
+    lines.push(...turned.filter((line) => !members[0].some((point) => isOnSide([line], point, members[1]))));
     const costs = lines.map((line) => costOf([line], clients, members, layout));
     if (lines.length > 0) return [lines[costs.indexOf(Math.min(...costs))]];
   }
@@ -100,19 +101,25 @@ export function borderOf(sides, order, points, clients, layout) {
 }
 
 /**
- * Returns a straight line with its upper end turned outwards, so that it passes below the client in that corner.
+ * Returns the ways to turn a straight line's upper end so that it passes below or beside the client in that corner.
  * @param {Point[]} line
  * @param {RingLayout} layout
- * @returns {Point[][]} empty if there is no room for that
+ * @returns {Point[][]}
  */
-function turnedBelowClients(line, { client, width, taken }) {
+function turnedAtClient(line, { client, inset, width, taken }) {
   const [top, bottom] = [...line].sort((a, b) => a.y - b.y);
+  const fromSide = (/** @type {number} */ offset) => (top.x < width / 2 ? offset : width - offset);
+  const x = fromSide(inset + client.w + 3 * INSET);
   const y = client.h + 3 * INSET;
-  if (top.y >= y || bottom.y <= y) return [];
 
-  const corner = lerp(top, bottom, (y - top.y) / (bottom.y - top.y));
-  const end = { x: corner.x < width / 2 ? INSET : width - INSET, y };
-  return taken.some((box) => crosses([[end, corner]], box)) ? [] : [[end, corner, bottom]];
+  const turns = [
+    { end: { x: fromSide(INSET), y }, t: (y - top.y) / (bottom.y - top.y) },
+    { end: { x, y: INSET }, t: (x - top.x) / (bottom.x - top.x) },
+  ];
+  return turns
+    .filter(({ t }) => t > 0 && t < 0.5)
+    .map(({ end, t }) => [end, lerp(top, bottom, t), bottom])
+    .filter(([end, corner]) => !taken.some((box) => crosses([[end, corner]], box)));
 }
 
 /**

@@ -169,11 +169,10 @@ function placeLabels(layout) {
       return isNearest && isOnSide(layout.border, spot, servers);
     };
 
-    // A label that is far from its servers wouldn't seem to be about them.
-    const middle = servers.reduce((mean, point, n) => lerp(mean, point, 1 / (n + 1)));
+    // A label that is far from its servers wouldn't seem to be about them, and the lower corners have the most room.
     const own = spots
       .filter((spot) => nearest(spot, servers) < layout.shore + MAX_GAP && isOwn(spot))
-      .sort((a, b) => distance(a, middle) - distance(b, middle));
+      .sort((a, b) => nearest(a, servers) - nearest(b, servers) + (b.y - a.y) * 0.15);
     const boxes = sizes
       .flatMap((size) => own.map((spot) => boxAt(size, spot)))
       .filter((box) => isFree(box, taken, layout) && !crosses(layout.border, padded(box, MARGIN)));

@@ -1,4 +1,4 @@
-// Writes short notes next to servers: a fault, a candidate's votes, what a point of view has heard, the
+// Writes short notes next to servers: a fault, what a point of view has heard, the
 // state of the server under the pointer, and the time left on its timer.
 
 import { isManual } from "../../engine/manual-mode.js";
@@ -24,11 +24,6 @@ import { showsLack } from "./server-logs.js";
 const DIRECTIONS = 24;
 /** A note that is longer than this, in characters, is broken into two lines. */
 const ONE_LINE = 14;
-/** With more candidates than this, their votes aren't counted. */
-const MAX_COUNTS = 3;
-
-/** @param {NodeFrame} node */
-const isCandidate = ({ up, kind }) => up && kind === "seeking";
 
 /**
  * Places the notes that only change with an event. Their boxes are added to `taken`.
@@ -43,10 +38,7 @@ export function noteShapes(scene, taken) {
     if (!note?.text) return [];
     const lines = note.more ? [note.text, note.more] : twoLines(note.text);
     const [text, more] = lines.map((line) => withNames(line, scene.info));
-    const box = boxNextTo(node.name, text, more, layout, taken, {
-      isUrgent: note.isRed,
-      staysOutside: note.staysOutside,
-    });
+    const box = boxNextTo(node.name, text, more, layout, taken, note.isRed);
     if (!box) return [];
     const className = note.isRed ? "plain remark red" : "plain remark";
     return [
@@ -58,7 +50,7 @@ export function noteShapes(scene, taken) {
 /**
  * @param {NodeFrame} node
  * @param {Scene} scene
- * @returns {{ text: string, more?: string, isRed?: boolean, staysOutside?: boolean } | null}
+ * @returns {{ text: string, more?: string, isRed?: boolean } | null}
  */
 function noteOf(node, scene) {
   const { frame, info, still, layout, pointedAt, pointOfView } = scene;
@@ -74,11 +66,7 @@ function noteOf(node, scene) {
   if (node.twinOf) return { text: `poses as ${node.twinOf}`, isRed: true };
   if (pointedAt === node.name || node.disk?.faulty)
     return { text: lossWords(node, frame) || node.note, isRed: node.lost !== undefined };
-
-  if (!isCandidate(node) || !isFull(scene) || layout.isCompact || pointOfView) return null;
-  return frame.nodes.filter(isCandidate).length <= MAX_COUNTS
-    ? { text: node.note, staysOutside: true }
-    : null;
+  return null;
 }
 
 /**
@@ -138,7 +126,7 @@ export function timerLabel(scene, taken) {
 
   // The short form is for stages that have little room between the servers.
   for (const text of [timer.name.replace(/timer$/, "timeout"), "timeout"]) {
-    const box = boxNextTo(node.name, text, longest, layout, taken, { isUrgent: true });
+    const box = boxNextTo(node.name, text, longest, layout, taken, true);
     if (!box) continue;
     const label = { key: "timeout", class: "plain remark", text, size: layout.sizes.small };
     return (at) => [labelShape({ ...label, more: `in ${remaining(at)}` }, box)];
@@ -154,10 +142,9 @@ export function timerLabel(scene, taken) {
  * @param {string} more
  * @param {Layout} layout
  * @param {Box[]} taken
- * @param {{ isUrgent?: boolean, staysOutside?: boolean }} options whether it may cover the border, and whether it has
- *   to leave the inside of the ring to the arrows
+ * @param {boolean} [isUrgent] true if it may cover the border
  */
-function boxNextTo(name, text, more, layout, taken, { isUrgent, staysOutside }) {
+function boxNextTo(name, text, more, layout, taken, isUrgent = false) {
   const { small } = layout.sizes;
   const size = { w: Math.max(textWidth(text, small), textWidth(more, small)), h: small * (more ? 2.5 : 1.3) };
   const centre = positionOf(layout, name);
@@ -179,7 +166,6 @@ function boxNextTo(name, text, more, layout, taken, { isUrgent, staysOutside }) 
   const boxes = spots
     // A note that is nearer to another server would seem to be about that one.
     .filter((spot) => others.every(([, other]) => distance(spot, other) > distance(spot, centre) * 1.15))
-    .filter((spot) => !staysOutside || distance(spot, layout.centre) > distance(centre, layout.centre) * 0.8)
     .sort((a, b) => distance(b, layout.centre) - distance(a, layout.centre))
     .map((spot) => boxAt(size, spot))
     .filter((one) => isFree(one, taken, layout) && (isUrgent || !crosses(layout.border, one)));
