@@ -57,7 +57,7 @@ test("a violation's explanation and the first cause in Why? are in view together
     await playUntilLasting(page, goOn(page), words);
     await goOn(page).click();
   }
-  await playUntilLasting(page, goOn(page), "Switch off another rule");
+  await playUntilLasting(page, goOn(page), "Start the course");
   await page.getByRole("button", { name: "Why?" }).click();
   await settled(page);
   await expect(why(page).getByRole("listitem").first()).toBeInViewport({ ratio: 0.99 });

@@ -1,8 +1,8 @@
 // What the six cards claim about their stories.
 
 import { expect, test } from "vitest";
-import { RULE_CARDS } from "../../www/content/main-path.js";
 import { FIRST } from "../../www/content/protocols.js";
+import { RULE_CARDS } from "../../www/content/rule-cards.js";
 import { openingRun, recordedStory } from "../../www/content/rule-stories.js";
 import { Run } from "./engines.js";
 

@@ -99,7 +99,12 @@ function planned() {
   return all.filter((one) => chosen.includes(one));
 }
 
-/** The destination after the last lesson of the essential hour, and after the last lesson of the course. */
+/** The destinations after the last essential lesson, and after the last lesson of the course. */
+export const RULES_PAGE = {
+  key: "rules",
+  name: "Switch off any of Raft's rules",
+  words: "See all the rules",
+};
 export const COURSE_PAGE = { key: "course", name: "The course", words: "Back to the course" };
 
 /**
@@ -114,7 +119,7 @@ function following(lesson) {
 
   const { lessons: seen } = courseProgress();
   const isInHour = !lesson || hourLessons.includes(lesson);
-  if (lesson === hourLessons.at(-1)) return COURSE_PAGE;
+  if (lesson === hourLessons.at(-1)) return RULES_PAGE;
   const next = isInHour && after(hourLessons).find(({ key }) => !seen[key]?.isDone);
   return next || (after(all)[0] ?? COURSE_PAGE);
 }
@@ -143,10 +148,9 @@ function endingOf(lesson) {
  * @param {string} title the run's title
  */
 export function lessonAfter(title) {
-  const isStart = title === START_TITLE;
   const lesson = lessonWith({ title });
-  const next = isStart || lesson ? following(lesson) : null;
-  return { isStart, ending: endingOf(lesson), next: next && { ...next, title: next.name } };
+  const next = title === START_TITLE || lesson ? following(lesson) : null;
+  return { ending: endingOf(lesson), next: next && { ...next, title: next.name } };
 }
 
 /**

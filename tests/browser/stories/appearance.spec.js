@@ -108,13 +108,7 @@ function measure() {
 test("only the cluster moves during the first story", async ({ page }) => {
   await page.goto("./");
   const first = new Map();
-  for (const [step, name] of [
-    "Crash n1",
-    "Next",
-    "Switch the rule off",
-    "Switch off another rule",
-    "",
-  ].entries()) {
+  for (const [step, name] of ["Crash n1", "Next", "Switch the rule off", "Start the course", ""].entries()) {
     await playToStop(page);
     await expect(goOn(page)).toHaveText(name || /./);
     for (const [n, size] of WINDOWS.entries()) {
@@ -148,8 +142,7 @@ test("only the cluster moves during the first story", async ({ page }) => {
       expect(pale, `${at}: low-contrast text`).toEqual([]);
     }
     // The last stop is the story's ending, which a link leads to.
-    if (name === "Switch off another rule")
-      await page.getByRole("button", { name: "Switch it on again" }).click();
+    if (name === "Start the course") await page.getByRole("button", { name: "Switch it on again" }).click();
     else if (name) await proceed(page);
   }
 });

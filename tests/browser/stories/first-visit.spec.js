@@ -1,7 +1,7 @@
 // Tests what a first-time visitor sees: at first, little more than three servers and one button.
 
-import { accept, bar, caption, choose, goOn, playToOffer, proceed, server } from "../support/cluster.js";
-import { playFor, playUntil, settled } from "../support/playback.js";
+import { accept, caption, choose, goOn, playToOffer, server } from "../support/cluster.js";
+import { playFor, playUntil } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 test.use({ isFirstVisit: true });
@@ -40,20 +40,18 @@ test("a first-time visitor sees the servers, one button and Share, and other con
   await expect(tools(page).first()).toBeVisible();
 });
 
-test("the main button leads from the first story through the six rules to Build Raft", async ({ page }) => {
+test("the main button leads from the first story through the essentials to the Rules page", async ({
+  page,
+}) => {
   await begin(page);
-  for (const name of ["Crash n1", "Next", "Switch the rule off", "Switch off another rule", "Vote twice"])
+  for (const name of ["Crash n1", "Next", "Switch the rule off", "Start the course"])
     await accept(page, name);
-  const rules = new Set();
-  for (const name of [...Array(4).fill("Next rule"), "Build Raft"]) {
-    await settled(page);
-    await page.getByRole("button", { name: "Answer", exact: true }).click();
-    await playToOffer(page, name);
-    rules.add(await page.getByRole("region", { name: "Question" }).getByRole("heading").innerText());
-    await proceed(page);
-  }
-  expect(rules.size).toBe(5);
-  await playUntil(page, bar(page), "Round 1 of");
+  await expect(page.getByRole("navigation", { name: "Breadcrumb" })).toContainText("The consensus problem");
+
+  await page.goto("./course.html");
+  await page.goto(`${await page.locator(".cards a").last().getAttribute("href")}/99`);
+  await accept(page, "See all the rules");
+  await expect(page).toHaveURL(/#rules\/raft$/);
 });
 
 test("acting outside the story reveals all controls", async ({ page }) => {

@@ -14,7 +14,7 @@ async function openShare(page) {
 }
 
 for (const [section, name, text] of [
-  ["Learn", /^Six rules/, "Which rule would you switch off?"],
+  ["Learn", /^six rules/, "Which rule would you switch off?"],
   ["Learn", /^ZAB$/, "x=1"],
   ["Play", /^Build Paxos/, "Round 1 of"],
   ["Play", /^Spot the rule/, "Spot the rule"],

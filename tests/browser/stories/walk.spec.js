@@ -41,7 +41,9 @@ for (const { lessons, ...size } of WALKS) {
       await page.goto("about:blank");
       await page.goto(`./${size.path}#${key}`);
       const found = await walk(page, { choice: sum.stops % 3, key: size.key });
-      if (!/^(Next lesson|Go to the question|Back to the course|Watch again)$/.test(found.end))
+      if (
+        !/^(Next lesson|Go to the question|See all the rules|Back to the course|Watch again)$/.test(found.end)
+      )
         found.failed.push(`it ends with “${found.end}”`);
       sum.stops += found.stops;
       sum.captions += found.captions;

@@ -67,7 +67,7 @@ export class PlanMode extends LinkedMode {
 
   /** @param {string} [link] empty to start with the default plan */
   async open(link = "") {
-    if (!this.session) await this.replaceScreen(!link);
+    if (!this.session) await this.replaceScreen();
     // A second call may have created the session while this one was waiting.
     this.session ??= new Remote(startPlanWorker, openLocalSession);
     this.setDocumentTitle();

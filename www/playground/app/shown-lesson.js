@@ -1,9 +1,10 @@
 // Tracks the current lesson: its short URL and the user's progress in it. For runs that aren't lessons, it
 // supplies the full link instead.
 
-import { noteCard, RULE_CARDS } from "../../content/main-path.js";
 import { courseProgress, noteProgress, progressError } from "../../content/progress.js";
-import { COURSE_PAGE, isBuiltIn, lesson, puzzleKeys, start } from "../../content/scenarios.js";
+import { FIRST } from "../../content/protocols.js";
+import { noteCard, RULE_CARDS } from "../../content/rule-cards.js";
+import { COURSE_PAGE, isBuiltIn, lesson, puzzleKeys, RULES_PAGE, start } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
 import { courseAt } from "../../ui/urls.js";
 import { toNamedStep } from "../../views/player/controls.js";
@@ -170,12 +171,12 @@ export class ShownLesson {
 
   /**
    * Opens the lesson that the user chose.
-   * @param {string} key empty for the first story
+   * @param {string} key
    */
   async pick(key) {
     this.page.notify("");
     if (key === COURSE_PAGE.key) return location.assign(courseAt());
-    await (key ? this.open(key) : this.page.openText(start(), true));
+    await (key === RULES_PAGE.key ? this.page.modes.open("rules", { protocol: FIRST }) : this.open(key));
   }
 
   /**

@@ -1,26 +1,20 @@
 // Chooses where the main button on the Learn page leads.
 
 /** @import { Lesson } from "virtual:course" */
-/** @import { PathPart } from "../../content/main-path.js" */
 /** @import { CourseProgress } from "../../content/progress.js" */
 
 /**
- * Returns the next step on the main path. Before the course, that's the part after the furthest one that the
- * user has reached. In the course, it's the lesson they left unfinished, or else the first unfinished lesson
- * of the essentials, and then of the whole course.
- * @param {PathPart[]} parts
+ * Returns the first story for a newcomer. After that, it's the lesson they left unfinished, or else the first
+ * unfinished lesson of the essentials, and then of the whole course.
+ * @param {boolean} hasSeenStory
  * @param {Lesson[]} essentials
  * @param {Lesson[]} all
  * @param {CourseProgress} progress
- * @returns {{ words: string, address: string, key: string }} `key` names the part or lesson
+ * @returns {{ words: string, address: string, key: string }} `key` names the lesson
  */
-export function nextStep(parts, essentials, all, { last, lessons: seen }) {
+export function nextStep(hasSeenStory, essentials, all, { last, lessons: seen }) {
   const isInCourse = all.some(({ key }) => seen[key]);
-  const part = isInCourse ? undefined : parts[parts.findLastIndex(({ state }) => state) + 1];
-  if (part) {
-    const { key, name, address } = part;
-    return { key, address, words: part === parts[0] ? "Start here" : `Continue: ${name}` };
-  }
+  if (!isInCourse && !hasSeenStory) return { key: "", words: "Start here", address: "" };
 
   const isOpen = (/** @type {Lesson} */ { key }) => !seen[key]?.isDone;
   const next = all.find((one) => one.key === last && isOpen(one)) ?? [...essentials, ...all].find(isOpen);

@@ -5,26 +5,12 @@ const lesson = (key) => ({ key, title: `${key} holds`, name: `The ${key}`, minut
 const all = ["a", "b", "c"].map(lesson);
 const essentials = [all[2], all[0]];
 const done = { step: 3, of: 3, isDone: true };
-const stagesWith = (...states) =>
-  ["story", "rules", "game"].map((key, n) => ({
-    key,
-    name: key,
-    address: `?${key}`,
-    state: states[n] ?? "",
-  }));
 
 test.each([
-  ["a new user starts with the first story", [], "Start here", "?story"],
-  ["the rule cards follow the story", ["done"], "Continue: rules", "?rules"],
-  ["the game follows the rule cards", ["done", "done"], "Continue: game", "?game"],
-  [
-    "the course follows the game, even if earlier stages were skipped",
-    ["", "", "begun"],
-    "Start the course",
-    "#c",
-  ],
-])("%s", (_, states, words, address) => {
-  const next = nextStep(stagesWith(...states), essentials, all, { last: "", lessons: {} });
+  ["a new user starts with the first story", false, "Start here", ""],
+  ["the first essential lesson follows the story", true, "Start the course", "#c"],
+])("%s", (_, hasSeenStory, words, address) => {
+  const next = nextStep(hasSeenStory, essentials, all, { last: "", lessons: {} });
   expect(next).toMatchObject({ words, address });
 });
 
@@ -39,7 +25,7 @@ test.each([
     "Open the sandbox",
     "?play=free",
   ],
-  ["progress in a removed lesson is ignored", "x", { x: done }, "Start here", "?story"],
+  ["progress in a removed lesson is ignored", "x", { x: done }, "Start here", ""],
 ])("%s", (_, last, lessons, words, address) => {
-  expect(nextStep(stagesWith(), essentials, all, { last, lessons })).toMatchObject({ words, address });
+  expect(nextStep(false, essentials, all, { last, lessons })).toMatchObject({ words, address });
 });

@@ -2,8 +2,8 @@
 // already in the HTML.
 
 import { chapters, hour, moved } from "virtual:course";
-import { pathProgress } from "../../content/main-path.js";
 import { courseProgress, moveProgress } from "../../content/progress.js";
+import { seenCards } from "../../content/rule-cards.js";
 import { playgroundAt } from "../../ui/urls.js";
 import { followPictures } from "./card-pictures.js";
 import { planLectures } from "./lecture.js";
@@ -15,16 +15,8 @@ const lessons = chapters.flatMap((chapter) => chapter.lessons);
 
 function show() {
   const progress = courseProgress();
-  const stages = pathProgress();
-  const { words, address, key } = nextStep(stages, hour, lessons, progress);
+  const { words, address, key } = nextStep(seenCards().length > 0, hour, lessons, progress);
   markLessons(progress, key);
-
-  for (const stage of stages) {
-    const link = /** @type {HTMLElement} */ (document.querySelector(`[data-stage="${stage.key}"]`));
-    link.dataset.state = stage.state;
-    link.setAttribute("aria-description", stage.state);
-    link.ariaCurrent = stage.key === key ? "step" : null;
-  }
 
   const button = /** @type {HTMLAnchorElement} */ (document.querySelector("#front .go"));
   button.textContent = words;

@@ -34,18 +34,13 @@ export class BuildMode extends LinkedMode {
     return this.play !== null;
   }
 
-  /**
-   * @param {string} link a game link, or the protocol's name when the game is opened from the menu, which
-   *   also adds a history entry
-   */
+  /** @param {string} link */
   async open(link) {
     const { page } = this;
     const subject = subjectOf(link);
-    const addsHistory = link === subject.name;
     this.title = `Build ${subject.name} yourself`;
 
-    if (!this.play) await this.replaceScreen(addsHistory);
-    else if (addsHistory && subject !== this.play.session.subject) page.address.step(page.address.fragment);
+    if (!this.play) await this.replaceScreen();
     if (this.play?.session.subject !== subject) {
       this.play?.session.close();
       this.play = new Play(subject, page, () => this.openQuiz(subject.name));

@@ -1,4 +1,4 @@
-// The protocols that can be built in the game, looked up by name or link.
+// The protocols that can be built in the game, looked up by link.
 
 import { PAXOS } from "./paxos/paxos.js";
 import { RAFT } from "./raft/raft.js";
@@ -11,7 +11,7 @@ import { RAFT } from "./raft/raft.js";
  */
 export const SUBJECTS = [PAXOS, RAFT];
 
-/** @param {string} asked a link or a protocol name */
+/** @param {string} asked a link */
 export function subjectOf(asked) {
-  return SUBJECTS.find(({ name, link }) => asked === name || asked.startsWith(link)) ?? SUBJECTS[0];
+  return SUBJECTS.find(({ link }) => asked.startsWith(link)) ?? SUBJECTS[0];
 }

@@ -20,15 +20,11 @@ export class LinkedMode {
     this.styles = styles;
   }
 
-  /**
-   * Replaces whatever is on screen.
-   * @param {boolean} addsHistory true to add a history entry, so that Back returns to the previous view
-   */
-  async replaceScreen(addsHistory) {
-    const { firstScreen, modes, address, lesson, sandbox, runMode } = this.page;
+  /** Replaces whatever is on screen. */
+  async replaceScreen() {
+    const { firstScreen, modes, address, sandbox, runMode } = this.page;
     firstScreen.end();
     await modes.revealRun();
-    if (addsHistory) address.step(await lesson.linkHere());
     address.cancelWrite();
     sandbox.close();
     if (runMode.bar) addStyles(runMode.bar.renderRoot, this.styles);

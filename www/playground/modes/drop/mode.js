@@ -1,8 +1,8 @@
 // “Which rule would you switch off?”: six cards, each of which leads to the story of one of Raft's rules.
 
 import "./cards.js";
-import { noteCard, RULE_CARDS, seenCards } from "../../../content/main-path.js";
 import { FIRST } from "../../../content/protocols.js";
+import { noteCard, RULE_CARDS, seenCards } from "../../../content/rule-cards.js";
 import { recordedStory } from "../../../content/rule-stories.js";
 import { freePlay } from "../../../content/scenarios.js";
 import { Engine } from "../../../engine/engine.js";
@@ -81,7 +81,6 @@ export class DropMode {
     card: () => this.play(this.next),
     rules: () => this.page.modes.open("rules", { protocol: FIRST }),
     challenge: () => this.challenge(),
-    build: () => this.build(),
   };
 
   /** @param {Page} page */
@@ -154,8 +153,7 @@ export class DropMode {
         ...ALONE,
         headline: "Six rules, six ways to lose x=1.",
         detail: "Raft needs every one of them.",
-        offer: { kind: "build", words: "Build Raft", lit: true },
-        links: [all],
+        offer: { ...all, lit: true },
       };
 
     return {
@@ -166,12 +164,6 @@ export class DropMode {
       offer: { kind: "card", words: CARDS[next].title, lit: true },
       links: [{ kind: "challenge", words: "Challenge a friend" }, all],
     };
-  }
-
-  /** Moves on to Build Raft, the next part of the main path. */
-  build() {
-    this.leave();
-    return this.page.modes.open("build", "Raft");
   }
 
   /** Copies a link to the next card's story. */

@@ -8,7 +8,7 @@ import { css, html, media, nothing } from "../../../ui/element.js";
 import { sentencesOf } from "../../../ui/format.js";
 import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
 import { withVariables } from "../../../views/player/story/struck.js";
-import { isPathDone, nextRule, renderLink } from "./words.js";
+import { nextRule, renderLink } from "./words.js";
 
 /** @import { Answer } from "../../../content/rule-answer.js" */
 /** @import { RulesMode } from "./mode.js" */
@@ -43,7 +43,7 @@ export function renderAnswers(mode, answers) {
   return html`
     <section class="rule-answer" aria-label="Answer" tabindex="0">
       ${answers.map((answer) => renderAnswer(answer, isAdded, answer === answers.at(-1) && searches))}
-      ${next && !isPathDone(mode) ? html`<dl class="coming">${renderFact("Coming up", next)}</dl>` : nothing}
+      ${next ? html`<dl class="coming">${renderFact("Coming up", next)}</dl>` : nothing}
     </section>`;
 }
 

@@ -2,8 +2,8 @@
 // its story. The rule is read from the run itself, so a shared story opens here too.
 
 import "../../app/lesson-views.js"; // loaded now, so that the first story opens as quickly as the others
-import { noteCard, RULE_CARDS } from "../../../content/main-path.js";
 import { FIRST, PROTOCOLS } from "../../../content/protocols.js";
+import { noteCard, RULE_CARDS } from "../../../content/rule-cards.js";
 import { openingRun, recordedStory } from "../../../content/rule-stories.js";
 import { css, html, nothing } from "../../../ui/element.js";
 import { chooser } from "../../app/top-menu.js";
@@ -56,7 +56,6 @@ export class RulesMode extends VisitingMode {
     story: (/** @type {string} */ text) => this.show({ text }),
     own: () => this.page.modes.open("counterexample", { keys: this.keys, own: true }),
     search: () => this.page.modes.open("counterexample", { keys: this.keys, searches: true }),
-    build: () => this.page.modes.open("build", "Raft"),
     origin: () => (this.from === "run" ? this.dismiss() : this.page.modes.open(this.from ?? "")),
     return: () => this.page.presenter.goOn("return"),
   };

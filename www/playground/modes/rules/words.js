@@ -1,7 +1,7 @@
 // Where a rule's story leads.
 
-import { RULE_CARDS, seenCards } from "../../../content/main-path.js";
 import { FIRST } from "../../../content/protocols.js";
+import { RULE_CARDS, seenCards } from "../../../content/rule-cards.js";
 import { recordedStory } from "../../../content/rule-stories.js";
 import { html } from "../../../ui/element.js";
 import { capital } from "../../../ui/format.js";
@@ -34,14 +34,6 @@ export function boxesOf({ sheet }) {
   return [...columns.flat(), ...folded];
 }
 
-const unseenCard = () => RULE_CARDS.find(({ name }) => !seenCards().includes(name));
-
-/**
- * True once the user has been through the six cards, which Build Raft follows on the main path.
- * @param {RulesMode} mode
- */
-export const isPathDone = ({ from }) => from === "drop" && !unseenCard();
-
 /**
  * Returns the rule to try next: a card that the user hasn't seen if this is one, and otherwise the next rule on the
  * sheet that has a story.
@@ -50,7 +42,7 @@ export const isPathDone = ({ from }) => from === "drop" && !unseenCard();
 export function nextRule(mode) {
   const { protocol, keys } = mode;
   const isCard = protocol === FIRST && RULE_CARDS.some(({ rule }) => keys.includes(rule));
-  const unseen = unseenCard();
+  const unseen = RULE_CARDS.find(({ name }) => !seenCards().includes(name));
   if (isCard && unseen) return unseen.rule;
 
   const all = boxesOf(mode).flatMap(({ lines }) => lines.flatMap(({ rule }) => rule ?? []));
@@ -77,9 +69,8 @@ export function storyWords(mode, content) {
   const words = { ...content, badge, links: linksOf(mode, content) };
 
   if (showsAnswer) {
-    const onward = isPathDone(mode) ? { kind: "build", words: "Build Raft" } : NEXT_RULE;
     const text = answers.map((answer) => answer.words).join(" ");
-    return { ...words, text, answers: [], offer: { ...onward, lit: true } };
+    return { ...words, text, answers: [], offer: { ...NEXT_RULE, lit: true } };
   }
   // On the way to the ending's first step, the last caption is still the other run's failure.
   if (isEnding && content.isPast && story.step.line < info.struck.restoresAt) return { ...words, text: "" };

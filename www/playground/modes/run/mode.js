@@ -2,7 +2,7 @@
 // its buttons and keys. Every other mode either adds to this one or replaces it.
 
 import { courseProgress } from "../../../content/progress.js";
-import { lessonAfter, puzzleKeys, lesson as textOf } from "../../../content/scenarios.js";
+import { lessonAfter, puzzleKeys, START_TITLE, lesson as textOf } from "../../../content/scenarios.js";
 import { changedRules } from "../../../views/player/captions.js";
 import { move, toStep } from "../../../views/player/controls.js";
 import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js";
@@ -82,28 +82,27 @@ export class RunMode {
 
     // Each stage adjusts the result of the one before, and the open modes have the last word.
     const scored = { ...content, links, detail, outcome, note, ...this.scoreContent(content) };
-    const guided = { ...scored, ...this.towardsCards(scored) };
+    const guided = { ...scored, ...this.towardsCourse(scored) };
     return modes.words(firstScreen.content({ ...guided, ...this.whilePresenting(guided) }));
   }
 
   /**
-   * Leads from the first story to the rule cards, which come next on the main path. They take the main button
+   * Leads from the first story to the course, with the rule cards beside it. The course takes the main button
    * once x=1 has been lost, or once the user has tried a few times to lose it with every rule on.
    * @param {Content} content
    * @returns {Partial<Content>}
    */
-  towardsCards({ tone, offer, links }) {
+  towardsCourse({ tone, offer, links }) {
     const { lesson, story, presenter } = this.page;
     if (!lesson.isFirst || this.returnPoint) return {};
 
-    const cards = { kind: "cards", words: "Switch off another rule", lit: true };
-    if (tone === "failure" && !story.onStory)
-      return offer.kind === "return"
-        ? { offer: cards, links: [offer, ...links] }
-        : { links: [...links, cards] };
-    if (!story.onStory || !story.isOver) return {};
-    if (presenter.tries < TRIES_BEFORE_CHALLENGE) return { links: [...links, cards] };
-    return offer.isDestructive ? { offer: cards } : {};
+    const course = { kind: "lesson", words: "Start the course", lit: true };
+    const cards = { kind: "cards", words: "Switch off another rule" };
+    const isLost = tone === "failure" && !story.onStory;
+    if (isLost && offer.kind === "return") return { offer: course, links: [offer, cards] };
+    if (!isLost && !(story.onStory && story.isOver)) return {};
+    if (isLost || presenter.tries < TRIES_BEFORE_CHALLENGE) return { links: [...links, course] };
+    return offer.isDestructive ? { offer: course, links: [...links, cards] } : {};
   }
 
   /**
@@ -199,11 +198,12 @@ export class RunMode {
   /** @param {string} kind */
   async go(kind) {
     const { player, lesson, presenter, modes } = this.page;
+    const title = lesson.isFirst ? START_TITLE : (player.info?.title ?? "");
     if (kind === "breaks")
       await modes.open("counterexample", { keys: player.frame?.off.map(({ key }) => key) });
     else if (kind === "cards") await modes.open("drop");
     else if (kind === "late") await modes.open(kind);
-    else if (kind === "lesson") await lesson.pick(lessonAfter(player.info?.title ?? "").next?.key ?? "");
+    else if (kind === "lesson") await lesson.pick(lessonAfter(title).next?.key ?? "");
     else if (kind === "challenge") await challengeFriend(this.page, presenter.tries);
     else if (kind === "hand-in") await copySolution(this.page);
     else if (kind === "return" && this.returnPoint) await this.restore(this.returnPoint);
