@@ -1,8 +1,9 @@
-// The base class for dialogs, which are modal, have a title and close on Escape. Also has a helper that
-// copies a field.
+// The base class for dialogs, which are modal, have a title and close on Escape or Back. Also has a helper
+// that copies a field.
 
 import { copyText } from "./copy.js";
 import { BaseElement, css, html, keepKey } from "./element.js";
+import { addDialogEntry } from "./history.js";
 import { base, controls } from "./styles.js";
 
 /** Styles for dialog content: text to copy, collapsible sections and status messages. */
@@ -42,7 +43,7 @@ export const fieldStyles = css`
   }
 `;
 
-export const dialogStyles = css`
+const dialogStyles = css`
   dialog {
     border: 1px solid var(--line);
     border-radius: 16px;
@@ -50,7 +51,7 @@ export const dialogStyles = css`
     color: var(--ink);
     padding: 24px;
     width: min(600px, calc(100vw - 24px));
-    max-height: calc(100vh - 24px);
+    max-height: calc(100dvh - 24px);
     font-size: var(--s2);
     line-height: 1.45;
   }
@@ -61,6 +62,34 @@ export const dialogStyles = css`
     font-size: var(--s3);
     margin-bottom: 12px;
     line-height: 1.2;
+  }
+  #title {
+    outline: none;
+  }
+  .close {
+    position: sticky;
+    top: -12px;
+    z-index: 1;
+    float: right;
+    display: grid;
+    place-items: center;
+    width: 40px;
+    height: 40px;
+    margin: -8px -12px 0 0;
+    padding: 0;
+    border: 0;
+    background: var(--raised);
+  }
+  svg.icon {
+    position: static;
+    flex: none;
+    width: 14px;
+    height: 14px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 1.8;
+    stroke-linecap: round;
+    stroke-linejoin: round;
   }
   .row {
     display: flex;
@@ -78,21 +107,27 @@ export class Dialog extends BaseElement {
   static styles = [base, controls, fieldStyles, dialogStyles];
 
   heading = "";
+  wasPressedOutside = false;
 
   firstUpdated() {
     this.box.showModal();
-    this.box.scrollTop = 0; // focusing the first button may have scrolled to the bottom
+    const removeEntry = addDialogEntry(() => this.box.close());
+    this.box.addEventListener("close", removeEntry);
   }
 
   get box() {
     return /** @type {HTMLDialogElement} */ (this.renderRoot.querySelector("dialog"));
   }
 
+  /** The heading takes the focus, so that Space scrolls the dialog instead of closing it. */
   render() {
     return html`
       <dialog aria-labelledby="title" @close=${() => this.bubble("dismiss")} @click=${this.onClick}
-        @keydown=${keepKey}>
-        <h2 id="title">${this.heading}</h2>
+        @pointerdown=${this.onPress} @keydown=${keepKey}>
+        <button class="close" aria-label="Close" @click=${() => this.box.close()}>
+          <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M2 2l12 12m0-12L2 14"></path></svg>
+        </button>
+        <h2 id="title" tabindex="-1" autofocus>${this.heading}</h2>
         ${this.content()}
       </dialog>`;
   }
@@ -102,9 +137,18 @@ export class Dialog extends BaseElement {
     return "";
   }
 
+  /**
+   * A click's target is the dialog itself on the backdrop, but also on its padding and at the end of a drag.
+   * @param {PointerEvent} event
+   */
+  onPress({ x, y }) {
+    const { left, right, top, bottom } = this.box.getBoundingClientRect();
+    this.wasPressedOutside = x < left || x > right || y < top || y > bottom;
+  }
+
   /** @param {MouseEvent} event */
   onClick(event) {
-    if (event.target === this.box) this.box.close();
+    if (this.wasPressedOutside && event.target === this.box) this.box.close();
   }
 }
 

@@ -2,6 +2,7 @@
 // adds an entry to the browser's history; changes within a run replace the current entry. The exception
 // is a link that couldn't be opened, perhaps because a newer version made it: its entry is never replaced.
 
+import { onNavigate, writeEntry } from "../../ui/history.js";
 import { delay } from "../../ui/pending.js";
 import { isFile, siteAddress } from "../share/site-address.js";
 
@@ -43,7 +44,7 @@ export class Address {
      * @type {string | null}
      */
     this.protectedLink = null;
-    addEventListener("popstate", () => {
+    onNavigate(() => {
       this.cancelWrite();
       this.protectedLink = null;
       onlink(this.fragment);
@@ -142,11 +143,7 @@ export class Address {
    * @param {unknown} [state] what a replaced entry stores. A new entry stores nothing
    */
   change(how, link, url = addressWithout(ROUTE), state = history.state) {
-    try {
-      history[how](how === "replaceState" ? state : null, "", url.href + (link && `#${link}`));
-    } catch {
-      // An embedding page may block the History API. The link can still be copied.
-    }
+    writeEntry(how, how === "replaceState" ? state : null, url.href + (link && `#${link}`));
   }
 
   /**

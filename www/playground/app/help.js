@@ -121,8 +121,7 @@ export class HelpDialog extends Dialog {
         network. Drag along the timeline to move through time.
       </p>
       <h3>Keyboard shortcuts</h3>
-      <dl>${KEYS.map(([keys, description]) => html`<dt>${keys}</dt><dd>${description}</dd>`)}</dl>
-      <div class="row end"><button @click=${() => this.box.close()}>Close</button></div>`;
+      <dl>${KEYS.map(([keys, description]) => html`<dt>${keys}</dt><dd>${description}</dd>`)}</dl>`;
   }
 }
 

@@ -83,7 +83,10 @@ export const layoutStyles = css`
   }
   dialog[open] {
     display: grid;
-    grid-template: "top top" auto "middle middle" minmax(0, 1fr) "bottom bottom" auto / auto minmax(0, 1fr);
+    grid-template: "title top close" auto "middle middle middle" minmax(0, 1fr) "bottom bottom bottom" auto / auto minmax(
+        0,
+        1fr
+      ) auto;
   }
   h2 {
     margin: 0;
@@ -92,6 +95,7 @@ export const layoutStyles = css`
   }
 
   .top {
+    grid-area: top;
     display: flex;
     align-items: center;
     gap: 16px;
@@ -109,27 +113,9 @@ export const layoutStyles = css`
     color: var(--dim);
   }
   .close {
-    display: grid;
-    flex: none;
-    place-items: center;
-    width: 40px;
-    height: 40px;
-    margin-left: auto;
-    padding: 0;
-    border: 0;
-    background: none;
-  }
-  .plain + .close {
-    margin-left: 0;
-  }
-  svg.icon {
-    flex: none;
-    width: 14px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 1.8;
-    stroke-linecap: round;
-    stroke-linejoin: round;
+    position: static;
+    grid-area: close;
+    margin: auto 8px auto 0;
   }
 
   .middle {

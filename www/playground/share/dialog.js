@@ -93,9 +93,6 @@ export class ShareDialog extends Dialog {
     return html`
       <div class="top">
         ${sharing.story?.isEditable ? scopes : nothing} ${sharing.scope === "steps" ? shortcut : nothing}
-        <button class="close" aria-label="Close" @click=${() => this.box.close()}>
-          <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M2 2l12 12m0-12L2 14"></path></svg>
-        </button>
       </div>`;
   }
 

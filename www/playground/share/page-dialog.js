@@ -48,21 +48,17 @@ export class PageDialog extends Dialog {
 
   content() {
     const { embeddable, figure } = this;
-    const close = () => this.box.close();
     const embed = html`<button aria-expanded=${figure !== null}
       @click=${this.embed}>${embeddable?.name}</button>`;
 
     return html`
       <div class="uses">
         ${embeddable ? embed : nothing}
-        ${renderUses(this.uses, close)}
+        ${renderUses(this.uses, () => this.box.close())}
       </div>
       ${renderLinkField("here", "Opens this page", this.address, this.copy)}
       ${figure ? this.renderEmbed(figure) : nothing}
-      <div class="row end">
-        <span class="said" role="status">${this.status}</span>
-        <button @click=${close}>Close</button>
-      </div>`;
+      <span class="said" role="status">${this.status}</span>`;
   }
 
   /** @param {FigureSource} figure */

@@ -17,8 +17,7 @@ export function renderUses(uses, close) {
       close();
       open?.();
     };
-    return href
-      ? html`<a href=${href} @click=${choose}>${name}</a>`
-      : html`<button @click=${choose}>${name}</button>`;
+    // Closing the dialog goes back in the history, which would cancel a link.
+    return href ? html`<a href=${href}>${name}</a>` : html`<button @click=${choose}>${name}</button>`;
   });
 }

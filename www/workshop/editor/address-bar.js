@@ -2,6 +2,7 @@
 // to the browser's history. Each entry also remembers its draft, so a reload never shows older code than was
 // saved.
 
+import { onNavigate, writeEntry } from "../../ui/history.js";
 import { delay } from "../../ui/pending.js";
 
 /** How long to collect changes before writing the link, and how often to write it during playback, in ms. */
@@ -24,7 +25,7 @@ export class AddressBar {
    */
   constructor(describe, onnavigate) {
     this.describe = describe;
-    addEventListener("popstate", () => {
+    onNavigate(() => {
       this.cancel();
       onnavigate();
     });
@@ -51,7 +52,7 @@ export class AddressBar {
    */
   push(fragment, draftId = "") {
     this.cancel();
-    this.change("pushState", fragment, draftId);
+    writeEntry("pushState", { draftId }, addressOf(fragment));
   }
 
   /**
@@ -79,25 +80,12 @@ export class AddressBar {
    */
   write(fragment, draftId) {
     if (this.isProtected) this.push("", draftId);
-    else this.change("replaceState", fragment, draftId);
+    else writeEntry("replaceState", { draftId }, addressOf(fragment));
   }
 
   cancel() {
     this.timer?.cancel();
     Object.assign(this, { timer: undefined, generation: this.generation + 1, isProtected: false });
-  }
-
-  /**
-   * @param {"pushState" | "replaceState"} how
-   * @param {string} fragment
-   * @param {string} draftId
-   */
-  change(how, fragment, draftId) {
-    try {
-      history[how]({ draftId }, "", addressOf(fragment));
-    } catch {
-      // Browsers limit how often the history may change. The link can still be copied.
-    }
   }
 }
 
