@@ -163,7 +163,7 @@ test("after the last round, the player wins the puzzle by keyboard and goes on t
   await expect(game.locator("playground-sheet")).toBeVisible();
   await expect(page).toHaveURL(/#rules\/paxos$/);
   await page.goBack();
-  await expect(sentence(page, "Your page has ten rules.")).toBeVisible();
+  await expect(page.getByRole("button", { name: "See all the rules" })).toBeVisible();
 });
 
 test("the whole page of rules is in view, and Build Raft leads on to the course", async ({ page }) => {

@@ -13,7 +13,7 @@ export const SECTIONS = [
   { key: "learn", name: "Learn", href: courseAt() },
   { key: "play", name: "Play", href: landingAt("play") },
   { key: "rules", name: "Rules", href: playgroundAt("?play=rules") },
-  { key: "sandbox", name: "Sandbox", href: playgroundAt("?play=free") },
+  { key: "sandbox", name: "Sandbox", href: playgroundAt("?play=sandbox") },
   { key: "write", name: "Write your own", href: writeAt() },
   { key: "cluster", name: "Your cluster", href: landingAt("cluster") },
 ];

@@ -43,7 +43,7 @@ export class LogsMode extends VisitingMode {
   showsAll = false;
   acts = {
     choose: () => chooseFiles((files) => this.page.reportErrors(this.read(files)), true),
-    example: async () => this.read(await readSample()),
+    example: () => this.showExample(true),
     watch: () => this.watch(),
     verdict: () => this.showAnswer(),
     lines: () => {
@@ -68,7 +68,14 @@ export class LogsMode extends VisitingMode {
   /** @param {File[]} [files] omitted if the user has yet to choose */
   async open(files = []) {
     if (files.length) await this.read(files);
+    else if (this.page.address.notes.isExample) await this.showExample(false);
     else if (!this.isOpen) await this.question();
+  }
+
+  /** @param {boolean} addsHistory */
+  async showExample(addsHistory) {
+    await this.read(await readSample(), addsHistory);
+    this.page.address.note({ isExample: true });
   }
 
   /** Asks for logs. */
@@ -84,9 +91,9 @@ export class LogsMode extends VisitingMode {
    * Analyses log files and shows the answer.
    * @param {File[]} files
    */
-  async read(files) {
+  async read(files, addsHistory = true) {
     const { engine, player } = this.page;
-    if (!(await this.visit({ files }))) return;
+    if (!(await this.visit({ files }, addsHistory))) return;
 
     /** @type {ObservedView} */
     const observed = JSON.parse(await engine.do("text"));

@@ -29,9 +29,7 @@ function addressWithout(...options) {
 }
 
 export class Address {
-  /**
-   * @param {(fragment: string) => void} onlink called when the user opens another link or goes back to one
-   */
+  /** @param {() => void} onlink called when the user opens another link or goes back to one */
   constructor(onlink) {
     /** @type {import("../../ui/pending.js").Delay | undefined} */
     this.timer = undefined;
@@ -47,7 +45,7 @@ export class Address {
     onNavigate(() => {
       this.cancelWrite();
       this.protectedLink = null;
-      onlink(this.fragment);
+      onlink();
     });
   }
 
@@ -138,12 +136,29 @@ export class Address {
 
   /**
    * @param {"replaceState" | "pushState"} how
-   * @param {string} link
+   * @param {string} link a fragment, or a route such as `?play=quiz`
    * @param {URL} [url]
-   * @param {unknown} [state] what a replaced entry stores. A new entry stores nothing
    */
-  change(how, link, url = addressWithout(ROUTE), state = history.state) {
-    writeEntry(how, how === "replaceState" ? state : null, url.href + (link && `#${link}`));
+  change(how, link, url = addressWithout(ROUTE)) {
+    if (link.startsWith("?")) url.search += `${url.search && "&"}${link.slice(1)}`;
+    else url.hash = link;
+    writeEntry(how, how === "replaceState" ? history.state : null, url.href);
+  }
+
+  /**
+   * What this history entry knows about the screen besides its link, such as the open tab. Notes come back after
+   * Back, Forward or a reload, but aren't shared. A new entry has none.
+   * @returns {Record<string, any>}
+   */
+  get notes() {
+    return history.state ?? {};
+  }
+
+  /** @param {Record<string, unknown>} changes */
+  note(changes) {
+    const notes = { ...this.notes, ...changes };
+    // Browsers limit how often the history may change.
+    if (JSON.stringify(notes) !== JSON.stringify(this.notes)) writeEntry("replaceState", notes);
   }
 
   /**

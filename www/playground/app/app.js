@@ -70,7 +70,10 @@ export class App extends RunElement {
   constructor() {
     super();
     this.activity = new UserActivity(() => this.page.firstScreen.end());
-    this.address = new Address((fragment) => this.follow(fragment));
+    this.address = new Address(() => {
+      this.begun = this.follow();
+      this.page.modes.followAddress();
+    });
     /** The most recent attempt to open a run. Resolves to true if it succeeded. */
     this.opened = Promise.resolve(false);
     /**
@@ -112,7 +115,7 @@ export class App extends RunElement {
     printAsPicture(this);
     /** Resolves once the run in the URL has opened. */
     this.begun = this.begin();
-    this.page.modes.openFromAddress();
+    this.page.modes.followAddress();
   }
 
   /** The mode that replaces the run, if any. */
@@ -161,19 +164,17 @@ export class App extends RunElement {
     const { info, isFixed } = this.player;
     if (!info) return "none";
     if (isFixed) return info.comparison ? "comparison" : "recording";
-    if (!hasSteps) return "free";
-    return this.page.lesson.isFirst ? "first" : "story";
+    if (this.page.lesson.isFirst) return "first";
+    return hasSteps ? "story" : "free";
   }
 
   /** Opens the run or route in the URL, or the first scenario if there is none. */
   async begin() {
-    const { fragment, route } = this.address;
     const poster = findPoster();
     if (!poster) this.activity.listen();
     this.engine.connect();
 
-    if (fragment) await this.openLink(fragment);
-    if (route) await this.enter(route, false);
+    if (this.address.fragment || this.address.route) await this.follow();
     // This leaves any error message about a bad link on screen.
     if (!this.wanted && !this.replacingMode) await this.openText(start(), true, false);
 
@@ -193,12 +194,11 @@ export class App extends RunElement {
     );
   }
 
-  /**
-   * Opens the link in the URL after the user has edited it or gone back.
-   * @param {string} fragment
-   */
-  follow(fragment) {
-    return fragment ? this.openLink(fragment) : this.openText(start(), true, false);
+  /** Opens whatever the URL names. */
+  async follow() {
+    const { fragment, route } = this.address;
+    if (route) await this.enter(route, false);
+    else await (fragment ? this.openLink(fragment) : this.openText(start(), true, false));
   }
 
   /** @param {string} fragment */
@@ -229,7 +229,9 @@ export class App extends RunElement {
       if (calls.length > 0) this.address.onAct();
       return calls;
     };
-    return super.actOn(withHistory, isStale || info !== this.player.info);
+    // The link is written sooner than playback would write it, in case the user leaves the page.
+    const acting = super.actOn(withHistory, isStale || info !== this.player.info);
+    return acting.finally(() => this.writeAddress(false));
   }
 
   /**
@@ -283,7 +285,7 @@ export class App extends RunElement {
         await sandbox.enter(addsHistory);
         this.story.endsFree = lesson.isFirst;
         await lessonPicture.onRunOpened();
-        if (lesson.isFirst && !this.activity.acted) await firstScreen.begin();
+        if (lesson.isFirst && !this.activity.acted && !source.step) await firstScreen.begin();
         else if (!isBack) await this.startStory(plays);
         if (!isBack) await lesson.toFirstStep(source);
       });
@@ -361,14 +363,19 @@ export class App extends RunElement {
   /** @param {number} now */
   advance(now) {
     const { frame, moving } = this.player;
-    const { modes, sandbox, lesson } = this.page;
+    const { modes, sandbox } = this.page;
     if (!frame) return;
 
     this.followRun(frame, now);
     this.firstVisit.follow(frame);
     modes.onFrame(frame);
     if (sandbox.follow(frame, now)) this.requestUpdate();
+    this.writeAddress(moving);
+  }
 
+  /** @param {boolean} moving true during playback */
+  writeAddress(moving) {
+    const { modes, lesson } = this.page;
     if ((this.activity.acted || lesson.key) && !modes.replacingMode)
       this.address.writeSoon(async () => (await lesson.linkHere()) ?? "", moving);
   }
@@ -444,7 +451,7 @@ export class App extends RunElement {
     const { modes, sandbox } = this.page;
     if (this.notice) this.notify("");
     else if (this.why?.why) this.why.close();
-    else if (sandbox.canClose) sandbox.close();
+    else if (sandbox.canClose) sandbox.choose(false);
     else modes.dismiss();
   }
 

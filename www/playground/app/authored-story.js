@@ -34,7 +34,7 @@ export const editsOf = ({ player }) =>
  */
 export function saveEdits({ player: { info }, address }, edits) {
   Object.assign(latest, { info, edits });
-  address.change("replaceState", "", new URL(location.href), { edits });
+  address.note({ edits });
 }
 
 /** @param {Pick<Info, "story">} info */

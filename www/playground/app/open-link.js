@@ -3,6 +3,7 @@
 
 import { lessonNamed } from "../../content/scenarios.js";
 import { pageOfLink } from "../../side-products/links.js";
+import { RULE_OFF } from "./shown-lesson.js";
 
 /** @import { Page } from "../modes/types" */
 
@@ -11,7 +12,7 @@ import { pageOfLink } from "../../side-products/links.js";
  * Runs and plans are repaired when they open anyway.
  */
 const READY = [
-  /^[a-z\d-]*[a-z](\/\d+)?$/, // a lesson, or a mode's name
+  /^[a-z\d-]*[a-z](\/\d+)?(\/off)?$/, // a lesson, or a mode's name
   /^([a-z\d-]+\.)?\d[\w-]{8,}$/, // a run
   /^rules(\/[a-z\d-]+)+$/, // a protocol's sheet, or a rule's story
   /^text\d*=/,
@@ -44,14 +45,17 @@ export async function openLink(page, pasted) {
     page.fail("Couldn't open this link", error);
     return null;
   });
-  const named = link !== null && (await lessonNamed(link));
+  const named = link !== null && (await lessonNamed(link.replace(RULE_OFF, "")));
   if (link === null || address.protectedLink !== pasted) return; // the user may have moved on in the meantime
   const mode = modes.linked(link);
   if (mode) {
     address.unprotect(pasted);
     await modes.open(mode, link);
   } else if (named) {
-    await page.reportErrors(lesson.open(named.key, named.step, false));
-    if (lesson.key === named.key) address.unprotect(pasted);
+    const opening = lesson.open(named.key, named.step, false).then(async (isOpen) => {
+      if (isOpen && link.endsWith(RULE_OFF)) await lesson.switchRuleOff();
+      if (isOpen) address.unprotect(pasted);
+    });
+    await page.reportErrors(opening);
   } else if (await page.open({ link }, false)) address.unprotect(pasted);
 }

@@ -11,8 +11,8 @@ import { renderStory } from "./template.js";
 
 /** The query parameter that shows a story in the sandbox. */
 const OPTION = "sandbox";
-/** The storage key that reopens the editor after a reload, so that the user finds their draft again. */
-const EDITING = "consensus-playground.editing";
+/** The storage key of the link to this tab's last run in the sandbox. */
+const LAST_RUN = "consensus-playground.last-run";
 
 export class PageSandbox extends Sandbox {
   /** @param {App} app */
@@ -22,8 +22,8 @@ export class PageSandbox extends Sandbox {
       isWanted: () => app.screen.picture === "sandbox",
       renderStory: () =>
         app.hasStoryBar ? renderStory(app) : (app.screen.hasSheet && app.page.modes.wants.head?.()) || null,
-      open: () => app.screen.name === "sandbox" || this.setChosen(true),
-      exit: () => (this.canClose ? () => this.close() : null),
+      open: () => app.screen.name === "sandbox" || this.choose(true),
+      exit: () => (this.canClose ? () => this.choose(false) : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
       scenarioText: () => app.page.scenarioText,
@@ -32,7 +32,19 @@ export class PageSandbox extends Sandbox {
     this.app = app;
     /** True if the user has taken a story or a mode into the sandbox. */
     this.isChosen = app.address.has(OPTION);
-    if (storedText(EDITING, "sessionStorage")) this.tab = "text";
+  }
+
+  /** True if the run belongs to the sandbox, and not to a story or a mode. */
+  get isFreePlay() {
+    return this.app.screen.name === "sandbox" && !this.canClose;
+  }
+
+  get lastRun() {
+    return storedText(LAST_RUN, "sessionStorage");
+  }
+
+  set lastRun(link) {
+    storeText(LAST_RUN, link, "sessionStorage");
   }
 
   /** @returns {import("../sandbox/size.js").Size} */
@@ -47,7 +59,7 @@ export class PageSandbox extends Sandbox {
   /** @param {import("../sandbox/sandbox.js").Choice} choice */
   select(choice) {
     super.select(choice);
-    storeText(EDITING, this.tab === "text" ? "yes" : "", "sessionStorage");
+    this.app.address.note({ tab: this.tab });
   }
 
   /** True if the user has taken a story or a mode into the sandbox, and can go back to it. */
@@ -55,6 +67,18 @@ export class PageSandbox extends Sandbox {
     const { situation } = this.app;
     const unchosen = { ...situation, choices: { ...situation.choices, sandbox: false } };
     return this.isOpen && this.isChosen && screenOf(unchosen).name !== "sandbox";
+  }
+
+  /**
+   * Enters or leaves the sandbox at the user's request, which the browser's Back button undoes.
+   * @param {boolean} isChosen
+   */
+  choose(isChosen) {
+    const { address, page } = this.app;
+    const { notes } = address;
+    address.step(page.lesson.shortLink);
+    address.note(notes);
+    this.setChosen(isChosen);
   }
 
   /** @param {boolean} isChosen */
@@ -74,7 +98,8 @@ export class PageSandbox extends Sandbox {
    * Called when another run has opened. The sandbox stays open for a scenario that the user is editing.
    * @param {boolean} addsHistory false if the run comes from the address, or from the browser's Back button
    */
-  enter(addsHistory) {
+  async enter(addsHistory) {
+    const { tab } = this.app.address.notes;
     if (!addsHistory) this.isChosen = this.app.address.has(OPTION);
     else {
       const { story, page } = this.app;
@@ -83,6 +108,7 @@ export class PageSandbox extends Sandbox {
       this.setChosen(isEditingStory);
     }
 
-    return this.onRunOpened();
+    await this.onRunOpened();
+    if (tab && this.isOpen) this.openTab(tab);
   }
 }

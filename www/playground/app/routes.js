@@ -17,16 +17,8 @@ const RULE = "up-to-date-log";
 /** Matches the route of a rule, which names its protocol and key, as in `rule/raft/up-to-date-log`. */
 const RULE_ROUTE = /^rule\/([\w-]+)\/([\w-]+)$/;
 
-/**
- * The mode that each route opens.
- * @type {Record<string, (page: Page) => unknown>}
- */
-const ROUTES = {
-  drop: ({ modes }) => modes.open("drop"),
-  quiz: ({ modes }) => modes.open("quiz"),
-  logs: ({ modes }) => modes.open("logs"),
-  history: ({ modes }) => modes.open("history"),
-};
+/** The modes that open on top of a plain cluster. */
+const MODES = ["quiz", "logs", "history"];
 
 /**
  * Opens a route.
@@ -36,21 +28,24 @@ const ROUTES = {
  */
 export async function openRoute(page, name, addsHistory = true) {
   if (name === "rules") return page.modes.open("rules", { addsHistory });
+  if (name === "drop") return page.openLink("six-rules");
   if (page.modes.linked(name)) return page.openLink(name);
   if (PROTOCOLS.some(({ key }) => key === name))
     return page.openText(await firstStory(name), true, addsHistory);
 
   const current = page.player.info?.protocol.key ?? FIRST;
-  if (name === "free") return page.openText(freshCluster(current), true, addsHistory);
+  const { lastRun } = page.sandbox;
+  if (name === "sandbox" && lastRun) return page.open({ link: lastRun }, addsHistory);
+  if (name === "sandbox" || name === "free") return page.openText(freshCluster(current), true, addsHistory);
   if (name === "hand") return openManual(page, current, addsHistory);
 
   const [, protocol, rule] = RULE_ROUTE.exec(name) ?? [];
   if (rule) return page.modes.open("rules", { protocol, rule, addsHistory });
   if (name === "breaks") return page.modes.open("rules", { protocol: FIRST, rule: RULE, addsHistory });
 
-  if (!Object.hasOwn(ROUTES, name)) return;
+  if (!MODES.includes(name)) return;
   await page.modes.expect(async () => {
-    if (await page.openText(await freePlay(current), false, addsHistory)) await ROUTES[name](page);
+    if (await page.openText(await freePlay(current), false, addsHistory)) await page.modes.open(name);
   });
 }
 

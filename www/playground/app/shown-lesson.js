@@ -7,16 +7,21 @@ import { noteCard, RULE_CARDS } from "../../content/rule-cards.js";
 import { COURSE_PAGE, isBuiltIn, lesson, puzzleKeys, RULES_PAGE, start } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
 import { courseAt } from "../../ui/urls.js";
-import { toNamedStep } from "../../views/player/controls.js";
+import { proceed, toNamedStep } from "../../views/player/controls.js";
 import { lessonPage } from "../share/site-address.js";
 
 /** @import { Source } from "../../engine/engine.js" */
 /** @import { Page } from "../modes/types" */
 
+/** The first story's name in a link. Its first screen is the front page, which has no link. */
+const FIRST_STORY = "first-story";
+/** Follows a step's link while the story is replayed without the rule that the step offers to switch off. */
+export const RULE_OFF = "/off";
+
 export class ShownLesson {
   /**
-   * @param {Pick<Page, "modes" | "story" | "player" | "engine" | "address" | "open" | "openText"
-   *   | "notify">} page
+   * @param {Pick<Page, "modes" | "story" | "player" | "engine" | "address" | "open" | "notify" | "presenter"
+   *   | "firstScreen" | "sandbox">} page
    */
   constructor(page) {
     this.page = page;
@@ -24,6 +29,8 @@ export class ShownLesson {
     this.key = "";
     /** True if the current run is the page's first scenario. */
     this.isFirst = false;
+    /** If the user's own run has been reopened from the browser's history, the link to the step that they left. */
+    this.origin = "";
     /**
      * The position that a link opened the lesson at, if the user hadn't got that far. Jumping there doesn't
      * count as progress.
@@ -47,11 +54,26 @@ export class ShownLesson {
     return !modes.replacingMode && !player.frame?.attempt && (!story.onStory || story.isContinued);
   }
 
-  /** The short URL fragment for the current step, or an empty string if the user has left the story. */
-  get address() {
-    const { onStory, now } = this.page.story;
-    if (!this.key || !onStory || this.isOwn) return "";
-    return now > 0 ? `${this.key}/${now + 1}` : this.key;
+  /** The link to the current step of a built-in story, or to the step at which the user left it. */
+  get stepLink() {
+    const { now } = this.page.story;
+    const name = this.isFirst ? FIRST_STORY : this.key;
+    return this.origin || (name && now > 0 ? `${name}/${now + 1}` : name);
+  }
+
+  /** The short link to what is on screen, or null if it takes a whole run to describe it. */
+  get shortLink() {
+    const { modes, address, story, player, presenter, firstScreen, sandbox } = this.page;
+    const { activity, wants } = modes;
+    if (wants.link) return wants.link.here;
+    if (activity && !modes.registry[activity].link) return `?play=${activity}`;
+    if (modes.replacingMode) return address.fragment; // such a mode writes its own link
+
+    if (!this.stepLink || this.origin) return null;
+    if (firstScreen.invitation && !sandbox.isChosen) return "";
+    if (story.onStory && !this.isOwn) return this.stepLink;
+    const isInvited = player.isWithoutRule && story.last?.pause?.does === "without" && presenter.tries === 0;
+    return isInvited && !sandbox.isChosen ? this.stepLink + RULE_OFF : null;
   }
 
   /** A key made of the current step and whether the story has ended. */
@@ -116,14 +138,18 @@ export class ShownLesson {
    * @returns {Promise<string | null>}
    */
   async linkHere() {
-    const { modes, player, engine } = this.page;
+    const { player, engine, address, sandbox } = this.page;
     try {
       this.noteStep();
-      const short = this.address || modes.wants.link?.here;
-      if (short) return short;
+      const { shortLink } = this;
+      if (shortLink !== null || !player.frame) return shortLink;
+
+      if (!address.isProtected) address.note({ origin: this.stepLink });
+      const { isFreePlay } = sandbox;
       // During playback the link will soon be replaced, so use the faster call.
-      if (player.isPlaying && !modes.replacingMode) return await engine.do("link", true);
-      return (player.frame || modes.replacingMode) && ((await this.links())[0] ?? null);
+      const link = player.isPlaying ? await engine.do("link", true) : (await this.links())[0];
+      if (isFreePlay) sandbox.lastRun = link;
+      return link;
     } catch {
       return null; // links are unavailable while the quiz is hiding its answer
     }
@@ -136,11 +162,11 @@ export class ShownLesson {
    * @param {string} whole
    */
   addressesOf(here, whole) {
-    const { address, key } = this;
+    const { stepLink: address, key } = this;
     const site = this.page.address;
     const { link } = this.page.modes.wants;
     if (link) return { here: site.withLink(link.here), whole: site.withLink(link.whole) };
-    if (!address || !this.isUnchanged) return { here: site.withLink(here), whole: site.withLink(whole) };
+    if (!key || !this.isUnchanged) return { here: site.withLink(here), whole: site.withLink(whole) };
 
     const page = site.hasOptions ? "" : lessonPage(key);
     if (!page) return { here: site.withLink(address), whole: site.withLink(key) };
@@ -160,13 +186,25 @@ export class ShownLesson {
   }
 
   /**
-   * Opens a lesson at a step.
+   * Opens a lesson or the first story at a step.
    * @param {string} key
    * @param {number} [step]
    * @param {boolean} [addsHistory] true to add a history entry, so that Back returns to the previous run
    */
-  async open(key, step, addsHistory = true) {
-    await this.page.open(await this.sourceOf(key, step), addsHistory, true);
+  async open(key, step = 1, addsHistory = true) {
+    if (key === FIRST_STORY) return this.page.open({ text: start(), step }, addsHistory, !(step > 1));
+    return this.page.open(await this.sourceOf(key, step), addsHistory, true);
+  }
+
+  /** Accepts the current step's offer to switch off a rule, and skips to the result. */
+  async switchRuleOff() {
+    const { player, story, presenter } = this.page;
+    if (player.frame?.pause?.does !== "without") return;
+
+    story.update(player.frame); // this step may not have been drawn
+    await proceed(player);
+    presenter.followImpact(player.frame);
+    await presenter.goOn("ahead");
   }
 
   /**
@@ -185,7 +223,8 @@ export class ShownLesson {
    */
   onRunOpened(source) {
     this.key = this.keys.get(source) ?? "";
-    this.isFirst = "text" in source && source.text === start();
+    this.origin = ("link" in source && this.page.address.notes.origin) || "";
+    this.isFirst = "text" in source ? source.text === start() : this.origin.startsWith(FIRST_STORY);
     this.jumpedTo = "";
   }
 

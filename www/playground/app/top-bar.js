@@ -13,9 +13,6 @@ import { chooser, icon, renderOptions } from "./top-menu.js";
 /** @import { SectionKey } from "../../ui/sections.js" */
 /** @import { Page } from "../modes/types" */
 
-/** @type {Partial<Record<SectionKey, string>>} */
-const ROUTES = { rules: "rules", sandbox: "free" };
-
 /**
  * @param {Page} page
  * @param {unknown} [controls] the current view's own controls, shown before Help and Share
@@ -70,10 +67,11 @@ export function openMenu(root) {
  */
 function follow(page, section, event) {
   const { ctrlKey, metaKey, shiftKey, altKey } = /** @type {MouseEvent} */ (event);
-  const route = ROUTES[section];
-  if (!route || ctrlKey || metaKey || shiftKey || altKey) return;
+  page.lesson.linkHere(); // saves the sandbox's run as it is now
+  const isRoute = section === "rules" || section === "sandbox";
+  if (!isRoute || ctrlKey || metaKey || shiftKey || altKey) return;
   event.preventDefault();
-  page.enter(route);
+  if (section === "rules" || !page.sandbox.isFreePlay) page.enter(section);
 }
 
 /** @param {Page} page */

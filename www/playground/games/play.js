@@ -62,8 +62,9 @@ export class Play {
    *   `isBack` is true if the player is resuming a saved game
    */
   begin(tried, { isBack = false, isOwn, isRestart = false, isChallenge = false }) {
+    const position = isRestart ? undefined : this.page.address.notes.position;
     Object.assign(this, { isOwn, isRestart, written: null });
-    this.session.report(this.session.open(tried, isBack, isChallenge));
+    this.session.report(this.session.open(tried, isBack, isChallenge, position));
   }
 
   /** Saves the player's progress and redraws the page. */
@@ -76,6 +77,7 @@ export class Play {
       this.written = link;
       page.address.write(link);
     }
+    if (!session.isClosed && !session.isComputing) page.address.note({ position: session.position });
 
     const vote = `${game.round} ${game.tried[game.round]}`;
     if (state === "cards" && vote !== this.counted) Object.assign(this, { hands: NO_HANDS, counted: vote });

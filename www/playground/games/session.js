@@ -161,20 +161,35 @@ export class GameSession {
     return this.puzzle?.turn.played.text ?? (this.played || this.round.text);
   }
 
+  /** Where the player is, which the cards that they've tried don't determine. */
+  get position() {
+    const { round, state, card, outcome } = this.game;
+    return { game: { round, state, card, outcome }, at: this.at };
+  }
+
   /**
    * Starts a game, or resumes it after the given cards.
    * @param {string[]} tried
    * @param {boolean} isBack
    * @param {boolean} [isChallenge]
+   * @param {GameSession["position"]} [position]
    */
-  async open(tried, isBack, isChallenge = false) {
+  async open(tried, isBack, isChallenge = false, position = undefined) {
     const game = new Game(this.ends, tried, this.breaks);
     if (isChallenge) game.state = "failure";
+    // A trial has nothing to show until it has been computed, so the player waits at the cards.
+    const isTrial = ["trial", "verdict"].includes(position?.game.state ?? "");
+    Object.assign(game, position?.game, isTrial && { state: "cards" });
     Object.assign(this, { game, isPlayed: false, isChallenge, riddleGuesses: [] });
     this.isBack = isBack && game.solved > 0;
 
     await this.show();
     if (this.game !== game) return;
+
+    if (position && isTrial)
+      await this.showTrial(position.game.card, () => Object.assign(game, position.game));
+    if (position && this.steps[position.at]) this.at = position.at;
+    this.onchange();
 
     await this.preloadTrials();
     const rules = await this.use(() => this.engine.do("rules"));
@@ -369,7 +384,18 @@ export class GameSession {
    * @param {number} card
    * @param {boolean} isShown
    */
-  async tryCard(card, isShown) {
+  tryCard(card, isShown) {
+    return this.showTrial(card, (outcome) => {
+      this.game.choose(card, outcome, isShown);
+      this.isPlayed = true;
+    });
+  }
+
+  /**
+   * @param {number} card
+   * @param {(outcome: Outcome) => void} updateGame called once the trial has been computed
+   */
+  async showTrial(card, updateGame) {
     const turn = this.cancelPending();
     const [attack, trial] = await Promise.all([this.attack(), this.try(this.round.cards[card - 1])]);
     if (turn !== this.turn) return;
@@ -380,9 +406,8 @@ export class GameSession {
     const steps = [...again, ...(test ? everydayOf(test, this.subject, round) : [])];
     const skipped = Math.max(0, Math.min(forkOf(again, attack.steps), again.length - 1));
 
-    this.game.choose(card, trial.outcome, isShown);
+    updateGame(trial.outcome);
     Object.assign(this, {
-      isPlayed: true,
       isComputing: false,
       steps,
       still: null,

@@ -105,13 +105,18 @@ export class Modes {
    */
   async receive(info) {
     for (const [name, { suits }] of Object.entries(this.registry))
-      if (suits?.(info)) await this.page.reportErrors(this.load(name).then((mode) => mode.receive?.()));
+      if (suits?.(info, this.page))
+        await this.page.reportErrors(this.load(name).then((mode) => mode.receive?.()));
   }
 
-  /** Opens the modes named in the URL's query. */
-  openFromAddress() {
-    for (const [name, { option }] of Object.entries(this.registry))
-      if (option && this.page.address.has(name)) this.open(name);
+  /** Opens the modes named in the URL's query, and ends those that it no longer names. */
+  followAddress() {
+    for (const [name, { option }] of Object.entries(this.registry)) {
+      const mode = this.loaded.get(name);
+      if (!option || this.page.address.has(name) === Boolean(mode?.isOpen)) continue;
+      if (mode?.isOpen) mode.leave();
+      else this.open(name);
+    }
   }
 
   /**

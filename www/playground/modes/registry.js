@@ -11,7 +11,7 @@ export const MODES = {
     load: async () => (await track(import("./rules/mode.js"))).RulesMode,
     section: "rules",
     link: /^rules(\/[a-z-]+){0,2}(\/\d+|\/answer)?$/,
-    suits: ({ struck }) => Boolean(struck?.lines.length),
+    suits: ({ struck }, { address }) => Boolean(struck?.lines.length || address.notes.isOnRulesPage),
   },
   counterexample: {
     load: async () => (await track(import("./counterexample/mode.js"))).Counterexample,

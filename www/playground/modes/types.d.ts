@@ -104,7 +104,7 @@ export interface Entry {
   /** True if the mode's name opens it as a query parameter, as in `?present`. */
   option?: boolean;
   /** Returns true for runs that should open in this mode. */
-  suits?(info: Info): boolean;
+  suits?(info: Info, page: Page): boolean;
 }
 
 /** The page as its components see it. Each one declares what it uses: `Pick<Page, "player" | "redraw">`. */

@@ -15,10 +15,10 @@ export class VisitingMode {
   }
 
   /** @param {Source} source */
-  async visit(source) {
+  async visit(source, addsHistory = true) {
     this.isOpening = true;
     try {
-      return await this.page.runMode.visit(source, { keepsBranch: this.keepsBranch });
+      return await this.page.runMode.visit(source, { keepsBranch: this.keepsBranch, addsHistory });
     } finally {
       this.isOpening = false;
     }

@@ -96,8 +96,9 @@ export class DropMode {
 
   /** @param {string} [link] given if the address has led here, in which case there may be no run yet */
   async open(link) {
-    const { modes, sandbox, lesson, redraw, openText } = this.page;
+    const { modes, sandbox, lesson, address, redraw, openText } = this.page;
     if (link) await modes.expect(async () => openText(await freePlay(FIRST), false, false));
+    else address.step(await lesson.linkHere(), LINK);
 
     modes.leave();
     this.isOpen = true;

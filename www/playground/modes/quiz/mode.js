@@ -57,7 +57,7 @@ export class RuleQuiz extends VisitingMode {
   /** The position of the violation. */
   end = Number.POSITIVE_INFINITY;
   acts = {
-    start: () => this.open(),
+    start: () => this.askAnother(),
     watch: () => this.watch(),
     tell: () => this.pick(""),
     cancel: () => this.dismiss(),
@@ -68,8 +68,17 @@ export class RuleQuiz extends VisitingMode {
     return this.view !== null;
   }
 
-  /** Asks about a random safety rule from the sheet's open boxes. */
+  /** Returns to this history entry's question, if it has one. */
   async open() {
+    const { question, picked } = this.page.address.notes;
+    if (!question) return this.askAnother();
+
+    await this.ask(question);
+    if (picked !== null) await this.pick(picked);
+  }
+
+  /** Asks about a random safety rule from the sheet's open boxes. */
+  async askAnother() {
     const { page } = this;
     this.close();
 
@@ -92,8 +101,7 @@ export class RuleQuiz extends VisitingMode {
     const choices = shuffled([off, ...others], seed + 2);
 
     page.sandbox.close();
-    this.view = { isAnswered: false, rules: choices, off, picked: "" };
-    await this.ask(recordedStory(protocol, off.key));
+    await this.ask({ protocol, rules: choices, off });
   }
 
   /** @param {Partial<QuizView>} changes */
@@ -105,14 +113,19 @@ export class RuleQuiz extends VisitingMode {
   /**
    * Opens the run and hides everything that would give the rule away. It also works out the failure in
    * advance, because the user may answer before seeing it.
-   * @param {string} story
+   * @param {{ protocol: string, rules: RuleView[], off: RuleView }} question
    */
-  async ask(story) {
-    const { page, view } = this;
+  async ask(question) {
+    const { page } = this;
+    const story = recordedStory(question.protocol, question.off.key);
+    const view = { ...question, isAnswered: false, picked: "" };
+    page.address.note({ question, picked: null });
+
+    this.view = view;
     this.end = Number.POSITIVE_INFINITY;
     await page.runMode.remember(); // links are unavailable once the answer is hidden
     page.engine.hideAnswer = hideAnswer;
-    if (!(await this.visit({ text: disguised(story) }))) return this.close();
+    if (!(await this.visit({ text: disguised(story) }, false))) return this.close();
 
     // Unlike `all`, `send` doesn't hide the answer.
     const [, end] = await page.engine.send([["run", [AFTER_ANY_STORY]], ["frame"], ["seek", [1]]]);
@@ -129,6 +142,7 @@ export class RuleQuiz extends VisitingMode {
   async pick(key) {
     if (!this.view || this.view.isAnswered) return;
     this.show({ isAnswered: true, picked: key });
+    this.page.address.note({ picked: key });
     await this.showAll();
   }
 
@@ -184,9 +198,7 @@ export class RuleQuiz extends VisitingMode {
 
   /** Opens the rule's story, with its captions. */
   watch() {
-    const rule = this.view?.off.key;
-    this.leave();
-    return this.page.modes.open("rules", { rule, from: "quiz" });
+    return this.page.modes.open("rules", { rule: this.view?.off.key, from: "quiz" });
   }
 
   close() {

@@ -83,7 +83,8 @@ export class RulesMode extends VisitingMode {
   async open(request = {}) {
     const [, protocol, rule, place = 1] = String(request).split("/");
     const step = place === "answer" ? Number.POSITIVE_INFINITY : Number(place);
-    const wanted = typeof request === "string" ? { protocol, rule, step, addsHistory: false } : request;
+    const { from } = this.page.address.notes;
+    const wanted = typeof request === "string" ? { protocol, rule, step, from, addsHistory: false } : request;
 
     this.from = wanted.from;
     if (this.from === "run") await this.page.runMode.remember(true);
@@ -91,11 +92,15 @@ export class RulesMode extends VisitingMode {
     if (place === "answer" && this.keys.includes(rule)) await this.storyPage.toAnswer();
   }
 
-  /** Called when a story with a restored ending has opened. */
-  receive() {
-    if (this.page.runMode.source !== this.source) this.from = undefined;
+  /** Called when a story with a restored ending has opened, or a run that the user changed on this page. */
+  async receive() {
+    const { runMode, address, redraw } = this.page;
     this.isOpen = true;
-    this.page.redraw();
+    redraw();
+    if (runMode.source === this.source) return;
+
+    this.from = address.notes.from;
+    if (address.notes.showsAnswer) await this.storyPage.toAnswer();
   }
 
   /** @param {Request} request */
@@ -106,6 +111,9 @@ export class RulesMode extends VisitingMode {
     if (!text) this.links.set(source, ["rules", protocol, ...(rule ? [rule] : [])].join("/"));
 
     if (!(await this.openRun(source, addsHistory))) return this.leave();
+    if (addsHistory) this.page.sandbox.close(); // otherwise the address decides
+    // The user's own run is only kept in memory, so a reload can't offer to go back to it.
+    if (this.from !== "run") this.page.address.note({ isOnRulesPage: !story, from: this.from });
     await this.sheetPage.select(story ? "" : rule);
 
     const card = RULE_CARDS.find((one) => one.rule === rule && protocol === FIRST);
@@ -121,10 +129,9 @@ export class RulesMode extends VisitingMode {
   async openRun(source, addsHistory) {
     const { page } = this;
     page.firstScreen.end();
-    if (addsHistory) page.sandbox.close(); // otherwise the address decides
     this.isOpen = true;
     this.source = source;
-    if (this.from === "run" || this.from === "quiz") return this.visit(source);
+    if (addsHistory && (this.from === "run" || this.from === "quiz")) return this.visit(source);
 
     this.isOpening = true;
     return page.open(source, addsHistory).finally(() => {

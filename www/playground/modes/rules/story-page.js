@@ -49,12 +49,14 @@ export class StoryPage {
   /** @param {"answer" | "earlier" | null} kind */
   coverWith(kind) {
     this.cover = kind && { kind, source: this.page.runMode.source, moment: this.moment };
+    this.page.address.note({ showsAnswer: kind === "answer" });
     this.page.redraw();
   }
 
   onFrame() {
     const { cover, moment, page } = this;
-    if (cover && (cover.moment !== moment || cover.source !== page.runMode.source)) this.coverWith(null);
+    if (cover?.source !== page.runMode.source) this.cover = null;
+    else if (cover.moment !== moment) this.coverWith(null);
   }
 
   async toAnswer() {

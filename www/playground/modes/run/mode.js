@@ -77,7 +77,9 @@ export class RunMode {
     const outcome = modes.isProjected ? story.outcome : "";
     const leadsOn = content.offer.kind === "lesson" && content.tone !== "failure";
     const note = leadsOn && next ? `Next: ${next.title}` : "";
-    const links = [...content.links, ...this.analysisLinks];
+    const resume =
+      lesson.origin && !player.frame?.storyWaits ? [{ kind: "resume", words: "Back to the story" }] : [];
+    const links = [...resume, ...content.links, ...this.analysisLinks];
     const detail = (story.pause?.kind === "goal" && this.hint) || content.detail;
 
     // Each stage adjusts the result of the one before, and the open modes have the last word.
@@ -202,6 +204,7 @@ export class RunMode {
     if (kind === "breaks")
       await modes.open("counterexample", { keys: player.frame?.off.map(({ key }) => key) });
     else if (kind === "cards") await modes.open("drop");
+    else if (kind === "resume") location.hash = lesson.origin;
     else if (kind === "late") await modes.open(kind);
     else if (kind === "lesson") await lesson.pick(lessonAfter(title).next?.key ?? "");
     else if (kind === "challenge") await challengeFriend(this.page, presenter.tries);
@@ -268,15 +271,15 @@ export class RunMode {
   /**
    * Opens another run, with a button that returns to the current one.
    * @param {Source} source
-   * @param {{ plays?: boolean, keepsBranch?: boolean }} [how]
+   * @param {{ plays?: boolean, keepsBranch?: boolean, addsHistory?: boolean }} [how]
    */
-  async visit(source, { plays = false, keepsBranch = false } = {}) {
+  async visit(source, { plays = false, keepsBranch = false, addsHistory = true } = {}) {
     const { engine } = this.page;
     const before = this.returnPoint;
     await this.remember(keepsBranch);
 
     this.isVisiting = true;
-    const isOpen = await this.page.open(source, true, plays);
+    const isOpen = await this.page.open(source, addsHistory, plays);
     this.isVisiting = false;
 
     if (!isOpen) this.returnPoint = before;
