@@ -1,7 +1,7 @@
 // Tests that the browser's Back, Forward and reload return to the same screen, with the same buttons.
 
 import { SCREENS } from "../../www/playground/app/screens.js";
-import { accept, chooseInHeader, follow, frameText, lead, open } from "./support/cluster.js";
+import { accept, choose, chooseInHeader, follow, frameText, lead, open, server } from "./support/cluster.js";
 import { playToStop, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -81,6 +81,21 @@ test("the front page keeps its bare address, and its story has short ones", asyn
   await playToStop(page);
   await expect(page).toHaveURL(/#first-story\/\d\/off$/);
   await expectToReturn(page);
+});
+
+test("a run that has left its story reloads on the same screen, with the way back", async ({ page }) => {
+  for (const address of ["#first-story/4", "#a-split-vote-elects-nobody", "#rules/raft/up-to-date-log"]) {
+    await open(page, address);
+    const story = await look(page);
+    await choose(page, server(page, "n2"), /^Crash/);
+    const mine = await frameText(page);
+
+    await page.reload();
+    expect(await frameText(page)).toBe(mine);
+    expect((await look(page)).screen).toBe(story.screen);
+    await press(page, "Back to the story");
+    expect(await look(page)).toEqual(story);
+  }
 });
 
 test("Back closes a dialog, and then leaves the sandbox for the lesson", async ({ page }) => {

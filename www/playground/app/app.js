@@ -165,7 +165,7 @@ export class App extends RunElement {
     if (!info) return "none";
     if (isFixed) return info.comparison ? "comparison" : "recording";
     if (this.page.lesson.isFirst) return "first";
-    return hasSteps ? "story" : "free";
+    return hasSteps || this.page.lesson.origin ? "story" : "free";
   }
 
   /** Opens the run or route in the URL, or the first scenario if there is none. */
@@ -285,7 +285,8 @@ export class App extends RunElement {
         await sandbox.enter(addsHistory);
         this.story.endsFree = lesson.isFirst;
         await lessonPicture.onRunOpened();
-        if (lesson.isFirst && !this.activity.acted && !source.step) await firstScreen.begin();
+        const isFrontPage = lesson.isFirst && !lesson.origin && !source.step;
+        if (isFrontPage && !this.activity.acted) await firstScreen.begin();
         else if (!isBack) await this.startStory(plays);
         if (!isBack) await lesson.toFirstStep(source);
       });

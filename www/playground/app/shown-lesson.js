@@ -57,7 +57,7 @@ export class ShownLesson {
   /** The link to the current step of a built-in story, or to the step at which the user left it. */
   get stepLink() {
     const { now } = this.page.story;
-    const name = this.isFirst ? FIRST_STORY : this.key;
+    const name = this.isFirst ? FIRST_STORY : (this.page.modes.wants.storyLink ?? this.key);
     return this.origin || (name && now > 0 ? `${name}/${now + 1}` : name);
   }
 

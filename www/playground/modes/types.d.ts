@@ -69,6 +69,8 @@ export interface Wants {
   fork?: () => import("./rules/fork.js").Fork | null;
   /** Short links to this moment and to the start of the run on screen, if it has any. */
   link?: { here: string; whole: string };
+  /** The short link to the story on screen, even after the user has left it. */
+  storyLink?: string;
   belowButton?: () => unknown;
   /** Entries for the header's menu: buttons, or a group of controls that gives the menu its name. */
   menu?: ({ label: string; open(): unknown } | { label: string; render(): unknown })[];

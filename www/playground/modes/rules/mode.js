@@ -113,7 +113,7 @@ export class RulesMode extends VisitingMode {
     if (!(await this.openRun(source, addsHistory))) return this.leave();
     if (addsHistory) this.page.sandbox.close(); // otherwise the address decides
     // The user's own run is only kept in memory, so a reload can't offer to go back to it.
-    if (this.from !== "run") this.page.address.note({ isOnRulesPage: !story, from: this.from });
+    if (this.from !== "run") this.page.address.note({ isOnRulesPage: true, from: this.from });
     await this.sheetPage.select(story ? "" : rule);
 
     const card = RULE_CARDS.find((one) => one.rule === rule && protocol === FIRST);
@@ -166,6 +166,7 @@ export class RulesMode extends VisitingMode {
     return {
       screen: "rules",
       link: this.link,
+      storyLink: this.keys.length > 0 ? this.links.get(page.runMode.source) : "",
       sheet: () => this.sheetPage.render(),
       head: () => renderHead(this),
       around: (run) => this.storyPage.render(run),
