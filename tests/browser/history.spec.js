@@ -93,6 +93,7 @@ test("a run that has left its story reloads on the same screen, with the way bac
     await page.reload();
     expect(await frameText(page)).toBe(mine);
     expect((await look(page)).screen).toBe(story.screen);
+    await expect(server(page, "n2")).toBeVisible();
     await press(page, "Back to the story");
     expect(await look(page)).toEqual(story);
   }

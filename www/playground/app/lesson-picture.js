@@ -5,7 +5,7 @@ import { isBuiltIn } from "../../content/scenarios.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { html, nothing } from "../../ui/element.js";
 import { track } from "../../ui/pending.js";
-import { surveyStory, withAnswers } from "../../views/log-grid/survey.js";
+import { surveyOf, surveyStory, withAnswers } from "../../views/log-grid/survey.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
 
@@ -35,7 +35,10 @@ export class LessonPicture {
     this.survey = null;
     if (page.lesson.isFirst || page.sandbox.hasExperiment || engine.hideAnswer) return;
 
-    const survey = await surveyStory(player);
+    // A run that left its story at the first step has no steps to survey.
+    const { info, frame } = player;
+    const survey =
+      page.lesson.origin && info && frame ? surveyOf(info, [frame], [""]) : await surveyStory(player);
     if (survey) this.views = await track(import("./lesson-views.js"));
     this.survey = survey;
   }
