@@ -74,7 +74,7 @@ fn every_local_link_in_the_documents_resolves() {
     none(&findings, "fix the link, or add the missing file");
 }
 
-/// The pages in `docs` are exempt, because they also name former paths and files that the user creates.
+/// The pages in `docs` are exempt, because they also name files that the user creates.
 #[test]
 fn every_path_in_the_guides_to_the_code_exists() {
     let code = pattern(r"`((crates|www|tests|scripts)/[\w./-]*[\w-])/?`");
