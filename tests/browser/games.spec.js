@@ -31,51 +31,68 @@ const GAMES = [
   },
 ];
 
+const clickCard = (page, card) =>
+  bar(page)
+    .locator(".answer")
+    .nth(card - 1)
+    .click();
+const typeCard = (page, card) => page.keyboard.press(card);
+
+/** Returns helpers for playing a game's rounds, which pick each card with `choose`. */
+function playerOf(page, choose) {
+  const { button } = controlsOf(page);
+
+  /** Presses the named buttons in turn. Skip is a link, so the arrow key doesn't press it. */
+  const next = async (...all) => {
+    for (const words of all) {
+      await expect(button(words)).toBeVisible();
+      await settled(page);
+      if (words === "Skip") await button(words).click();
+      else await page.keyboard.press("ArrowRight");
+    }
+  };
+
+  /** Tries some cards in turn, of which only the last is right. */
+  const solve = async (cards) => {
+    for (const card of cards) {
+      await expect(button("Just show me")).toBeVisible();
+      await settled(page);
+      await choose(page, card);
+      if (card !== cards.at(-1)) await next("Skip", "Choose again");
+    }
+    await next("Skip");
+    await expect(sentence(page, "Your rule stops this attack.")).toBeVisible();
+  };
+
+  return { next, solve };
+}
+
 for (const { name, by, size, rounds, lastRoundButtons, end } of GAMES)
   test(`a player can build ${name} ${by}, leaving and resuming along the way`, async ({ page }) => {
     test.slow();
     if (size) await page.setViewportSize(size);
     const link = `build-${name.toLowerCase()}`;
-    const game = page.locator("consensus-app");
-    const button = (words) => game.getByRole("button", { name: words, exact: true });
-    const next = async (...all) => {
-      for (const words of all) {
-        await expect(button(words)).toBeVisible();
-        await settled(page);
-        if (words === "Skip") await button(words).click();
-        else await page.keyboard.press("ArrowRight");
-      }
-    };
-    const choose = (card) =>
-      size
-        ? bar(page)
-            .locator(".answer")
-            .nth(card - 1)
-            .click()
-        : page.keyboard.press(card);
-    const solve = async (cards) => {
-      for (const card of cards) {
-        await expect(button("Just show me")).toBeVisible();
-        await settled(page);
-        await choose(card);
-        if (card !== cards.at(-1)) await next("Skip", "Choose again");
-      }
-      await next("Skip");
-      await expect(sentence(page, "Your rule stops this attack.")).toBeVisible();
-    };
+    const { game, button } = controlsOf(page);
+    const { next, solve } = playerOf(page, size ? clickCard : typeCard);
+
     await page.goto(`./?play=${link}`);
     await expect(sentence(page, "c1 asks n1")).toBeVisible();
     await next("Skip", "Prevent it");
     expect(await violationsInAnyLight(page)).toEqual([]);
     await solve(rounds[0]);
+
     await next("Next attack", "Attack", "Skip", "Prevent it");
     await solve(rounds[1]);
     await next("Next attack");
+
     await page.goto(`./?play=${link}`);
     await expect(button("Continue with round 3")).toBeVisible();
+
+    // A link from the first edition skips to the last round.
     await page.goto(`./#${link}-1=${rounds.slice(0, -1).join(".")}.`);
     await next(...lastRoundButtons, "Attack", "Skip", "Prevent it");
     await solve(rounds.at(-1));
+
     await next("Continue", "Try everything");
     await expect(sentence(page, `You've built ${name}.`)).toBeVisible();
     await expect(game.getByText(end)).toBeVisible();
@@ -92,6 +109,7 @@ function controlsOf(page) {
   const press = async (...names) => {
     for (const name of names) await button(name).click();
   };
+
   /** Plays some turns with the main button, or with `act`, and waits for the result of each. */
   const advance = async (turns, act = () => press(/^(Deliver the next one|Let .* (time out|ask n\d))/)) => {
     const headline = bar(page).locator(".text b");
@@ -102,6 +120,7 @@ function controlsOf(page) {
       await expect(headline).not.toHaveText(before);
     }
   };
+
   return { game, button, press, advance, message: (label) => button(new RegExp(`^Hold back “${label}”`)) };
 }
 
@@ -118,25 +137,32 @@ test("by touch, delivering in order is harmless, holding back wins, and the next
   const page = await context.newPage();
   await page.goto("./#build-raft-3=2.1.3.3.1.2.");
   const { game, press, advance, message } = controlsOf(page);
+
   await press("Try everything", "Continue", "Add client requests", "Attack", "Skip", "Prevent it");
   await press(/at least as up to date/, "Skip", "Now you attack");
   await expect(message("may I lead. t1")).toBeVisible();
+
   await advance(7);
   await expect(sentence(page, "Nothing went wrong.")).toBeVisible();
+
   await press("Start over");
   await expect(game.getByText(/^Hint: /)).toBeVisible();
   await advance(2);
+
   await message("x=A").tap();
   await expect(message("x=A")).toHaveAttribute("aria-pressed", "true");
   expect(await violationsInAnyLight(page)).toEqual([]);
+
   await advance(5);
   await message("x=A").tap();
   await advance(1);
   await expect(sentence(page, "You've fooled them.")).toBeVisible();
+
   await press("Raft, as built by you: 7 rules");
   await expect(
     game.getByRole("dialog").getByText(/^The leader says "saved" only after more/),
   ).toBeInViewport();
+
   await press("Close", "Find the rule", "Attack", "Skip");
   await expect(sentence(page, "a late message from an old leader overwrote it")).toBeVisible();
   await context.close();
@@ -149,19 +175,24 @@ test("after the last round, the player wins the puzzle by keyboard and goes on t
   await page.goto(`./#build-paxos-1=${SOLVED.paxos}`);
   const { game, press, advance, message } = controlsOf(page);
   const right = () => page.keyboard.press("ArrowRight");
+
   await press("Try everything", "Now you attack");
   await expect(message("question 1.1")).toBeVisible();
+
   await advance(2, right);
   await advance(1, () => page.keyboard.press("ArrowLeft"));
+
   await message("promise 1.1").press("Enter");
   await advance(6, right);
   await message("promise 1.1").press("Space");
   await advance(5, right);
   await expect(sentence(page, "You've fooled them.")).toBeVisible();
+
   await press("Continue", /remembers what it has promised/, "Continue");
   await press("See all the rules");
   await expect(game.locator("playground-sheet")).toBeVisible();
   await expect(page).toHaveURL(/#rules\/paxos$/);
+
   await page.goBack();
   await expect(page.getByRole("button", { name: "See all the rules" })).toBeVisible();
 });
@@ -169,9 +200,11 @@ test("after the last round, the player wins the puzzle by keyboard and goes on t
 test("the whole page of rules is in view, and Build Raft leads on to the course", async ({ page }) => {
   await page.goto(`./#build-raft-3=${SOLVED.raft}`);
   const { game, button, press } = controlsOf(page);
+
   const rules = game.getByRole("region", { name: "Your rules" }).getByRole("listitem");
   await expect(rules).toHaveCount(13);
   for (const rule of await rules.all()) await expect(rule).toBeInViewport({ ratio: 1 });
+
   await press("Try everything", "Now you attack");
   await expect(button(/^Hold back/)).toBeVisible();
   await press("Skip this puzzle", "Skip this riddle", "Course");
@@ -182,9 +215,11 @@ test("the whole page of rules is in view, and Build Raft leads on to the course"
 test("progress saved by a newer version gets an error and is never overwritten", async ({ page }) => {
   const [key, newer] = ["consensus-playground.build-raft", "build-raft-40=2.1."];
   await page.addInitScript(([key, newer]) => localStorage.setItem(key, newer), [key, newer]);
+
   await page.goto("./?play=build-raft");
   await expect(page.getByText("Your saved game is from a newer version")).toBeVisible();
   await expect(sentence(page, "c1 asks n1")).toBeVisible();
+
   await controlsOf(page).press("Skip", "Prevent it", /more than half/, "Skip");
   await expect(sentence(page, "Your rule stops this attack.")).toBeVisible();
   expect(await page.evaluate((key) => localStorage.getItem(key), key)).toBe(newer);
@@ -202,10 +237,12 @@ test("in a show of hands, the card with the most votes is played", async ({ page
   await page.goto("./#build-paxos-1=2.");
   const game = page.locator("consensus-app");
   await expect(game.getByRole("button", { name: "Attack" })).toBeVisible();
+
   await page.keyboard.press("p");
   for (const name of ["Attack", "Skip", "Prevent it"])
     await game.getByRole("button", { name, exact: true }).click();
   await expect(game.getByRole("button", { name: "Just show me" })).toBeInViewport({ ratio: 1 }); // the last control, below the cards
+
   for (const [n, hands] of [30, 12, 17].entries())
     await game.getByLabel(`Hands for card ${n + 1}`).fill(String(hands));
   await settled(page);
@@ -213,12 +250,14 @@ test("in a show of hands, the card with the most votes is played", async ({ page
   await game.getByRole("button", { name: "Skip" }).click();
   await expect(sentence(page, "Too strict.")).toBeVisible();
   await expect(game.getByText("30 of 59 people voted for this card.")).toBeVisible();
+
   await game.getByRole("button", { name: "Choose again" }).click();
   await expect(game.getByRole("button", { name: "Just show me" })).toBeVisible();
   await settled(page);
   await page.keyboard.press("PageDown");
   await game.getByRole("button", { name: "Skip" }).click();
   await expect(sentence(page, "Your rule stops this attack.")).toBeVisible();
+
   await page.keyboard.press("p");
   await expect(page).not.toHaveURL(/present/);
 });

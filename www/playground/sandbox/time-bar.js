@@ -1,5 +1,6 @@
 // The part of the bottom bar that follows the playback buttons: the track, the speed, and the menu of
-// everything that doesn't have a button of its own.
+// everything that doesn't have a button of its own. That menu also collects items from the views on screen, which
+// are in the element that renders the sandbox (`owner`), and from the page's or the workshop's hooks (`host`).
 
 import "../../views/timeline/track.js";
 import { isManual } from "../../engine/manual-mode.js";
@@ -59,25 +60,28 @@ function speedItems({ owner: { player }, isInExperiment }) {
  * @returns {Item[]}
  */
 function optionItems(sandbox) {
+  const { renderRoot } = sandbox.owner;
+  const toolbar = renderRoot.querySelector("playground-toolbar");
+  const diagram = renderRoot.querySelector("playground-diagram");
+  const grid = renderRoot.querySelector("playground-log-grid");
+
   const playback = playbackItems(sandbox);
-  const diagram = sandbox.owner.renderRoot.querySelector("playground-diagram");
-  const views = section([...(diagram?.menuItems?.() ?? []), ...logItems(sandbox)]);
+  const views = section([...(diagram?.menuItems?.() ?? []), ...(grid ? logItems(sandbox, grid) : [])]);
   const others = sandbox.host.options?.() ?? [];
   if (!isCompact(sandbox.size)) return [...playback, ...others, ...views];
 
-  return [...actionItems(sandbox), ...section([...playback, ...others]), ...views];
+  return [...(toolbar ? actionItems(sandbox, toolbar) : []), ...section([...playback, ...others]), ...views];
 }
 
 /**
  * Returns the actions that a compact toolbar has no buttons for.
  * @param {Sandbox} sandbox
+ * @param {HTMLElementTagNameMap["playground-toolbar"]} toolbar
  * @returns {Item[]}
  */
-function actionItems(sandbox) {
+function actionItems(sandbox, toolbar) {
   const { owner } = sandbox;
-  const toolbar = owner.renderRoot.querySelector("playground-toolbar");
   const [client] = owner.player.frame?.clients ?? [];
-  if (!toolbar) return [];
 
   const partitions = submenu("Other partitions", toolbar.partitionItems());
   if (!client) return [partitions];
@@ -120,11 +124,11 @@ function playbackItems(sandbox) {
 /**
  * Returns the switches that a compact log grid has no room for.
  * @param {Sandbox} sandbox
+ * @param {HTMLElementTagNameMap["playground-log-grid"]} grid
  * @returns {Item[]}
  */
-function logItems(sandbox) {
-  const grid = sandbox.owner.renderRoot.querySelector("playground-log-grid");
-  if (!grid || !sandbox.hasSmallLogs) return [];
+function logItems(sandbox, grid) {
+  if (!sandbox.hasSmallLogs) return [];
 
   const label = grid.progressLabel;
   const { showsLegend, showsProgress } = sandbox.logs;

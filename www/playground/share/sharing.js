@@ -1,4 +1,7 @@
 // The state behind the Share dialog: what is being shared, in whose words, and the links that result.
+//
+// An edit changes the state at once, but the links lag behind: `update` queues their rewriting, and typing only calls
+// it after a pause. Anything that hands out a link must therefore await `latest`.
 
 import { errorMessage } from "../../ui/failure.js";
 import { delay, track } from "../../ui/pending.js";
@@ -58,6 +61,7 @@ const TYPING_MS = 350;
 export class Sharing {
   /** Why the names that the author has typed can't be used. */
   namesProblem = "";
+  /** True while the field has names that haven't been applied. */
   hasNewNames = false;
   /** The index of the step that the author is editing, or −1. */
   selected = -1;
@@ -70,7 +74,7 @@ export class Sharing {
   steps = null;
   /** @type {unknown} */
   error = "";
-  /** @type {import("../../ui/pending.js").Delay | null} */
+  /** @type {import("../../ui/pending.js").Delay | null} the update that is waiting for a pause in the typing */
   typing = null;
   /** The last update of the links. */
   updating = Promise.resolve();
@@ -90,8 +94,10 @@ export class Sharing {
     if (this.story) this.story.names = this.names;
     /** @type {Scope} */
     this.scope = shareable.prefersSteps ? "steps" : "moment";
-    // A scenario may name only some of its servers, which the field wouldn't accept.
-    if (this.names.length === 0) this.readNames();
+
+    // A scenario's own names stay as they are, because it may name only some servers, which the field wouldn't accept.
+    this.hasNewNames = this.names.length === 0;
+    this.applyNames();
     if (this.scope === "steps" || this.options.messages) this.update();
   }
 
@@ -164,8 +170,10 @@ export class Sharing {
     this.updateSoon();
   }
 
-  /** Uses the names in the field. It's only read after a pause, because half a list is usually wrong. */
-  readNames() {
+  /** Uses any new names in the field. It's only read after a pause, because half a list is usually wrong. */
+  applyNames() {
+    if (!this.hasNewNames) return;
+
     const { naming, servers } = this.shareable;
     const { names, problem } = readNames(naming.typed, servers);
     naming.names = names;
@@ -176,7 +184,7 @@ export class Sharing {
 
   /** @param {string} caption of the selected step, or of the moment */
   reword(caption) {
-    if (this.hasNewNames) this.readNames();
+    this.applyNames();
     if (this.scope === "steps") this.draft?.reword(this.selected, caption);
     else this.words.sentence = caption;
     this.noteEdit();
@@ -232,7 +240,7 @@ export class Sharing {
     const { scope } = this;
     this.typing?.cancel();
     this.typing = null;
-    if (this.hasNewNames) this.readNames();
+    this.applyNames();
     this.shareable.save();
 
     this.updating = track(
@@ -293,7 +301,7 @@ export class Sharing {
 
   close() {
     this.typing?.cancel();
-    if (this.hasNewNames) this.readNames();
+    this.applyNames();
     if (this.typing) this.shareable.save();
     this.story?.close();
   }

@@ -21,6 +21,7 @@ function scenarioOf(protocol, seed) {
     return state % limit;
   };
   const server = () => `n${1 + random(5)}`;
+
   const victim = server();
   const actions = [
     ...Array.from({ length: 6 }, (_, n) => [
@@ -32,6 +33,7 @@ function scenarioOf(protocol, seed) {
     [2_200, `restart ${victim}`],
     [2_300, "heal"],
   ].sort(([a], [b]) => a - b);
+
   const lines = actions.map(([ms, action]) => `at ${ms}ms ${action}\n`).join("");
   return `consensus 1\nprotocol ${protocol}\nservers 5\nclients 2\nseed ${seed}\n${lines}run 3s\n`;
 }
@@ -53,6 +55,14 @@ function shareOf({ attrs: { d } }) {
   return d.split("A").length > 2 && share < 0.25 ? 1 + share : share;
 }
 
+function expectArcsToShowTimeLeft(shapes, frame, at) {
+  for (const { name, timers } of frame.nodes) {
+    const arc = shapes.find((shape) => shape.key === `${name} timer`);
+    const { setAt, dueAt } = timers.find(({ ring }) => ring) ?? {};
+    if (arc && dueAt) expect(shareOf(arc), `${name} at ${at}`).toBeCloseTo((dueAt - at) / (dueAt - setAt), 2);
+  }
+}
+
 test.each([
   ["raft", 1],
   ["raft", 2],
@@ -63,28 +73,56 @@ test.each([
   const info = run.info();
   const layouts = new Map();
   const everGold = new Set();
+
   for (let at = 0; at < END_MS * 1000; at += STRIDE_MS * 1000) {
     run.seekTime(at);
     const frame = run.frame();
     const key = layoutKey(frame, STORY);
     if (!layouts.has(key)) layouts.set(key, computeLayout(frame, STORY, 1400, 900));
     const shapes = picture({ frame, info, at, layout: layouts.get(key), still: true, pointedAt: null });
+
     const holders = (chip) => frame.nodes.filter(({ cells }) => cells.some((cell) => cell.chip === chip));
     for (const chip of goldIn(shapes)) {
       expect(holders(chip).length, `${chip} at ${at}`).toBeGreaterThanOrEqual(3);
       everGold.add(chip);
     }
-    for (const { name, timers } of frame.nodes) {
-      const arc = shapes.find((shape) => shape.key === `${name} timer`);
-      const { setAt, dueAt } = timers.find(({ ring }) => ring) ?? {};
-      if (arc && dueAt)
-        expect(shareOf(arc), `${name} at ${at}`).toBeCloseTo((dueAt - at) / (dueAt - setAt), 2);
-    }
+    expectArcsToShowTimeLeft(shapes, frame, at);
   }
+
   expect(everGold.size).toBeGreaterThan(0);
   for (const { cells } of run.frame().nodes)
     expect(cells.map(({ chip }) => chip)).toEqual(expect.arrayContaining([...everGold]));
 });
+
+/** Checks that a picture has the headline's title, and that only its committed commands are gold. */
+function expectHeadline(exported, { title, titleParts, body }) {
+  expect(textsIn(exported).join("").replaceAll(" ", "")).toContain(title.replaceAll(" ", ""));
+
+  const chips = shapesIn(exported).filter(({ key }) => key.startsWith("chip "));
+  for (const { text, state } of [...titleParts, ...body].filter(({ kind }) => kind === "entry")) {
+    const [{ attrs }] = chips.find((chip) => textsIn(chip).includes(text)).children;
+    expect(attrs.fill === PALETTE.light.data, `${text} is ${state}`).toBe(state === "committed");
+  }
+}
+
+/** Checks that each server has the same text in a picture as in the sandbox. */
+function expectSameServers(exported, { frame, info }) {
+  const onScreen = picture({
+    frame,
+    info,
+    at: frame.at,
+    layout: computeLayout(frame, SANDBOX, 900, 320),
+    still: true,
+  });
+  const { children } = exported.children.find(({ key }) => key === "stage");
+
+  for (const { name } of frame.nodes) {
+    const [drawn, shown] = [children, onScreen].map((shapes) =>
+      textsIn(shapes.find(({ key }) => key === name)),
+    );
+    expect(drawn).toEqual(shown);
+  }
+}
 
 test.each(["raft", "multi-paxos", "zab"])(
   "an exported picture of %s shows what the sandbox shows",
@@ -92,29 +130,9 @@ test.each(["raft", "multi-paxos", "zab"])(
     const run = Run.fromText(scenarioOf(protocol, 5));
     for (const time of ["1.5s", "2.25s", "2.6s"]) {
       const moment = momentOf(run, time);
-      const { frame, info } = moment;
       const exported = momentPicture(moment, { width: 900 });
-      const { title, titleParts, body } = run.feed(frame.position, 30).headline;
-      expect(textsIn(exported).join("").replaceAll(" ", "")).toContain(title.replaceAll(" ", ""));
-      const chips = shapesIn(exported).filter(({ key }) => key.startsWith("chip "));
-      for (const { text, state } of [...titleParts, ...body].filter(({ kind }) => kind === "entry")) {
-        const [{ attrs }] = chips.find((chip) => textsIn(chip).includes(text)).children;
-        expect(attrs.fill === PALETTE.light.data, `${text} is ${state}`).toBe(state === "committed");
-      }
-      const onScreen = picture({
-        frame,
-        info,
-        at: frame.at,
-        layout: computeLayout(frame, SANDBOX, 900, 320),
-        still: true,
-      });
-      const { children } = exported.children.find(({ key }) => key === "stage");
-      for (const { name } of frame.nodes) {
-        const [drawn, shown] = [children, onScreen].map((shapes) =>
-          textsIn(shapes.find(({ key }) => key === name)),
-        );
-        expect(drawn).toEqual(shown);
-      }
+      expectHeadline(exported, run.feed(moment.frame.position, 30).headline);
+      expectSameServers(exported, moment);
     }
   },
 );

@@ -25,15 +25,27 @@ export async function previewLines(player, lines) {
  */
 export async function visit(player, calls) {
   const { frame, engine } = player;
-  const results = await engine.all(frame?.pause ? [...calls, ["seekLine", [frame.pause.line]]] : calls);
-
-  if (frame && !frame.pause) {
-    const visited = { ...player.visited };
-    await player.seekMoment(frame);
-    // Seeking to a time stops at its first pause, which a link may already have passed.
-    while (player.frame?.pause && player.frame.pause.line < frame.line) await player.proceed();
-    // The way back may overshoot, and the message diagram would then give the story away.
-    await player.restoreVisited(visited);
+  if (frame?.pause) {
+    // The way back is in the same batch, so that no other call finds the cursor elsewhere.
+    const results = await engine.all([...calls, ["seekLine", [frame.pause.line]]]);
+    return results.slice(0, calls.length);
   }
-  return results.slice(0, calls.length);
+
+  const results = await engine.all(calls);
+  if (frame) await returnTo(player, frame);
+  return results;
+}
+
+/**
+ * Returns to a moment between two pauses. This takes several calls, during which the player has other frames.
+ * @param {Player} player
+ * @param {Frame} frame
+ */
+async function returnTo(player, frame) {
+  const visited = { ...player.visited };
+  await player.seekMoment(frame);
+  // Seeking to a time stops at its first pause, which a link may already have passed.
+  while (player.frame?.pause && player.frame.pause.line < frame.line) await player.proceed();
+  // The way back may overshoot, and the message diagram would then give the story away.
+  await player.restoreVisited(visited);
 }
