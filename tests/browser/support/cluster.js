@@ -270,11 +270,6 @@ export async function choose(page, target, name) {
   await settled(page);
 }
 
-/** Chooses an item from the "Break it…" menu. */
-export function breakIt(page, name) {
-  return choose(page, page.getByRole("button", { name: "Break it…" }), name);
-}
-
 /** Types a command for the client. */
 export async function ask(page, command) {
   await choose(page, page.getByRole("button", { name: /^client (c1 )?/ }), "Requests and commands…");

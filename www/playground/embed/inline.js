@@ -122,7 +122,5 @@ export function dedent(text) {
   const lines = text.replace(/^(\s*\n)+|\s+$/g, "").split(/\r?\n/);
   const depths = lines.filter((line) => line.trim()).map((line) => line.length - line.trimStart().length);
   const depth = Math.min(...depths);
-  return depth > 0 && Number.isFinite(depth)
-    ? lines.map((line) => line.slice(depth)).join("\n")
-    : lines.join("\n");
+  return lines.map((line) => line.slice(depth)).join("\n");
 }

@@ -7,21 +7,11 @@ import { counted } from "../../ui/format.js";
 /** @import { Subject } from "./rounds.js" */
 /** @import { GameSession } from "./session.js" */
 
-/**
- * Returns the text of the last card tried in a round.
- * @param {Subject} subject
- * @param {string} cards
- * @param {number} round
- */
-export function ruleOf({ rounds }, cards, round) {
-  return rounds[round].cards[Number(cards.at(-1)) - 1]?.words ?? "";
-}
-
 /** @param {Subject} subject */
 const titleOf = ({ name }) => `${name}, as built by you`;
 
 /** @param {GameSession} session */
-export function renderPage({ subject, game, round, given, puzzle }) {
+export function renderPage({ subject, game, round, found, given, puzzle }) {
   const { state, solved, card, outcome } = game;
   const isOnTrial = state === "trial" || (state === "verdict" && outcome !== "prevented");
   const isNew = state === "verdict" && outcome === "prevented";
@@ -30,8 +20,8 @@ export function renderPage({ subject, game, round, given, puzzle }) {
   const next = isOnTrial && game.round === shown ? round.cards[card - 1].words : "";
 
   const off = puzzle?.isFound ? puzzle.puzzle.round - 1 : -1;
-  const rules = game.tried.slice(0, shown).map((cards, n) => ({
-    text: ruleOf(subject, cards, n),
+  const rules = found.slice(0, shown).map(({ words }, n) => ({
+    text: words,
     kind: isNew && n === game.round ? "new" : n === off ? "off" : "",
   }));
   const all = shown < subject.rounds.length ? [...rules, { text: next, kind: "next" }] : rules;
@@ -81,13 +71,10 @@ function renderGiven(subject, given) {
  * Renders the completed page.
  * @param {GameSession} session
  */
-export function renderBuilt({ subject, game }) {
-  const items = game.tried
-    .slice(0, game.solved)
-    .map((cards, n) => html`<li>${ruleOf(subject, cards, n)}</li>`);
+export function renderBuilt({ subject, found }) {
   return html`
     <div class="sheet" role="region" aria-label="Your rules" tabindex="0">
       <header><h2>${titleOf(subject)}</h2></header>
-      <ol>${items}</ol>
+      <ol>${found.map(({ words }) => html`<li>${words}</li>`)}</ol>
     </div>`;
 }

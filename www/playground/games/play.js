@@ -87,10 +87,9 @@ export class Play {
 
   /** @param {string} link */
   keep(link) {
-    const { subject, game } = this.session;
-    const found = game.tried.slice(0, game.solved);
+    const { subject, found } = this.session;
     saveGame(subject.link, link, this.isRestart);
-    saveFoundRules(found.flatMap((cards, n) => subject.rounds[n].cards[Number(cards.at(-1)) - 1].rules));
+    saveFoundRules(found.flatMap(({ rules }) => rules));
     this.isRestart = false;
   }
 

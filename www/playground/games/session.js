@@ -121,6 +121,12 @@ export class GameSession {
     return this.subject.rounds[this.game.round];
   }
 
+  /** The card that solved each round so far. */
+  get found() {
+    const { tried, solved } = this.game;
+    return this.subject.rounds.slice(0, solved).map(({ cards }, n) => cards[Number(tried[n].at(-1)) - 1]);
+  }
+
   /** The part that the current round belongs to, counting from 0. */
   get part() {
     return this.subject.parts.findIndex(({ end }) => this.game.round < end);

@@ -138,9 +138,6 @@ const tableAnySize = css`
     min-height: 0;
     line-height: 1.45;
   }
-  .small {
-    color: var(--dim);
-  }
   .stage {
     position: relative;
     min-height: 0;

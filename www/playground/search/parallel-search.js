@@ -2,8 +2,8 @@
 // wins, or the one from the earlier seed in a tie, so the result doesn't depend on which worker is faster.
 
 import { messageOf } from "../../engine/errors.js";
+import { loadSearch } from "../../engine/load-wasm.js";
 import { Remote } from "../../engine/worker/remote.js";
-import { track } from "../../ui/pending.js";
 import { startSearchWorker } from "../../workers.js";
 import { runSearch } from "./search-loop.js";
 
@@ -125,7 +125,6 @@ function startSearch(order, onupdate) {
   const remote = new Remote(
     startSearchWorker,
     async () => {
-      const { loadSearch } = await track(import("../../engine/load-wasm.js"));
       const { Search } = await loadSearch();
       const pace = { ...IN_PAGE, isOver: () => over };
       return { search: (/** @type {SearchOrder} */ order) => runSearch(Search, order, pace, report) };

@@ -35,11 +35,6 @@ export class PictureBox extends BaseElement {
     `,
   ];
 
-  /**
-   * Waits for any pending title or caption edits, and returns the up-to-date image.
-   * @type {() => Promise<string>}
-   */
-  latest = async () => this.svg;
   alt = "A picture of this moment";
   /** The object URL of the displayed image. */
   address = "";
@@ -80,7 +75,7 @@ export class PictureBox extends BaseElement {
 
   async copy() {
     try {
-      await navigator.clipboard.write([new ClipboardItem({ "image/png": this.latest().then(pngOf) })]);
+      await navigator.clipboard.write([new ClipboardItem({ "image/png": pngOf(this.svg) })]);
       this.status = "Copied.";
     } catch {
       this.status = "This browser doesn't let pages copy pictures. Save it instead.";
@@ -89,14 +84,14 @@ export class PictureBox extends BaseElement {
 
   async savePng() {
     try {
-      download(await pngOf(await this.latest()), this.name, "png");
+      download(await pngOf(this.svg), this.name, "png");
     } catch (error) {
       this.status = errorMessage(error);
     }
   }
 
-  async saveSvg() {
-    download(new Blob([await this.latest()], { type: "image/svg+xml" }), this.name, "svg");
+  saveSvg() {
+    download(new Blob([this.svg], { type: "image/svg+xml" }), this.name, "svg");
   }
 }
 

@@ -32,19 +32,6 @@ export function renderOption(option, send) {
 }
 
 /**
- * Renders a switch. `isChanged` emphasises a state that isn't the default.
- * @param {{ label: string, title: string, isOn: boolean, isChanged: boolean }} state
- * @param {() => void} toggle
- */
-function renderSwitch({ label, title, isOn, isChanged }, toggle) {
-  return html`
-    <button role="switch" aria-checked=${isOn} aria-label=${label} title=${title} @click=${toggle}>
-      <span class=${isChanged ? "changed" : ""}>${isOn ? "on" : "off"}</span>
-      <span class="knob" aria-hidden="true"></span>
-    </button>`;
-}
-
-/**
  * Renders text in which scenario keywords are between backticks.
  * @param {string} text
  */
@@ -63,11 +50,13 @@ function renderControl({ key, value, choices, values, default: standard }, send)
 
   if (choices.join() === "off,on") {
     const isOn = value === "on";
-    const title = `Switch this option ${isOn ? "off" : "on"} and replay the run`;
-    return renderSwitch(
-      { label, title, isOn, isChanged: value !== standard },
-      optionSetter(send, key, isOn ? "off" : "on"),
-    );
+    const other = isOn ? "off" : "on";
+    return html`
+      <button role="switch" aria-checked=${isOn} aria-label=${label}
+        title="Switch this option ${other} and replay the run" @click=${optionSetter(send, key, other)}>
+        <span class=${value === standard ? "" : "changed"}>${isOn ? "on" : "off"}</span>
+        <span class="knob" aria-hidden="true"></span>
+      </button>`;
   }
 
   if (choices.length > 0)

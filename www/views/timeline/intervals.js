@@ -12,7 +12,6 @@ const NAMES = 36;
 
 const styles = css`
   :host {
-    display: block;
     min-width: 0;
   }
   .names li {

@@ -1,6 +1,8 @@
 // Turns what a program did in one event into marks for the editor: the lines that ran, and short notes at the
 // ends of lines for changed variables, console output and exceptions.
 
+import { truncate } from "../program/format.js";
+
 /** @import { Mistake, StepNotes } from "../program/types" */
 
 /**
@@ -44,7 +46,7 @@ export function marksOf(notes) {
  * @returns {Annotation}
  */
 export function noteFor({ line, message }, kind = "error") {
-  return { line, kind, text: shorten(message, MAX_OUTPUT) };
+  return { line, kind, text: truncate(message, MAX_OUTPUT) };
 }
 
 /**
@@ -53,18 +55,10 @@ export function noteFor({ line, message }, kind = "error") {
  */
 function outputNotes(output) {
   return [...new Set(output.map(({ line }) => line))].flatMap((line) => {
-    const texts = output.filter((one) => one.line === line).map(({ text }) => shorten(text, MAX_OUTPUT));
+    const texts = output.filter((one) => one.line === line).map(({ text }) => truncate(text, MAX_OUTPUT));
     const rest = texts.length > MAX_REPEATS ? [`… and ${texts.length - MAX_REPEATS} more`] : [];
     return [...texts.slice(0, MAX_REPEATS), ...rest].map((text) => ({ line, kind: "output", text }));
   });
-}
-
-/**
- * @param {string} text
- * @param {number} length
- */
-export function shorten(text, length) {
-  return text.length > length ? `${text.slice(0, length - 1)}…` : text;
 }
 
 /**

@@ -11,7 +11,8 @@ import { base, controls } from "../../ui/styles.js";
 import { isEqual } from "../../views/draw/equal.js";
 import { codeStyles } from "../../views/panel/editor/code-styles.js";
 import { difference, rangeOf } from "../../views/panel/editor/positions.js";
-import { marksOf, noteFor, shorten } from "./annotations.js";
+import { truncate } from "../program/format.js";
+import { marksOf, noteFor } from "./annotations.js";
 import { programState, scrollToLine, scrollToMarks, showMarks } from "./code-view.js";
 import { editorStyles } from "./editor-styles.js";
 import { findStyles } from "./find.js";
@@ -259,7 +260,7 @@ export class ProgramEditor extends BaseElement {
       <p><b class=${this.isTrouble ? "red" : ""}>${this.label}:</b> ${event.text}</p>
       <p class="values" translate="no">
         ${this.renderOutput(event)}
-        ${fields ? html`<span>{ ${shorten(fields, MAX_INPUT)} }</span>` : nothing}
+        ${fields ? html`<span>{ ${truncate(fields, MAX_INPUT)} }</span>` : nothing}
         ${annotations.map((annotation) => this.renderAnnotation(annotation, isCrowded))}
       </p>`;
   }
@@ -273,7 +274,7 @@ export class ProgramEditor extends BaseElement {
     const [first, ...others] = notes.flatMap(({ output }) => output);
     if (!first) return nothing;
 
-    const text = `${shorten(first.text, MAX_OUTPUT)}${others.length > 0 ? ` (+${others.length})` : ""}`;
+    const text = `${truncate(first.text, MAX_OUTPUT)}${others.length > 0 ? ` (+${others.length})` : ""}`;
     return html`<button class="output" title="Open the console" @click=${() => this.emit("console")}>${text}</button>`;
   }
 

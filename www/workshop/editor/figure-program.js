@@ -84,12 +84,6 @@ const styles = css`
     text-decoration-color: var(--edge);
     text-underline-offset: 0.28em;
   }
-  /* The link takes the place of the protocol switcher. */
-  .frame > a.editor {
-    position: absolute;
-    top: 14px;
-    left: clamp(16px, 2.4cqw, 34px);
-  }
   playground-story a.editor {
     font-size: inherit;
   }

@@ -1,7 +1,7 @@
 // The menus above the editor, which open the examples, the lessons, the user's drafts and files.
 
 import { counted } from "../../ui/format.js";
-import { menuItem } from "../../ui/menu-item.js";
+import { menuItem, submenu } from "../../ui/menu-item.js";
 import { EXAMPLES } from "../program/examples.js";
 import { LESSONS } from "../program/lessons.js";
 import { WORKSHOP } from "../program/workshop.js";
@@ -55,12 +55,7 @@ export function fileItems(page, current) {
     deleteDraft(current.id);
     page.switchTo(defaultOpening());
   });
-  const deletion = {
-    label: "Delete this draft",
-    enabled: true,
-    why: "",
-    more: [menuItem("Keep it", () => {}), remove],
-  };
+  const deletion = submenu("Delete this draft", [menuItem("Keep it", () => {}), remove]);
 
   return [
     menuItem("Start from nothing", () => page.switchTo({ draft: workshopDraft(WORKSHOP[0].stage) })),

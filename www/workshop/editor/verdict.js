@@ -9,7 +9,7 @@ import { DEFAULT_SCHEDULES } from "../program/coordinator.js";
 import { EXAMPLES } from "../program/examples.js";
 import { STAGE_NAMES } from "./actions.js";
 import { prose } from "./prose.js";
-import { enterStage, workshopStep } from "./workshop.js";
+import { workshopStep } from "./workshop.js";
 
 /** @import { Violation } from "../../engine/types" */
 /** @import { Draft } from "./drafts.js" */
@@ -84,7 +84,7 @@ function renderNextStage(page, draft) {
   const next = workshopStep(draft, 1);
   if (!next) return nothing;
 
-  const enter = () => enterStage(page, next.stage);
+  const enter = () => page.workbench.setStage(next.stage);
   return html`<button class="first" @click=${enter}>Next stage: ${capital(next.stage)}</button>`;
 }
 

@@ -27,15 +27,6 @@ export function workshopStep({ isWorkshop, stage }, offset = 0) {
 }
 
 /**
- * Moves to another stage with the same file.
- * @param {WritePage} page
- * @param {StageKey} stage
- */
-export function enterStage(page, stage) {
-  page.workbench.setStage(stage);
-}
-
-/**
  * @param {WritePage} page
  * @param {Draft} draft
  */
@@ -49,7 +40,7 @@ export function renderStageBar(page, draft) {
   };
   const button = (/** @type {WorkshopStep} */ { stage, title }, /** @type {number} */ index) => html`
     <button title=${title} aria-current=${stage === draft.stage ? "step" : nothing}
-      @click=${() => enterStage(page, stage)}>
+      @click=${() => page.workbench.setStage(stage)}>
       ${markOf(stage, index)} <span class="sr">${capital(stage)}</span>
     </button>`;
 

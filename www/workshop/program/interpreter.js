@@ -31,8 +31,6 @@ import {
 } from "./values.js";
 import { findVariables } from "./variables.js";
 
-export { setQuickJSWasm } from "./quickjs.js";
-
 /** @import { Failure, Setup } from "./inside/runtime.js" */
 /** @import { Snapshot } from "./notes.js" */
 /** @import { Entry, HostFunction, Realm } from "./quickjs.js" */

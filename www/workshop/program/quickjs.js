@@ -57,19 +57,8 @@ export class Abort extends Error {
   }
 }
 
-/** @type {string | URL | BufferSource | undefined} */
-let wasm;
 /** @type {Sandbox | undefined} */
 let idle;
-
-/**
- * Supplies QuickJS's WebAssembly file (`@jitl/quickjs-wasmfile-release-sync/wasm`) as a URL or as bytes. This
- * is only needed where that package's own lookup fails, such as in a single-file build.
- * @param {string | URL | BufferSource} source
- */
-export function setQuickJSWasm(source) {
-  wasm = source;
-}
 
 /**
  * Returns an empty sandbox whose built-ins are frozen.
@@ -81,10 +70,8 @@ export async function openSandbox() {
   if (reused) return reused;
 
   const [load, FFI] = await Promise.all([variant.importModuleLoader(), variant.importFFI()]);
-  const isLocation = typeof wasm === "string" || wasm instanceof URL;
   const module = await /** @type {any} */ (load)({
     wasmMemory: new WebAssembly.Memory({ initial: MEMORY_PAGES, maximum: MEMORY_PAGES }),
-    ...(isLocation ? { locateFile: () => String(wasm) } : { wasmBinary: wasm }),
   });
   return new Sandbox(module, new FFI(module));
 }

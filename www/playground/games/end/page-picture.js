@@ -5,7 +5,6 @@ import { html } from "../../../ui/element.js";
 import { pictureFile } from "../../../views/pictures/markup.js";
 import { sheet } from "../../../views/pictures/still.js";
 import { paragraph } from "../../../views/pictures/words.js";
-import { ruleOf } from "../page-of-rules.js";
 
 /** @import { Play } from "../play.js" */
 
@@ -18,15 +17,15 @@ const NUMBER = 34;
  * @param {Play["session"]} session
  * @param {string} name the player's name; may be empty
  */
-function pictureOf({ subject, game }, name) {
+function pictureOf({ subject, found }, name) {
   const title = `${subject.name}, as built by ${name.trim() || "me"}`;
   const head = paragraph(title, EDGE, 30, { size: 26, width: WIDTH - 2 * EDGE, colour: "ink", bold: true });
 
   let top = head.bottom + 14;
-  const rules = game.tried.slice(0, game.solved).flatMap((_, n) => {
+  const rules = found.flatMap(({ words }, n) => {
     const face = { size: 16, width: WIDTH - 2 * EDGE - NUMBER, colour: "ink" };
     const number = paragraph(String(n + 1), EDGE, top, { ...face, colour: "dim" });
-    const rule = paragraph(ruleOf(subject, game.tried[n], n), EDGE + NUMBER, top, face);
+    const rule = paragraph(words, EDGE + NUMBER, top, face);
     top = rule.bottom + 9;
     return [...number.shapes, ...rule.shapes];
   });
@@ -49,6 +48,6 @@ export function renderNamed(play) {
       <summary>Share your rules as a picture</summary>
       <input type="text" maxlength="40" placeholder="Your name" aria-label="Your name on the picture"
         .value=${play.name} @input=${onInput}>
-      <playground-picture .svg=${svg} .name=${fileName} .latest=${async () => svg}></playground-picture>
+      <playground-picture .svg=${svg} .name=${fileName}></playground-picture>
     </details>`;
 }

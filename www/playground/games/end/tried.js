@@ -33,7 +33,7 @@ export function renderTried({ situations }) {
         </defs>
         <path fill="url(#dot)" d=${filled}></path>
       </svg>
-      <p class="small">
+      <p class="dim">
         Each dot represents ${each.toLocaleString("en")} situations. A failure would show up in red.
       </p>
     </div>`;

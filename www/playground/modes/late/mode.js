@@ -2,8 +2,8 @@
 // the rule would have saved the run, and the headline says what happened there. The mode ends when the user moves on.
 // Until then it's recorded in the URL, so that a shared link shows the answer too.
 
+import { loadSearch } from "../../../engine/load-wasm.js";
 import { Remote } from "../../../engine/worker/remote.js";
-import { track } from "../../../ui/pending.js";
 import { changedRules } from "../../../views/player/captions.js";
 import { startSearchWorker } from "../../../workers.js";
 import { lastChanceService } from "../../search/last-chance.js";
@@ -96,7 +96,7 @@ function keyOf(frame) {
  * @returns {Promise<LastChance | null>}
  */
 async function lastChanceOf(text, { harm, scriptDone, position }) {
-  const worker = new Remote(startSearchWorker, serveOnMainThread);
+  const worker = new Remote(startSearchWorker, async () => lastChanceService((await loadSearch()).Futures));
   try {
     // The violation may have come after the end of the script.
     return await worker.call("lastChance", text, scriptDone ? position : undefined);
@@ -106,10 +106,4 @@ async function lastChanceOf(text, { harm, scriptDone, position }) {
   } finally {
     worker.close();
   }
-}
-
-/** Takes the worker's place in a page that can't start one. */
-async function serveOnMainThread() {
-  const { loadSearch } = await track(import("../../../engine/load-wasm.js"));
-  return lastChanceService((await loadSearch()).Futures);
 }

@@ -4,6 +4,7 @@
 import { MARK, WIDTHS } from "../../../engine/window-format.js";
 import { formatTime } from "../../../ui/format.js";
 import { withNames } from "../../../ui/names.js";
+import { rows } from "../../../views/timeline/window.js";
 import { sentWhen } from "./late.js";
 import { mermaid } from "./mermaid.js";
 import { messagesOf } from "./record.js";
@@ -108,8 +109,7 @@ function stepsUpTo({ info, window }, captions, at) {
 
 /** @param {TimelineWindow} window */
 function marksOf({ marks }) {
-  return Array.from({ length: marks.length / WIDTHS.marks }, (_, n) => {
-    const [lane, at, kind] = marks.subarray(n * WIDTHS.marks, (n + 1) * WIDTHS.marks);
+  return rows(marks, WIDTHS.marks).map(([lane, at, kind]) => {
     const place = `n${lane + 1}`;
     return { kind: /** @type {const} */ ("note"), place, text: MARKS[kind] && `${place} ${MARKS[kind]}`, at };
   });

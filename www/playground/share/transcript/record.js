@@ -3,6 +3,7 @@
 import { isManualText } from "../../../engine/manual-mode.js";
 import { CLIENT_KINDS, MESSAGE, WIDTHS } from "../../../engine/window-format.js";
 import { counted, formatTime } from "../../../ui/format.js";
+import { rows } from "../../../views/timeline/window.js";
 import { sentWhen } from "./late.js";
 
 /** @import { Frame, Info, LinkView, Moment, RunEvent, TimelineWindow } from "../../../engine/types" */
@@ -163,13 +164,9 @@ function eventOf(event, line, described) {
  * @param {number} now
  * @returns {Message[]}
  */
-export function messagesOf({ messages: rows }, { servers, kinds }, now) {
+export function messagesOf({ messages }, { servers, kinds }, now) {
   const name = (/** @type {number} */ lane) => (lane < servers ? `n${lane + 1}` : `c${lane - servers + 1}`);
-  return Array.from({ length: rows.length / WIDTHS.messages }, (_, n) => {
-    const [id, from, to, sentIn, endedIn, flags, , kind] = rows.subarray(
-      n * WIDTHS.messages,
-      (n + 1) * WIDTHS.messages,
-    );
+  const sent = rows(messages, WIDTHS.messages).map(([id, from, to, sentIn, endedIn, flags, , kind]) => {
     const isOver = endedIn <= now && !(flags & MESSAGE.inFlight);
 
     return {
@@ -185,7 +182,8 @@ export function messagesOf({ messages: rows }, { servers, kinds }, now) {
       term: "",
       sent: "",
     };
-  }).filter(({ sentIn }) => sentIn <= now);
+  });
+  return sent.filter(({ sentIn }) => sentIn <= now);
 }
 
 /**

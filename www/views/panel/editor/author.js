@@ -2,8 +2,8 @@
 // isn't interrupted.
 
 import { EngineDied } from "../../../engine/errors.js";
+import { loadSearch } from "../../../engine/load-wasm.js";
 import { Remote } from "../../../engine/worker/remote.js";
-import { track } from "../../../ui/pending.js";
 import { startAuthorWorker } from "../../../workers.js";
 
 /** @import { AuthorConstructor } from "../../../engine/types" */
@@ -22,7 +22,7 @@ export class Author {
    * @returns {Promise<ReturnType<AuthorConstructor[M]>>}
    */
   async do(method, ...args) {
-    this.remote ??= new Remote(startAuthorWorker, checkOnMainThread);
+    this.remote ??= new Remote(startAuthorWorker, async () => (await loadSearch()).Author);
     const { departures } = this;
     try {
       return await this.remote.call(method, ...args);
@@ -44,10 +44,4 @@ export class Author {
     this.remote = null;
     remote?.close();
   }
-}
-
-/** Runs the checker on the main thread, for pages that can't start a worker. */
-async function checkOnMainThread() {
-  const { loadSearch } = await track(import("../../../engine/load-wasm.js"));
-  return (await loadSearch()).Author;
 }
