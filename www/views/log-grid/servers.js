@@ -203,6 +203,10 @@ export const serverStyles = css`
     color: var(--dim);
     line-height: 1.15;
   }
+  .details span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
   .details b {
     color: var(--hue);
   }
