@@ -191,6 +191,10 @@ const columnStyles = css`
       min-height: 38px;
       padding: 4px 12px;
     }
+    [data-tight] + .acts .answer {
+      min-height: 32px;
+      font-size: var(--s1);
+    }
     .go:not(.plain) {
       min-height: clamp(44px, 7cqh, 56px);
     }
@@ -365,9 +369,6 @@ const steadyStyles = css`
       --headline: var(--s2);
       --text-height: 70%;
       font-size: var(--s1);
-    }
-    :host([steady]) .answer {
-      min-height: 32px;
     }
     :host([steady]) hr {
       height: 4px;
