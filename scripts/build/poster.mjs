@@ -32,7 +32,7 @@ export const POSTER_FILE = at("www", "playground", "app", "poster.html");
  */
 const DRAWINGS = [
   { query: "width > 0", width: 390, height: 408, type: "small" },
-  { query: "(width < 560px) and (aspect-ratio > 1.2)", width: 390, height: 272, type: "small" },
+  { query: "(width < 560px) and (aspect-ratio > 1.2)", width: 390, height: 292, type: "small" },
   { query: "(width < 560px) and (aspect-ratio < 0.95)", width: 412, height: 447, type: "small" },
   { query: "480px < width < 560px", width: 498, height: 346, type: "small" },
   { query: "width >= 560px", width: 704, height: 596, type: "small" },

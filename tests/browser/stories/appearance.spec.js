@@ -15,7 +15,7 @@ test.use({ isFirstVisit: true });
 const WINDOWS = [
   { width: 1440, height: 900, ring: 0.6, server: 0.15 },
   { width: 1024, height: 768, ring: 0.6, server: 0.15 },
-  { width: 390, height: 664, ring: 0.39, server: 0.11 },
+  { width: 390, height: 664, ring: 0.42, server: 0.11 },
 ];
 /** The maximum gap between the caption and its button, and the furthest the button may move, in pixels. */
 const MAX_GAP = 40;

@@ -89,7 +89,7 @@ const anySize = css`
 const portrait = css`
   /* Long captions and content below the button scroll, so the stage keeps a minimum size. */
   :host {
-    --words: clamp(252px, 44dvh, 292px);
+    --words: clamp(252px, 41dvh, 292px);
     overflow-y: auto;
     grid-template: "bar" auto "stage" 1fr "run" minmax(auto, max-content) "words" max-content / minmax(0, 1fr);
   }
