@@ -89,7 +89,7 @@ async function measure() {
   for (let n = 0; n < 24; n += 1) {
     // An election alone produces few labels on a small stage.
     if (n === 12) await app.player.changeRun(["submit", ["c1", null, "set x=9"]]);
-    await app.page.runMode.move("next");
+    await app.player.next();
     await app.settled();
     // The servers glide to their positions after the cluster has changed.
     for (const glide of root.getAnimations().filter((one) => one instanceof CSSTransition)) glide.finish();
