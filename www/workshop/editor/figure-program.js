@@ -24,6 +24,7 @@ const ISOLATION =
 
 const styles = css`
   .figure.consent {
+    display: grid;
     grid-template: minmax(0, 1fr) / min(41%, 420px) minmax(0, 1fr);
   }
   .consent .invitation {
