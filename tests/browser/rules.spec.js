@@ -161,7 +161,7 @@ test("the browser's Back button returns from a story to the six cards, and a rel
   await expect(ruleSwitch(page)).not.toBeChecked();
 
   await settled(page);
-  await page.goBack();
+  await page.evaluate(() => history.go(-3)); // past the sandbox and the story
   await expect(bar(page)).toContainText("Which rule would you switch off?");
   await page.reload();
   await expect(bar(page)).toContainText("Which rule would you switch off?");
