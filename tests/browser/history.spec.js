@@ -35,7 +35,7 @@ async function look(page) {
     screen: await page.locator("consensus-app").getAttribute("screen"),
     words: await page.locator("consensus-app p.sr[aria-live]").first().allTextContents(),
     buttons: await page
-      .locator("playground-story button, .ways button, [aria-selected=true]")
+      .locator("playground-story button:visible, .ways button, [aria-selected=true]")
       .allInnerTexts(),
   };
 }

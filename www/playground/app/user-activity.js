@@ -1,6 +1,7 @@
 // Notices the user's first action. Until then the page plays by itself and leaves the address bar alone.
 
-const ACTIONS = ["pointerdown", "keydown", "change"];
+/** A screen reader may send a click without a press. */
+const ACTIONS = ["pointerdown", "click", "keydown", "change"];
 
 export class UserActivity {
   /** True once the user has clicked or pressed a key. */

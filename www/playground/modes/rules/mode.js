@@ -110,7 +110,9 @@ export class RulesMode extends VisitingMode {
     const source = story ? { text: story, step } : { text: openingRun(protocol) };
     if (!text) this.links.set(source, ["rules", protocol, ...(rule ? [rule] : [])].join("/"));
 
-    if (!(await this.openRun(source, addsHistory))) return this.leave();
+    const isOpen = await this.openRun(source, addsHistory);
+    if (this.source !== source) return; // a second press has taken over
+    if (!isOpen) return this.leave();
     if (addsHistory) this.page.sandbox.close(); // otherwise the address decides
     // The user's own run is only kept in memory, so a reload can't offer to go back to it.
     if (this.from !== "run") this.page.address.note({ isOnRulesPage: true, from: this.from });
@@ -135,7 +137,7 @@ export class RulesMode extends VisitingMode {
 
     this.isOpening = true;
     return page.open(source, addsHistory).finally(() => {
-      this.isOpening = false;
+      if (this.source === source) this.isOpening = false;
     });
   }
 
