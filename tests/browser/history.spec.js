@@ -17,7 +17,7 @@ const WAYS = {
   rules: [["?play=rules"]],
   sheet: [["?present&play=rules"]],
   "rule story": [["?play=drop", "Elect anyone", "Answer"]],
-  sandbox: [[LESSON, "Open in Sandbox", "Network"]],
+  sandbox: [[LESSON, "Open in Sandbox", "Inspect"]],
   commentary: [["?play=quiz", "Show the answer"]],
   lesson: [[LESSON]],
   "first story": [["#first-story/4"]],
