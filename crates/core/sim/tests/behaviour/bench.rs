@@ -1,6 +1,6 @@
 //! A test harness that drives a cluster of toy servers and records what happens.
 
-use crate::toy::Toy;
+use crate::toy::{Toy, ToyDisk, ToyMessage};
 use protocol::{ClientId, Command, Fact, Firing, NodeId, Observer, Op, Span, Time, TimerId};
 use sim::{
     Action, Addr, Config, Event, Fate, Flight, Kind, Link, MessageRef, Operation, Place, Sim, Target, Watch,
@@ -28,15 +28,15 @@ impl<const F: bool> Watch<Toy<F>> for Lines {
         };
         self.0.push(format!("{}: {what}", event.at));
     }
-    fn sent(&mut self, flight: &Flight<crate::toy::Word>, covered: bool) {
+    fn sent(&mut self, flight: &Flight<ToyMessage>, covered: bool) {
         let Flight { id, from, to, due_at, doomed, .. } = flight;
         let soon = if covered { "" } else { " too soon" };
         self.0.push(format!("sent{soon} {id} {from}->{to} due {due_at} {doomed:?}"));
     }
-    fn ended(&mut self, flight: &Flight<crate::toy::Word>, fate: Fate, at: Time) {
+    fn ended(&mut self, flight: &Flight<ToyMessage>, fate: Fate, at: Time) {
         self.0.push(format!("ended {} {at} {fate:?}", flight.id));
     }
-    fn wrote(&mut self, node: NodeId, disk: &crate::toy::Count) {
+    fn wrote(&mut self, node: NodeId, disk: &ToyDisk) {
         self.0.push(format!("wrote {node} {}", disk.0));
     }
     fn crashed(&mut self, node: NodeId) {

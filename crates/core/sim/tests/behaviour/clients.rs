@@ -1,7 +1,7 @@
 //! Client redirects, timeouts and outcomes.
 
 use crate::bench::{Loose, at, client, cut, n, server, submit};
-use crate::toy::MANNER;
+use crate::toy::{ANSWER_FAILED, ANSWER_UNKNOWN, CLIENT_MODE, NO_ANSWER, NO_LEADER};
 use protocol::ClientId;
 use sim::{Action, Outcome};
 
@@ -57,7 +57,7 @@ fn a_client_that_times_out_tries_the_next_server() {
 fn a_client_that_never_gets_a_reply_reports_unknown() {
     let mut run = Loose::new(|config| {
         config.client_retries = 2;
-        config.options[MANNER] = 2;
+        config.options[CLIENT_MODE] = NO_ANSWER;
     });
     run.act(submit(1, None));
     run.run(1_499);
@@ -73,7 +73,7 @@ fn a_client_that_never_gets_a_reply_reports_unknown() {
 fn a_client_rejected_by_every_server_reports_failure() {
     let mut run = Loose::new(|config| {
         config.client_retries = 2;
-        config.options[MANNER] = 1;
+        config.options[CLIENT_MODE] = NO_LEADER;
     });
     run.act(submit(1, None));
     run.run(1_000);
@@ -84,7 +84,7 @@ fn a_client_rejected_by_every_server_reports_failure() {
 fn a_rejection_after_a_timeout_leaves_the_outcome_unknown() {
     let mut run = Loose::new(|config| {
         config.client_retries = 1;
-        config.options[MANNER] = 1;
+        config.options[CLIENT_MODE] = NO_LEADER;
     });
     run.act(cut(server(1), client(1), false));
     run.act(submit(1, None));
@@ -96,7 +96,7 @@ fn a_rejection_after_a_timeout_leaves_the_outcome_unknown() {
 fn an_unknown_response_makes_the_client_retry() {
     let mut run = Loose::new(|config| {
         config.client_retries = 1;
-        config.options[MANNER] = 3;
+        config.options[CLIENT_MODE] = ANSWER_UNKNOWN;
     });
     run.act(submit(1, None));
     run.run(100);
@@ -105,7 +105,7 @@ fn an_unknown_response_makes_the_client_retry() {
 
 #[test]
 fn a_definite_failure_ends_the_operation() {
-    let mut run = Loose::new(|config| config.options[MANNER] = 4);
+    let mut run = Loose::new(|config| config.options[CLIENT_MODE] = ANSWER_FAILED);
     run.act(submit(1, None));
     run.run(100);
     assert_eq!(first(&run), ("failed", Some(20), 1));
@@ -126,7 +126,7 @@ fn a_late_reply_to_a_finished_operation_is_ignored() {
 
 #[test]
 fn a_retry_keeps_its_sequence_number() {
-    let mut run = Loose::new(|config| config.options[MANNER] = 2);
+    let mut run = Loose::new(|config| config.options[CLIENT_MODE] = NO_ANSWER);
     run.act(submit(1, None));
     run.run(1_200);
     let operations = &run.sim.clients()[0].operations;
@@ -156,7 +156,7 @@ fn a_manual_retry_that_every_server_rejects_leaves_the_outcome_unknown() {
     let mut run = Loose::new(|config| {
         config.auto_retry = false;
         config.client_retries = 1;
-        config.options[MANNER] = 1;
+        config.options[CLIENT_MODE] = NO_LEADER;
     });
     run.act(cut(server(1), client(1), false));
     run.act(submit(1, None));
@@ -178,7 +178,7 @@ fn an_operation_cannot_be_retried_once_the_next_has_started() {
 
 #[test]
 fn automatic_retries_can_be_switched_during_a_run() {
-    let mut run = Loose::new(|config| config.options[MANNER] = 2);
+    let mut run = Loose::new(|config| config.options[CLIENT_MODE] = NO_ANSWER);
     run.act(submit(1, None));
     run.run(600);
     run.act(Action::AutoRetry(false));

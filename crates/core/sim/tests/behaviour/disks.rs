@@ -1,7 +1,7 @@
 //! Disk writes, and the messages that wait for them.
 
 use crate::bench::{Loose, fire, n};
-use crate::toy::{HASTY, TICK};
+use crate::toy::{REPLY_BEFORE_WRITE, TICK};
 use protocol::Span;
 use sim::{Action, Disk};
 
@@ -126,7 +126,7 @@ fn a_write_after_a_sync_takes_its_full_time() {
 fn a_message_sent_before_its_write_completes_is_flagged() {
     let mut run = Loose::new(|config| {
         config.disk = slow();
-        config.options[HASTY] = 1;
+        config.options[REPLY_BEFORE_WRITE] = 1;
     });
     run.act(fire(1, TICK));
     run.run(20);

@@ -1,7 +1,7 @@
 //! An impossible action is refused with a reason and changes nothing.
 
 use crate::bench::{Loose, client, cut, exactly, fire, n, ping, server, submit};
-use crate::toy::{ALARM, MANNER, MAX_TICK, MIN_TICK, TICK};
+use crate::toy::{ALARM, CLIENT_MODE, MAX_TICK, MIN_TICK, NO_LEADER, TICK};
 use protocol::{ClientId, Op, Span, TimerId};
 use sim::{Action, Change, Filter, Kind, Link, MessageRef, Target};
 
@@ -33,7 +33,7 @@ fn actions_on_missing_servers_and_clients_are_refused() {
     run.refuses(Action::Snapshot(n(1)), "nobody keeps a log");
     run.refuses(Action::Change { change: Change::Add(n(1)), at: n(2) }, "nobody joins or leaves");
     let mut leaderless = Loose::new(|config| {
-        config.options[MANNER] = 1;
+        config.options[CLIENT_MODE] = NO_LEADER;
         config.clients = 0;
     });
     leaderless.refuses(Action::Pause(Target::Leader), "no server leads at this moment");

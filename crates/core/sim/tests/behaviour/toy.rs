@@ -1,7 +1,11 @@
-//! A toy protocol for testing the simulator.
+//! A toy protocol for testing the simulator, and a starting point for a new protocol.
 //!
 //! When a server's tick timer fires, it pings all the others. A server that receives a ping increments a
-//! counter on disk and replies. n1 is always the leader, and every server logs its inputs in a diary.
+//! counter on disk and replies. There is no log or election: n1 is the leader.
+//!
+//! Like every protocol, it has four parts: a vocabulary ([`TOY`]), messages ([`ToyMessage`]), the state that
+//! survives a crash ([`ToyDisk`]) and a server ([`Toy`]). Only the simulator's tests need `IS_FIFO`, `diary`
+//! and the last three options, so leave them out of a copy.
 
 use protocol::{
     Answer, Cell, Channel, Content, Digest, Durable, Effects, FactView, Family, Index, Input, KindInfo,
@@ -14,23 +18,36 @@ pub(crate) const TICK: TimerId = TimerId(0);
 /// Started by a ping and stopped by a pong, if the `alarm` option is on.
 pub(crate) const ALARM: TimerId = TimerId(1);
 
-/// Indices into the options.
+// The options, as indices into `TOY.options`.
 pub(crate) const MIN_TICK: usize = 0;
 pub(crate) const MAX_TICK: usize = 1;
-/// How servers respond to clients: 0 n1 serves and the others redirect, 1 there is no leader, 2 no response,
-/// 3 `Unknown`, 4 `Failed`.
-pub(crate) const MANNER: usize = 2;
-/// If set, pongs don't wait for the disk.
-pub(crate) const HASTY: usize = 3;
+/// How servers answer clients.
+pub(crate) const CLIENT_MODE: usize = 2;
+/// A deliberate bug: pongs don't wait for the disk.
+pub(crate) const REPLY_BEFORE_WRITE: usize = 3;
 pub(crate) const WITH_ALARM: usize = 4;
 
-const fn span(key: &'static str, default: i64) -> OptionInfo {
-    OptionInfo { key, words: "", source: "", kind: OptionKind::Span { least: 0, most: i64::MAX }, default }
+// The values of `CLIENT_MODE`, as indices into `CLIENT_MODES`.
+const LEADER_SERVES: i64 = 0;
+pub(crate) const NO_LEADER: i64 = 1;
+pub(crate) const NO_ANSWER: i64 = 2;
+pub(crate) const ANSWER_UNKNOWN: i64 = 3;
+pub(crate) const ANSWER_FAILED: i64 = 4;
+const CLIENT_MODES: &[&str] = &["leader-serves", "no-leader", "no-answer", "unknown", "failed"];
+
+const LEADER: NodeId = NodeId(1);
+const ANY_DURATION: OptionKind = OptionKind::Span { least: 0, most: i64::MAX };
+const DEFAULT_TICK_MICROS: i64 = 10_000_000;
+
+const fn option(key: &'static str, kind: OptionKind, default: i64) -> OptionInfo {
+    OptionInfo { key, words: "", source: "", kind, default }
 }
 
-const LOOSE: ProtocolSpec = ProtocolSpec {
+/// The vocabulary. The rest of the code refers to roles, timers, message kinds and options by their index here.
+const TOY: ProtocolSpec = ProtocolSpec {
     key: "toy",
     name: "Toy",
+    // Each `no_` field declares a feature unsupported, and gives the reason that users see.
     no_sync: "nobody needs one",
     no_snapshot: "nobody keeps a log",
     no_members: "nobody joins or leaves",
@@ -48,134 +65,149 @@ const LOOSE: ProtocolSpec = ProtocolSpec {
         KindInfo { name: "Pong", family: Family::Acknowledge, reply: true },
     ],
     options: &[
-        span("tick-least", 10_000_000),
-        span("tick-most", 10_000_000),
-        span("manner", 0),
-        span("hasty", 0),
-        span("alarm", 0),
+        option("tick-min", ANY_DURATION, DEFAULT_TICK_MICROS),
+        option("tick-max", ANY_DURATION, DEFAULT_TICK_MICROS),
+        option("client-mode", OptionKind::Choice(CLIENT_MODES), LEADER_SERVES),
+        option("reply-before-write", OptionKind::Flag, 0),
+        option("alarm", OptionKind::Flag, 0),
     ],
     ..ProtocolSpec::BLANK
 };
 
-static REORDERABLE: ProtocolSpec = LOOSE;
-static FIFO: ProtocolSpec = ProtocolSpec { channel: Channel::Fifo, ..LOOSE };
+static REORDERABLE: ProtocolSpec = TOY;
+static FIFO: ProtocolSpec = ProtocolSpec { channel: Channel::Fifo, ..TOY };
 
 #[derive(Clone, Debug, PartialEq, Hash)]
-pub(crate) enum Word {
-    Ping(u32),
+pub(crate) enum ToyMessage {
+    /// Each sender numbers its pings from 1.
+    Ping { number: u32 },
     /// The reply to a ping, with the counter that the sender claims to have on disk.
-    Pong(u32, u32),
+    Pong { number: u32, count: u32 },
 }
 
-impl Message for Word {
+impl Message for ToyMessage {
     fn kind(&self) -> u8 {
-        matches!(self, Word::Pong(..)).into()
+        match self {
+            ToyMessage::Ping { .. } => 0,
+            ToyMessage::Pong { .. } => 1,
+        }
     }
+
     fn term(&self) -> Term {
         Term::default()
     }
+
     fn label(&self) -> String {
         match self {
-            Word::Ping(n) => format!("ping {n}"),
-            Word::Pong(n, _) => format!("pong {n}"),
+            ToyMessage::Ping { number } => format!("ping {number}"),
+            ToyMessage::Pong { number, .. } => format!("pong {number}"),
         }
     }
+
     fn fields(&self) -> Vec<(&'static str, String)> {
         Vec::new()
     }
+
     fn is_routine(&self) -> bool {
         false
     }
+
+    /// A pong's count must be on disk before it's sent. The toy has no terms, so `term` holds the count.
     fn requirement(&self) -> Requirement {
-        let number = if let Word::Pong(_, count) = self { *count } else { 0 };
-        Requirement { term: Term::new(number), ..Requirement::default() }
+        let count = if let ToyMessage::Pong { count, .. } = self { *count } else { 0 };
+        Requirement { term: Term::new(count), ..Requirement::default() }
     }
+
     fn digest(&self, _: &mut Digest) {}
 }
 
-/// The number of pings that a server has received.
+/// The state that survives a crash: the number of pings that a server has received.
 #[derive(Clone, Debug, Default, PartialEq, Hash)]
-pub(crate) struct Count(pub(crate) u32);
+pub(crate) struct ToyDisk(pub(crate) u32);
 
-impl Durable for Count {
+impl Durable for ToyDisk {
+    /// A write holds the new count.
     type Delta = u32;
+
     fn write(&mut self, delta: u32) {
         self.0 = delta;
     }
+
     fn covers(&self, need: &Requirement) -> bool {
         self.0 >= need.term.number
     }
+
     fn digest(&self, _: &mut Digest) {}
 }
 
+/// A server. `IS_FIFO` chooses ordered channels instead of a network that can reorder messages.
 #[derive(Clone, Debug, Hash)]
-pub(crate) struct Toy<const IN_ORDER: bool> {
+pub(crate) struct Toy<const IS_FIFO: bool> {
     id: NodeId,
     setup: Setup,
+    /// The number of ticks since the server started.
     ticks: u32,
+    /// The number of pings received, which may be ahead of the disk.
     count: u32,
+    /// A line for the start and for each input since, which the tests read.
     pub(crate) diary: Vec<String>,
 }
 
-type Fx<'a, const IN_ORDER: bool> = Effects<'a, Toy<IN_ORDER>>;
+type Fx<'a, const IS_FIFO: bool> = Effects<'a, Toy<IS_FIFO>>;
 
-impl<const IN_ORDER: bool> Toy<IN_ORDER> {
-    fn option(&self, place: usize) -> i64 {
-        self.setup.options[place]
+impl<const IS_FIFO: bool> Toy<IS_FIFO> {
+    fn option(&self, index: usize) -> i64 {
+        self.setup.options[index]
     }
 
-    fn set_tick(&self, fx: &mut Fx<IN_ORDER>) {
-        let [least, most] = [MIN_TICK, MAX_TICK].map(|place| Span(self.option(place).unsigned_abs()));
+    fn is_on(&self, flag: usize) -> bool {
+        self.option(flag) != 0
+    }
+
+    fn set_tick(&self, fx: &mut Fx<IS_FIFO>) {
+        let [least, most] = [MIN_TICK, MAX_TICK].map(|index| Span(self.option(index).unsigned_abs()));
         fx.set_timer(TICK, least, most);
     }
 
-    fn on_tick(&mut self, fx: &mut Fx<IN_ORDER>) {
+    fn on_tick(&mut self, fx: &mut Fx<IS_FIFO>) {
         self.ticks += 1;
         for node in self.setup.servers.iter().filter(|node| **node != self.id) {
-            fx.send(*node, Word::Ping(self.ticks));
+            fx.send(*node, ToyMessage::Ping { number: self.ticks });
         }
         self.set_tick(fx);
     }
 
-    fn on_ping(&mut self, from: NodeId, n: u32, fx: &mut Fx<IN_ORDER>) {
+    fn on_ping(&mut self, from: NodeId, number: u32, fx: &mut Fx<IS_FIFO>) {
         self.count += 1;
         fx.persist(self.count);
-        if self.option(HASTY) == 0 {
-            fx.send_when_durable(from, Word::Pong(n, self.count));
+
+        let pong = ToyMessage::Pong { number, count: self.count };
+        if self.is_on(REPLY_BEFORE_WRITE) {
+            fx.send(from, pong);
         } else {
-            fx.send(from, Word::Pong(n, self.count));
+            fx.send_when_durable(from, pong);
         }
-        if self.option(WITH_ALARM) != 0 {
+
+        if self.is_on(WITH_ALARM) {
             fx.set_timer(ALARM, Span::ms(50), Span::ms(50));
         }
     }
 
+    /// Returns the answer to any client request, or `None` to ignore it.
     fn answer(&self) -> Option<Answer> {
-        match (self.option(MANNER), self.id) {
-            (0, NodeId(1)) => Some(Answer::Done(Reply::Stored)),
-            (0, _) => Some(Answer::NotLeader { hint: Some(NodeId(1)) }),
-            (1, _) => Some(Answer::NotLeader { hint: None }),
-            (3, _) => Some(Answer::Unknown),
-            (4, _) => Some(Answer::Failed),
+        match self.option(CLIENT_MODE) {
+            LEADER_SERVES if self.id == LEADER => Some(Answer::Done(Reply::Stored)),
+            LEADER_SERVES => Some(Answer::NotLeader { hint: Some(LEADER) }),
+            NO_LEADER => Some(Answer::NotLeader { hint: None }),
+            ANSWER_UNKNOWN => Some(Answer::Unknown),
+            ANSWER_FAILED => Some(Answer::Failed),
             _ => None,
         }
     }
-}
 
-impl<const IN_ORDER: bool> Protocol for Toy<IN_ORDER> {
-    type Message = Word;
-    type Durable = Count;
-    const SPEC: &'static ProtocolSpec = if IN_ORDER { &FIFO } else { &REORDERABLE };
-
-    fn start(id: NodeId, setup: &Setup, durable: &Count, now: Time, fx: &mut Effects<Self>) -> Self {
-        let diary = vec![format!("{now} boots with {}", durable.0)];
-        let toy = Toy { id, setup: setup.clone(), ticks: 0, count: durable.0, diary };
-        toy.set_tick(fx);
-        toy
-    }
-
-    fn step(&mut self, now: Time, input: Input<Word>, fx: &mut Effects<Self>) {
-        let line = match &input {
+    /// Formats an input for the diary.
+    fn describe(input: &Input<ToyMessage>) -> String {
+        match input {
             Input::Message { from, message } => format!("{} from {from}", message.label()),
             Input::Timer(timer) => Self::SPEC.timers[usize::from(timer.0)].key.to_owned(),
             Input::Request(command) => format!("{} asked by {}", command.op(), command.client()),
@@ -186,11 +218,28 @@ impl<const IN_ORDER: bool> Protocol for Toy<IN_ORDER> {
             Input::TakeSnapshot => "a snapshot is due".to_owned(),
             Input::ChangeMembers(change) => format!("members change: {change:?}"),
             Input::Register(client) => format!("{client} registers"),
-        };
-        self.diary.push(format!("{now} {line}"));
+        }
+    }
+}
+
+impl<const IS_FIFO: bool> Protocol for Toy<IS_FIFO> {
+    type Message = ToyMessage;
+    type Durable = ToyDisk;
+    const SPEC: &'static ProtocolSpec = if IS_FIFO { &FIFO } else { &REORDERABLE };
+
+    fn start(id: NodeId, setup: &Setup, durable: &ToyDisk, now: Time, fx: &mut Effects<Self>) -> Self {
+        let diary = vec![format!("{now} boots with {}", durable.0)];
+        let toy = Toy { id, setup: setup.clone(), ticks: 0, count: durable.0, diary };
+        toy.set_tick(fx);
+        toy
+    }
+
+    fn step(&mut self, now: Time, input: Input<ToyMessage>, fx: &mut Effects<Self>) {
+        self.diary.push(format!("{now} {}", Self::describe(&input)));
+
         match input {
-            Input::Message { from, message: Word::Ping(n) } => self.on_ping(from, n, fx),
-            Input::Message { message: Word::Pong(..), .. } if self.option(WITH_ALARM) != 0 => {
+            Input::Message { from, message: ToyMessage::Ping { number } } => self.on_ping(from, number, fx),
+            Input::Message { message: ToyMessage::Pong { .. }, .. } if self.is_on(WITH_ALARM) => {
                 fx.cancel_timer(ALARM)
             }
             Input::Timer(TICK) => self.on_tick(fx),
@@ -203,14 +252,16 @@ impl<const IN_ORDER: bool> Protocol for Toy<IN_ORDER> {
         }
     }
 
-    fn durable(&self) -> Count {
-        Count(self.count)
+    fn durable(&self) -> ToyDisk {
+        ToyDisk(self.count)
     }
 
     fn status(&self) -> Status {
-        let role = u8::from(self.option(MANNER) == 0 && self.id == NodeId(1));
-        Status { role, last: self.count.into(), ..Status::default() }
+        let is_leader = self.option(CLIENT_MODE) == LEADER_SERVES && self.id == LEADER;
+        Status { role: is_leader.into(), last: self.count.into(), ..Status::default() }
     }
+
+    // The remaining methods show a server's log and variables to the checker and the page. The toy shows none.
 
     fn content_at(&self, _: Index) -> Option<&Content> {
         None
@@ -220,11 +271,11 @@ impl<const IN_ORDER: bool> Protocol for Toy<IN_ORDER> {
         None
     }
 
-    fn facts(&self, _: &Count) -> Vec<FactView> {
+    fn facts(&self, _: &ToyDisk) -> Vec<FactView> {
         Vec::new()
     }
 
-    fn view(&self, _: &Count) -> NodeView {
+    fn view(&self, _: &ToyDisk) -> NodeView {
         NodeView {
             id: self.id,
             term: Term::default(),
@@ -240,7 +291,7 @@ impl<const IN_ORDER: bool> Protocol for Toy<IN_ORDER> {
         }
     }
 
-    fn cells(&self, _: &Count, _: Index, _: Index) -> Vec<Cell> {
+    fn cells(&self, _: &ToyDisk, _: Index, _: Index) -> Vec<Cell> {
         Vec::new()
     }
 }
