@@ -1,7 +1,7 @@
 //! Builds operations from entries by pairing each invocation with its completion and grouping them by key.
 
 use crate::datum::Datum;
-use crate::line::{self, Ignored, Kind, Line};
+use crate::entry::{self, Entry, Ignored, Kind};
 use crate::operation::{key_and_value, operation, repeats, response};
 use crate::{End, KeyHistory, REGISTER, Request};
 use std::collections::BTreeMap;
@@ -49,7 +49,7 @@ pub(crate) struct Builder {
     /// Whether operations have keys, and the line that established this.
     keyed: Option<(bool, usize)>,
     /// The line number of each entry. `indexes` and `times` are only kept if every entry has that field.
-    pub(crate) lines: Vec<u32>,
+    pub(crate) line_numbers: Vec<u32>,
     indexes: Option<Vec<i128>>,
     times: Option<Vec<i128>>,
     pub(crate) operations: usize,
@@ -59,13 +59,13 @@ pub(crate) struct Builder {
 
 impl Builder {
     /// Processes the next entry, or the error for a line that has none.
-    pub(crate) fn take(&mut self, number: usize, entry: Result<Datum, String>) {
-        let read = entry.map_err(|why| (why, None)).and_then(|datum| line::read(datum, &mut self.ignored));
+    pub(crate) fn take(&mut self, number: usize, datum: Result<Datum, String>) {
+        let read = datum.map_err(|why| (why, None)).and_then(|datum| entry::read(datum, &mut self.ignored));
         let (why, process) = match read {
             Ok(None) => return,
-            Ok(Some(line)) => match self.join(number, &line) {
+            Ok(Some(entry)) => match self.join(number, &entry) {
                 Ok(()) => return,
-                Err(why) => (why, Some((line.process, line.kind == Kind::Invoke))),
+                Err(why) => (why, Some((entry.process, entry.kind == Kind::Invoke))),
             },
             Err((why, process)) => (why, process.map(|process| (process, true))),
         };
@@ -99,23 +99,23 @@ impl Builder {
     }
 
     /// Records an entry's line number, `index` and `time`, and returns the entry's own index.
-    fn position(&mut self, number: usize, line: &Line) -> u32 {
-        let position = self.lines.len();
-        for (all, one) in [(&mut self.indexes, line.index), (&mut self.times, line.time)] {
+    fn position(&mut self, number: usize, entry: &Entry) -> u32 {
+        let position = self.line_numbers.len();
+        for (all, one) in [(&mut self.indexes, entry.index), (&mut self.times, entry.time)] {
             match (all.as_mut(), one) {
                 (Some(all), Some(one)) => all.push(one),
                 (None, Some(one)) if position == 0 => *all = Some(vec![one]),
                 _ => *all = None,
             }
         }
-        self.lines.push(u32::try_from(number).unwrap_or(u32::MAX));
+        self.line_numbers.push(u32::try_from(number).unwrap_or(u32::MAX));
         u32::try_from(position).unwrap_or(u32::MAX)
     }
 
-    fn join(&mut self, number: usize, line: &Line) -> Result<(), String> {
-        let process = self.process(&line.process);
-        if line.kind == Kind::Invoke {
-            return self.invoke(number, line, process);
+    fn join(&mut self, number: usize, entry: &Entry) -> Result<(), String> {
+        let process = self.process(&entry.process);
+        if entry.kind == Kind::Invoke {
+            return self.invoke(number, entry, process);
         }
 
         let (key, position) = match std::mem::replace(&mut self.in_flight[process], InFlight::Nothing) {
@@ -125,24 +125,27 @@ impl Builder {
                 return Ok(());
             }
             InFlight::Nothing => {
-                return Err(format!("expected an invoke from {} before this response", named(&line.process)));
+                return Err(format!(
+                    "expected an invoke from {} before this response",
+                    named(&entry.process)
+                ));
             }
         };
 
         let request = &self.keys[key].operations[position];
-        if !repeats(request, line) {
+        if !repeats(request, entry) {
             let op = &request.op;
-            let from = self.lines[request.from as usize];
-            let who = named(&line.process);
+            let from = self.line_numbers[request.from as usize];
+            let who = named(&entry.process);
             return Err(format!("expected the response to `{op}`, which {who} invoked on line {from}"));
         }
 
-        let response = match line.kind {
-            Kind::Ok => Some(response(request, line, &mut self.ignored)?),
+        let response = match entry.kind {
+            Kind::Ok => Some(response(request, entry, &mut self.ignored)?),
             _ => None,
         };
-        let at = self.position(number, line);
-        self.keys[key].operations[position].end = match (response, line.kind) {
+        let at = self.position(number, entry);
+        self.keys[key].operations[position].end = match (response, entry.kind) {
             (Some(response), _) => End::Ok(at, response),
             (None, Kind::Fail) => End::Failed(at),
             (None, _) => End::Open,
@@ -150,22 +153,22 @@ impl Builder {
         Ok(())
     }
 
-    fn invoke(&mut self, number: usize, line: &Line, process: usize) -> Result<(), String> {
+    fn invoke(&mut self, number: usize, entry: &Entry, process: usize) -> Result<(), String> {
         if let InFlight::Operation(key, position) = self.in_flight[process] {
-            let before = self.lines[self.keys[key].operations[position].from as usize];
-            let who = named(&line.process);
+            let before = self.line_numbers[self.keys[key].operations[position].from as usize];
+            let who = named(&entry.process);
             return Err(format!(
                 "expected ok, fail or info for the operation that {who} invoked on line {before}, but found another invoke"
             ));
         }
 
-        let (key, op, is_key_in_value) = self.parse_invocation(number, line)?;
-        if let Some(seq) = line.seq
+        let (key, op, is_key_in_value) = self.parse_invocation(number, entry)?;
+        if let Some(seq) = entry.seq
             && let Some((key, position)) = self.by_sequence.get(&(process, seq)).copied()
         {
             let first = &self.keys[key].operations[position];
-            let who = named(&line.process);
-            let from = self.lines[first.from as usize];
+            let who = named(&entry.process);
+            let from = self.line_numbers[first.from as usize];
             if first.op != op {
                 let op = &first.op;
                 return Err(format!("expected `{op}`, which {who} invoked with seq {seq} on line {from}"));
@@ -180,13 +183,13 @@ impl Builder {
             return Ok(());
         }
 
-        let from = self.position(number, line);
+        let from = self.position(number, entry);
         let operations = &mut self.keys[key].operations;
         let position = operations.len();
         let process_number = u32::try_from(process).unwrap_or(u32::MAX);
         operations.push(Request {
             process: process_number,
-            seq: line.seq,
+            seq: entry.seq,
             op,
             is_key_in_value,
             from,
@@ -195,7 +198,7 @@ impl Builder {
 
         self.operations += 1;
         self.in_flight[process] = InFlight::Operation(key, position);
-        if let Some(seq) = line.seq {
+        if let Some(seq) = entry.seq {
             self.by_sequence.insert((process, seq), (key, position));
         }
         Ok(())
@@ -206,14 +209,14 @@ impl Builder {
     fn parse_invocation(
         &mut self,
         number: usize,
-        line: &Line,
+        entry: &Entry,
     ) -> Result<(usize, protocol::Op, bool), String> {
-        let f = line.f.ok_or("expected f: set, get, append, cas, incr or sync")?;
-        if line.invalid {
+        let f = entry.f.ok_or("expected f: set, get, append, cas, incr or sync")?;
+        if entry.invalid {
             return Err("`invalid` is only allowed in an ok entry".into());
         }
 
-        let (key, value, is_key_in_value) = key_and_value(line, f);
+        let (key, value, is_key_in_value) = key_and_value(entry, f);
         let (keyed, first) = *self.keyed.get_or_insert((key.is_some(), number));
         match (keyed, &key) {
             (true, None) => {
@@ -241,7 +244,7 @@ impl Builder {
         let times = self.times.take();
         let indexes = self.indexes.take();
         let (name, stamps) = indexes.map(|all| ("index", all)).or(times.map(|all| ("time", all)))?;
-        if stamps.len() != self.lines.len() || stamps.is_sorted() {
+        if stamps.len() != self.line_numbers.len() || stamps.is_sorted() {
             return None;
         }
 

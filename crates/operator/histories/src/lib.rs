@@ -9,7 +9,7 @@
 //! * The `files` crate splits it into lines.
 //! * `source` turns the lines into entries, using `edn` and `table` for those formats. All formats produce
 //!   the value type in `datum`.
-//! * `line` interprets one entry as an invocation or a completion.
+//! * `entry` interprets one entry as an invocation or a completion.
 //! * `builder` pairs invocations with completions and groups the resulting operations (`operation`) by key.
 //!
 //! The [`History`] is then checked one key at a time (`judge`). If every observed value was written only
@@ -22,8 +22,8 @@
 mod builder;
 mod datum;
 mod edn;
+mod entry;
 mod judge;
-mod line;
 mod operation;
 mod picture;
 mod report;
@@ -58,7 +58,7 @@ pub const MAX_BYTES: u64 = if cfg!(target_family = "wasm") { 800_000_000 } else 
 pub const BUDGET: u64 = 100_000_000;
 
 /// The additional search steps allowed per operation.
-const STEPS_EACH: u64 = 16;
+const STEPS_PER_OPERATION: u64 = 16;
 
 /// The key used for a single-register history, which has no key names.
 const REGISTER: &str = "register";
@@ -79,6 +79,7 @@ struct Request {
     op: Op,
     /// True if the key was given inside the value, as `[key value]`.
     is_key_in_value: bool,
+    /// The invocation entry.
     from: u32,
     end: End,
 }
@@ -104,7 +105,7 @@ enum End {
 /// A streaming parser for a history file.
 #[derive(Debug)]
 pub struct Reading {
-    lines: files::Reader,
+    reader: files::Reader,
     source: Source,
     builder: Builder,
     /// The size of the text so far, in bytes.
@@ -113,8 +114,8 @@ pub struct Reading {
 
 impl Default for Reading {
     fn default() -> Reading {
-        let lines = files::Reader::with_lines_of(usize::MAX);
-        Reading { lines, source: Source::default(), builder: Builder::default(), size: 0 }
+        let reader = files::Reader::with_lines_of(usize::MAX);
+        Reading { reader, source: Source::default(), builder: Builder::default(), size: 0 }
     }
 }
 
@@ -124,8 +125,8 @@ impl Reading {
     /// # Errors
     /// Fails if the file is too large or clearly isn't a history.
     pub fn push(&mut self, bytes: &[u8]) -> Result<(), String> {
-        let Reading { lines, source, builder, size } = self;
-        lines.push(bytes, &mut line(source, builder, size)).map_err(|files::Refused(why)| why)?;
+        let Reading { reader, source, builder, size } = self;
+        reader.push(bytes, &mut on_line(source, builder, size)).map_err(|files::Refused(why)| why)?;
         if *size > MAX_BYTES {
             return Err(too_large());
         }
@@ -137,9 +138,10 @@ impl Reading {
     /// # Errors
     /// Fails if the file contains no operations.
     pub fn end(mut self) -> Result<History, String> {
-        let Reading { lines, source, builder, size } = &mut self;
-        let notes =
-            std::mem::take(lines).end(&mut line(source, builder, size)).map_err(|files::Refused(why)| why)?;
+        let Reading { reader, source, builder, size } = &mut self;
+        let notes = std::mem::take(reader)
+            .end(&mut on_line(source, builder, size))
+            .map_err(|files::Refused(why)| why)?;
 
         source.end(&mut |number, entry| builder.take(number, entry));
         if builder.operations == 0 {
@@ -147,12 +149,12 @@ impl Reading {
         }
 
         let sorted = builder.order();
-        let Builder { mut keys, processes, lines, operations, ignored, unparsed, .. } = self.builder;
+        let Builder { mut keys, processes, line_numbers, operations, ignored, unparsed, .. } = self.builder;
         let (sorted_by, ranks) = sorted.unzip();
         let notes = [notes.summary(), self.source.notes.summary()].into_iter().flatten().collect();
         let facts = Facts { operations, ignored, unparsed, sorted_by, notes };
 
-        let mut history = History { processes, lines, ranks, facts, ..History::default() };
+        let mut history = History { processes, line_numbers, ranks, facts, ..History::default() };
         keys.iter_mut().for_each(|key| key.operations.sort_by_key(|request| history.invoked_at(request)));
         keys.sort_by(|one, other| one.name.cmp(&other.name));
         history.keys = keys;
@@ -169,19 +171,19 @@ pub fn too_large() -> String {
 }
 
 /// Returns a callback that counts each line's bytes and passes its entries to the parser.
-fn line<'a>(
+fn on_line<'a>(
     source: &'a mut Source,
     builder: &'a mut Builder,
     size: &'a mut u64,
 ) -> impl FnMut(usize, &str) + 'a {
-    |number, line| {
-        *size += line.len() as u64 + 1;
+    |number, text| {
+        *size += text.len() as u64 + 1;
         // Lines above a table or Jepsen rows aren't part of the history, so their errors are dropped once
         // one of those begins.
-        let above = (builder.operations == 0).then(|| std::mem::take(&mut builder.unparsed));
-        source.line(number, line, &mut |number, entry| builder.take(number, entry));
-        if let Some(above) = above.filter(|_| !std::mem::take(&mut source.begins)) {
-            builder.unparsed.add(above);
+        let earlier_errors = (builder.operations == 0).then(|| std::mem::take(&mut builder.unparsed));
+        source.line(number, text, &mut |number, entry| builder.take(number, entry));
+        if let Some(errors) = earlier_errors.filter(|_| !std::mem::take(&mut source.begins)) {
+            builder.unparsed.add(errors);
         }
     }
 }
@@ -197,7 +199,7 @@ fn no_operations_error(builder: &Builder) -> String {
 #[derive(Clone, Debug, Default)]
 struct Facts {
     operations: usize,
-    ignored: line::Ignored,
+    ignored: entry::Ignored,
     unparsed: builder::Unparsed,
     /// The field that the entries were sorted by, if they were out of order.
     sorted_by: Option<&'static str>,
@@ -211,7 +213,7 @@ pub struct History {
     keys: Vec<KeyHistory>,
     processes: Vec<Arc<str>>,
     /// The line number of each entry.
-    lines: Vec<u32>,
+    line_numbers: Vec<u32>,
     /// Each entry's rank in time order, if that differs from file order.
     ranks: Option<Vec<u32>>,
     facts: Facts,
@@ -226,10 +228,10 @@ pub struct History {
 }
 
 impl History {
-    /// Checks each key, assuming it starts with the value `first`. `budget` limits the search steps.
-    pub fn judge(&mut self, first: Option<&str>, budget: u64) {
+    /// Checks each key, assuming it starts with the value `initial`. `budget` limits the search steps.
+    pub fn judge(&mut self, initial: Option<&str>, budget: u64) {
         (self.is_in_use, self.budget) = (false, budget);
-        self.check_all(first.map(Into::into).as_ref());
+        self.check_all(initial.map(Into::into).as_ref());
     }
 
     /// Checks the history of a store that was already in use, so each key may start with any value.
@@ -238,16 +240,16 @@ impl History {
         self.check_all(None);
     }
 
-    fn check_all(&mut self, first: Option<&Arc<str>>) {
+    fn check_all(&mut self, initial: Option<&Arc<str>>) {
         self.verdicts.clear();
-        self.initial_values = vec![first.cloned(); self.keys.len()];
+        self.initial_values = vec![initial.cloned(); self.keys.len()];
         for key in 0..self.keys.len() {
             let Calls { calls, .. } = self.calls(key);
-            let mut verdict = self.check_key(first, &calls);
+            let mut verdict = self.check_key(initial, &calls);
 
             let other = verdict
                 .bad_response()
-                .filter(|_| first.is_none())
+                .filter(|_| initial.is_none())
                 .and_then(|it| self.likely_initial_value(&calls, it));
             // Many stores don't distinguish an empty string from a missing value.
             if let Some(other) = other.filter(|other| self.is_in_use || other.is_empty()) {
@@ -259,9 +261,9 @@ impl History {
         }
     }
 
-    fn check_key(&self, first: Option<&Arc<str>>, calls: &[Call]) -> KeyVerdict {
-        let steps = self.budget / self.keys.len().max(1) as u64 + STEPS_EACH * calls.len() as u64;
-        judge::judge(first, calls, steps)
+    fn check_key(&self, initial: Option<&Arc<str>>, calls: &[Call]) -> KeyVerdict {
+        let steps = self.budget / self.keys.len().max(1) as u64 + STEPS_PER_OPERATION * calls.len() as u64;
+        judge::judge(initial, calls, steps)
     }
 
     /// If a response returned a value that was never written, and using it as the initial value makes the
@@ -278,7 +280,7 @@ impl History {
     fn calls(&self, key: usize) -> Calls {
         let operations = self.keys[key].operations.iter().enumerate();
         let call = |(index, request): (usize, &Request)| {
-            let response = request.answer().map(|(entry, it)| (self.at(entry) * 2 + 1, it.clone()));
+            let response = request.answer().map(|(entry, it)| (self.time_of(entry) * 2 + 1, it.clone()));
             (index, Call { op: request.op.clone(), from: self.invoked_at(request), response })
         };
         let (indexes, calls) =
@@ -289,11 +291,11 @@ impl History {
     /// Returns an operation's invocation time. Invocations sort before responses with the same timestamp, so
     /// such operations count as concurrent.
     fn invoked_at(&self, request: &Request) -> u64 {
-        self.at(request.from) * 2
+        self.time_of(request.from) * 2
     }
 
     /// Returns an entry's logical time, starting at 1. Time 0 is reserved for the initial value.
-    fn at(&self, entry: u32) -> u64 {
+    fn time_of(&self, entry: u32) -> u64 {
         u64::from(self.ranks.as_ref().map_or(entry, |ranks| ranks[entry as usize])) + 1
     }
 }

@@ -2,7 +2,7 @@
 //! Jepsen tests.
 
 use crate::datum::Datum;
-use crate::line::{Function, Ignored, Line};
+use crate::entry::{Entry, Function, Ignored};
 use crate::{REGISTER, Request};
 use check::history::Response;
 use protocol::{Op, Reply};
@@ -10,14 +10,14 @@ use std::sync::Arc;
 
 /// Returns an invocation's key and value, and whether they were given together. Jepsen's multi-register tests
 /// write both in the value, as `[key value]`.
-pub(crate) fn key_and_value(line: &Line, f: Function) -> (Option<String>, Option<Datum>, bool) {
-    let pair = line.value.as_ref().filter(|_| line.key.is_none()).and_then(Datum::pair);
+pub(crate) fn key_and_value(entry: &Entry, f: Function) -> (Option<String>, Option<Datum>, bool) {
+    let pair = entry.value.as_ref().filter(|_| entry.key.is_none()).and_then(Datum::pair);
     let pair = pair.filter(|(key, _)| key.text().is_some());
     match pair {
         Some((key, value)) if f != Function::Cas || matches!(value, Datum::List(_)) => {
             (key.text(), Some(value.clone()).filter(|value| *value != Datum::Nothing), true)
         }
-        _ => (line.key.clone(), line.value.clone(), false),
+        _ => (entry.key.clone(), entry.value.clone(), false),
     }
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn operation(
 }
 
 /// Returns true if the fields that a completion repeats match its invocation.
-pub(crate) fn repeats(request: &Request, line: &Line) -> bool {
+pub(crate) fn repeats(request: &Request, entry: &Entry) -> bool {
     let f = match request.op {
         Op::Set { .. } => Function::Set,
         Op::Get { .. } => Function::Get,
@@ -69,22 +69,22 @@ pub(crate) fn repeats(request: &Request, line: &Line) -> bool {
         Op::Incr { .. } => Function::Incr,
         Op::Sync { .. } => Function::Sync,
     };
-    line.f.is_none_or(|other| other == f)
-        && line.key.as_ref().is_none_or(|key| **key == **request.op.key())
-        && (line.seq.is_none() || line.seq == request.seq)
+    entry.f.is_none_or(|other| other == f)
+        && entry.key.as_ref().is_none_or(|key| **key == **request.op.key())
+        && (entry.seq.is_none() || entry.seq == request.seq)
 }
 
 /// Parses the response in an `ok` entry.
-pub(crate) fn response(request: &Request, line: &Line, ignored: &mut Ignored) -> Result<Response, String> {
+pub(crate) fn response(request: &Request, entry: &Entry, ignored: &mut Ignored) -> Result<Response, String> {
     let op = &request.op;
-    if line.invalid {
+    if entry.invalid {
         return match op {
             Op::Append { .. } | Op::Incr { .. } => Ok(Response::Invalid),
             _ => Err("`invalid` is only allowed for append and incr".into()),
         };
     }
 
-    let mut result = line.value.as_ref();
+    let mut result = entry.value.as_ref();
     if request.is_key_in_value
         && let Some(both) = result
     {
@@ -97,8 +97,8 @@ pub(crate) fn response(request: &Request, line: &Line, ignored: &mut Ignored) ->
     let result =
         result.map(|value| without_version(value, is_cas, ignored)).filter(|value| **value != Datum::Nothing);
     match op {
-        Op::Cas { old, new, .. } => cas_response([old, new], result, line.found.as_ref()),
-        _ if line.found.is_some() => Err("`found` is only allowed for a cas that didn't match".into()),
+        Op::Cas { old, new, .. } => cas_response([old, new], result, entry.found.as_ref()),
+        _ if entry.found.is_some() => Err("`found` is only allowed for a cas that didn't match".into()),
         Op::Get { .. } => match result.map(|value| (value, value.text())) {
             None => Ok(Response::Reply(Reply::Value(None))),
             Some((_, Some(text))) if text.is_empty() => Ok(Response::Blank),

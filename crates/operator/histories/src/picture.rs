@@ -243,7 +243,7 @@ impl Drawn {
     ) -> Drawn {
         let begins = operations.get(range.start).map_or(0, |request| history.invoked_at(request));
         let until = |request: &Request| match request.end {
-            End::Ok(entry, _) | End::Failed(entry) => Some(history.at(entry) * 2 + 1),
+            End::Ok(entry, _) | End::Failed(entry) => Some(history.time_of(entry) * 2 + 1),
             End::Open => None,
         };
         let lasts = |it: &usize| until(&operations[*it]).map_or(took_effect.contains(it), |at| at > begins);

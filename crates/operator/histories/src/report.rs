@@ -121,7 +121,7 @@ impl History {
     pub(crate) fn describe_unparsed(&self) -> Option<String> {
         let (line, why) = self.facts.unparsed.first.as_ref()?;
         let unparsed = self.facts.unparsed.count;
-        let all = self.facts.unparsed.count + self.lines.len();
+        let all = self.facts.unparsed.count + self.line_numbers.len();
         Some(format!(
             "{unparsed} of the {all} entries couldn't be parsed, which may change the verdict\n  line {line}: {why}"
         ))
@@ -167,8 +167,8 @@ impl History {
     fn overlap(&self, operations: &[Request]) -> (usize, u32) {
         let mut ends: Vec<(u64, bool, u32)> = Vec::new();
         for request in operations.iter().filter(|request| !matches!(request.end, End::Failed(_))) {
-            ends.push((self.at(request.from), false, request.from));
-            ends.extend(request.answer().map(|(until, _)| (self.at(until), true, until)));
+            ends.push((self.time_of(request.from), false, request.from));
+            ends.extend(request.answer().map(|(until, _)| (self.time_of(until), true, until)));
         }
         ends.sort_unstable();
 
@@ -177,7 +177,7 @@ impl History {
         for (_, is_end, entry) in ends {
             open = if is_end { open - 1 } else { open + 1 };
             if open > peak {
-                (peak, peak_line) = (open, self.lines[entry as usize]);
+                (peak, peak_line) = (open, self.line_numbers[entry as usize]);
             }
         }
         (peak, peak_line)
@@ -191,7 +191,7 @@ impl History {
     ) -> String {
         let answered = |(key, bad_response): &&(usize, &BadResponse)| {
             let request = &self.keys[*key].operations[self.calls(*key).indexes[bad_response.call]];
-            request.answer().map_or(u64::MAX, |(entry, _)| self.at(entry))
+            request.answer().map_or(u64::MAX, |(entry, _)| self.time_of(entry))
         };
         let Some((key_index, bad_response)) = bad_responses.iter().min_by_key(answered) else {
             return String::new();
@@ -243,13 +243,13 @@ impl History {
     pub(crate) fn describe(&self, request: &Request) -> String {
         let who = who(self, request);
         let op = clipped(&request.op.to_string());
-        let from = self.lines[request.from as usize];
+        let from = self.line_numbers[request.from as usize];
         let (until, answer) = match &request.end {
             End::Ok(until, response) => (*until, format_response(response)),
             End::Failed(until) => (*until, "failed".to_owned()),
             End::Open => return format!("line {from}: {who} {op} → unknown"),
         };
-        format!("lines {from}-{}: {who} {op} → {answer}", self.lines[until as usize])
+        format!("lines {from}-{}: {who} {op} → {answer}", self.line_numbers[until as usize])
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::cluster::Cluster;
 use crate::moves::{MessageKey, Move};
 use crate::search::Counterexample;
-use crate::shape::Setting;
+use crate::setting::Setting;
 use crate::shrink::Shrink;
 use crate::trial::Hit;
 use protocol::{Protocol, ProtocolSpec};

@@ -6,7 +6,7 @@
 use crate::moves::{MessageKey, Move};
 use crate::random::Random;
 use crate::replay::{Schedule, write_down};
-use crate::shape::{self, Fixed};
+use crate::setting::{self, Constraints};
 use crate::walk::Walk;
 use protocol::{Fact, Index, NodeId, Protocol, ProtocolSpec, RuleSet, Term};
 use sim::Outcome;
@@ -200,7 +200,8 @@ fn one_run<P: Protocol>(
     tally: &mut Tally,
 ) {
     let mut random = Random::new(seed, u64::from(run));
-    let setting = shape::draw(&Fixed { protocol, off: RuleSet::default(), config: None }, &mut random);
+    let setting =
+        setting::draw(&Constraints { protocol, off: RuleSet::default(), config: None }, &mut random);
     let mut walk = Walk::<P>::new(&setting, &mut random, true);
     let mut coverage = RunCoverage::default();
 

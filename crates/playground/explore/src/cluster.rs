@@ -2,7 +2,7 @@
 //! that tracks which rules apply.
 
 use crate::moves::{self, MessageKey, Move};
-use crate::shape::{Clock, Setting};
+use crate::setting::{Clock, Setting};
 use check::{Checker, Violation};
 use protocol::{Command, Fact, Firing, Index, NodeId, Observer, Protocol, Span, Term, Verdict};
 use sim::{Action, Event, Fate, Filter, Flight, Operation, Sim, Watch};

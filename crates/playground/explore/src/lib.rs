@@ -8,8 +8,8 @@
 //! that electing a leader takes many moves, the clock may run instead (`running`). The protocol then makes
 //! progress by itself, and the search only injects faults and client commands.
 //!
-//! **Each run** has its own shape and mix (`shape`, `mix`): the number of servers, the options and the
-//! frequency of each kind of move. The shape is chosen so that the disabled rules can matter
+//! **Each run** has its own setting and mix (`setting`, `mix`): the number of servers, the options and the
+//! frequency of each kind of move. The setting is chosen so that the disabled rules can matter
 //! ([`protocol::Shape`]). A schedule (`walk`) is a series of phases, each of which makes one move and then
 //! delivers messages within a group of servers.
 //!
@@ -53,7 +53,7 @@ mod random;
 mod replay;
 mod running;
 mod search;
-mod shape;
+mod setting;
 mod shrink;
 mod tidy;
 mod trial;

@@ -4,7 +4,7 @@
 //! reaches different states from one that does little else.
 
 use crate::random::Random;
-use crate::shape::{Clock, Setting};
+use crate::setting::{Clock, Setting};
 
 /// The first move of a phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

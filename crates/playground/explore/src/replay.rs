@@ -2,7 +2,7 @@
 
 use crate::cluster::{Cluster, holds};
 use crate::moves::{self, Move};
-use crate::shape::{Clock, Setting};
+use crate::setting::{Clock, Setting};
 use crate::tidy;
 use check::Violation;
 use protocol::{NodeId, Protocol, Span};

@@ -3,7 +3,7 @@
 
 use crate::moves::Move;
 use crate::replay::{Broken, Schedule, write_down};
-use crate::shape::Fixed;
+use crate::setting::Constraints;
 use crate::shrink::Shrink;
 use crate::trial::{Aim, Hit, Trial, Tried};
 use check::Severity;
@@ -165,7 +165,7 @@ impl Results {
 pub(crate) fn aim_of(protocol: &'static ProtocolSpec, spec: &SearchSpec) -> Aim {
     let is_inner = |key: &str| Severity::of(protocol, key).is_some_and(Severity::is_inner);
     let invariant = spec.promise.or_else(|| spec.promise(protocol).filter(|key| !is_inner(key)));
-    Aim { fixed: Fixed { protocol, off: spec.off, config: spec.config.clone() }, invariant }
+    Aim { constraints: Constraints { protocol, off: spec.off, config: spec.config.clone() }, invariant }
 }
 
 impl SearchSpec {
@@ -262,7 +262,8 @@ impl<P: Protocol> Search<P> {
     /// Advances the shrinker. Returns the number of events that took.
     fn shrink(&mut self) -> u32 {
         let Some((run, hit)) = self.results.hits.get(self.shrunk) else { return 0 };
-        let shrink = self.shrink.get_or_insert_with(|| Shrink::new(hit, self.aim.fixed.config.is_some()));
+        let shrink =
+            self.shrink.get_or_insert_with(|| Shrink::new(hit, self.aim.constraints.config.is_some()));
         self.shrinks += 1;
         if let Some(used) = shrink.advance() {
             return used;

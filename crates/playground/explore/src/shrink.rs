@@ -10,7 +10,7 @@
 
 use crate::moves::{MessageHold, Move, Names};
 use crate::replay::{Broken, replay};
-use crate::shape::{Clock, Setting};
+use crate::setting::{Clock, Setting};
 use crate::tidy;
 use crate::trial::Hit;
 use protocol::{ClientId, MemberChange, NodeId, NodeSet, Protocol, Span};

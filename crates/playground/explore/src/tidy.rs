@@ -3,7 +3,7 @@
 
 use crate::moves::{Move, Names};
 use crate::replay::Broken;
-use crate::shape::{Clock, Setting};
+use crate::setting::{Clock, Setting};
 use protocol::{ClientId, NodeId, Op, Span};
 
 /// The next candidate to try.

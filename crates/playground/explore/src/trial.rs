@@ -4,7 +4,7 @@
 use crate::moves::Move;
 use crate::random::Random;
 use crate::replay::replay;
-use crate::shape::{self, Fixed, Setting};
+use crate::setting::{self, Constraints, Setting};
 use crate::walk::Walk;
 use protocol::Protocol;
 
@@ -36,7 +36,7 @@ const MAX_NEAR_MISSES: usize = 4;
 /// The target of a search.
 #[derive(Clone, Debug)]
 pub(crate) struct Aim {
-    pub(crate) fixed: Fixed,
+    pub(crate) constraints: Constraints,
     /// The invariant to violate, or `None` if any violation that clients could notice will do.
     pub(crate) invariant: Option<&'static str>,
 }
@@ -89,7 +89,7 @@ pub(crate) struct Trial<P: Protocol> {
 impl<P: Protocol> Trial<P> {
     pub(crate) fn new(aim: &Aim, seed: u64, run: u32) -> Trial<P> {
         let mut random = Random::new(seed, u64::from(run));
-        let setting = shape::draw(&aim.fixed, &mut random);
+        let setting = setting::draw(&aim.constraints, &mut random);
         let walk = Walk::new(&setting, &mut random, false);
         let tried = Tried { schedules: 1, ..Tried::default() };
         Trial {

@@ -9,7 +9,7 @@ use crate::cluster::Cluster;
 use crate::mix::{Mix, STARTS, Start};
 use crate::moves::{self, MessageKey, Move};
 use crate::random::Random;
-use crate::shape::{Clock, Setting};
+use crate::setting::{Clock, Setting};
 use protocol::{ClientId, Message, NodeId, Op, Protocol, RoleKind, Span, TimerId};
 use sim::{Addr, Body, Flight, Kind};
 

@@ -22,7 +22,7 @@ mod round;
 use crate::moves::Move;
 use crate::random::Random;
 use crate::replay::{Broken, Schedule, replay, write_down};
-use crate::shape::{Clock, Setting};
+use crate::setting::{Clock, Setting};
 use crate::shrink::Shrink;
 use crate::trial::{Hit, Tried};
 use crate::walk::Walk;

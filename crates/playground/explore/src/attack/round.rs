@@ -17,7 +17,7 @@ use super::frontier::{Frontier, Path};
 use crate::mix::{Mix, STARTS, Start};
 use crate::moves::Move;
 use crate::random::Random;
-use crate::shape::{Clock, Setting};
+use crate::setting::{Clock, Setting};
 use crate::walk::{Phase, Walk};
 use protocol::{ClientId, Message, NodeId, Op, Protocol, Span};
 use sim::{Addr, Body, Flight};

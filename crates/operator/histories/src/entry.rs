@@ -63,9 +63,9 @@ const KEY: &str = "expected key: a string or an integer";
 /// Jepsen's name for its fault injector, which isn't a client.
 const NEMESIS: &str = "nemesis";
 
-/// An entry.
+/// An invocation or a completion.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Line {
+pub(crate) struct Entry {
     pub(crate) kind: Kind,
     /// The process's number or name.
     pub(crate) process: String,
@@ -93,7 +93,7 @@ pub(crate) struct Ignored {
 
 /// Parses an entry. Returns `None` for one that isn't from a client, such as Jepsen's nemesis. An error
 /// includes the entry's process, if it has one.
-pub(crate) fn read(datum: Datum, ignored: &mut Ignored) -> Result<Option<Line>, (String, Option<String>)> {
+pub(crate) fn read(datum: Datum, ignored: &mut Ignored) -> Result<Option<Entry>, (String, Option<String>)> {
     let Datum::Map(mut fields) = datum else {
         return Err((format!("expected a map with type and process, found {datum}"), None));
     };
@@ -111,47 +111,47 @@ pub(crate) fn read(datum: Datum, ignored: &mut Ignored) -> Result<Option<Line>, 
     }
 
     match fields_of(fields, ignored) {
-        Ok(line) => Ok(Some(Line { process, ..line })),
+        Ok(entry) => Ok(Some(Entry { process, ..entry })),
         Err(why) => Err((why, Some(process))),
     }
 }
 
-fn fields_of(fields: Vec<(String, Datum)>, ignored: &mut Ignored) -> Result<Line, String> {
+fn fields_of(fields: Vec<(String, Datum)>, ignored: &mut Ignored) -> Result<Entry, String> {
     let mut kind = None;
     let mut f = None;
-    let mut line = Line::default();
+    let mut entry = Entry::default();
     for (name, value) in fields {
         match name.as_str() {
             "type" => kind = Some(value),
             "f" => f = Some(value).filter(|f| *f != Datum::Nothing),
-            "key" if value == Datum::Nothing => line.key = None,
-            "key" => line.key = Some(value.text().ok_or_else(|| format!("{KEY}; found {value}"))?),
+            "key" if value == Datum::Nothing => entry.key = None,
+            "key" => entry.key = Some(value.text().ok_or_else(|| format!("{KEY}; found {value}"))?),
             // Treat null like a missing value.
-            "value" => line.value = Some(value).filter(|value| *value != Datum::Nothing),
-            "invalid" => line.invalid = value == Datum::Flag(true),
-            "seq" => line.seq = Some(whole("seq", &value)?),
-            "found" => line.found = Some(value),
-            "index" => line.index = instant(&value),
-            "time" => line.time = instant(&value),
+            "value" => entry.value = Some(value).filter(|value| *value != Datum::Nothing),
+            "invalid" => entry.invalid = value == Datum::Flag(true),
+            "seq" => entry.seq = Some(whole("seq", &value)?),
+            "found" => entry.found = Some(value),
+            "index" => entry.index = instant(&value),
+            "time" => entry.time = instant(&value),
             "error" => {}
             _ => drop(ignored.fields.insert(name)),
         }
     }
 
-    line.kind = word("type", &KINDS, &kind.ok_or("expected type: invoke, ok, fail or info")?)?;
+    entry.kind = word("type", &KINDS, &kind.ok_or("expected type: invoke, ok, fail or info")?)?;
 
-    let transaction = line.value.as_ref().is_some_and(is_transaction).then_some(TRANSACTIONS);
+    let transaction = entry.value.as_ref().is_some_and(is_transaction).then_some(TRANSACTIONS);
     let unsupported = UNSUPPORTED.iter().find(|(name, _)| matches!(&f, Some(Datum::Text(f)) if f == name));
     if let Some(what) = transaction.or(unsupported.map(|(_, what)| *what)) {
         let other = if what == TRANSACTIONS { "; use Elle to check transactions" } else { "" };
         return Err(format!("this operation involves {what}, but {SUPPORTED}{other}"));
     }
 
-    line.f = f.map(|f| word("f", &FUNCTIONS, &f)).transpose()?;
-    if line.f == Some(Function::Cas) && line.key.is_none() {
-        line.value = line.value.map(nested);
+    entry.f = f.map(|f| word("f", &FUNCTIONS, &f)).transpose()?;
+    if entry.f == Some(Function::Cas) && entry.key.is_none() {
+        entry.value = entry.value.map(nested);
     }
-    Ok(line)
+    Ok(entry)
 }
 
 /// Normalizes the `cas` value `[key old new]` to `[key [old new]]`.

@@ -1,7 +1,7 @@
-//! Draws the shape of a run: the number of servers, the options and the kind of disk.
+//! Draws a run's [`Setting`]: the simulator's [`Config`], how time passes, and which moves are allowed.
 //!
-//! Many rules only matter under particular conditions, such as a slow disk or an even number of servers, so
-//! the shape always meets the needs of the disabled rules.
+//! Many rules only matter under particular conditions, such as a slow disk or an even number of servers.
+//! Each rule declares those conditions as its [`Shape`], and the setting meets those of the disabled rules.
 
 use crate::random::Random;
 use protocol::{NodeId, NodeSet, OptionKind, ProtocolSpec, RuleSet, Shape, Span};
@@ -10,13 +10,13 @@ use sim::{Config, Disk};
 /// Enough clients that a short schedule always has an idle one for its next command.
 const MAX_CLIENTS: u8 = 4;
 
-/// The settings that a search does not draw at random.
+/// What the caller of a search has chosen for all of its runs.
 #[derive(Clone, Debug)]
-pub(crate) struct Fixed {
+pub(crate) struct Constraints {
     pub(crate) protocol: &'static ProtocolSpec,
     /// The rules that are switched off.
     pub(crate) off: RuleSet,
-    /// Fixed settings, if any were given.
+    /// A configuration to use instead of a random one.
     pub(crate) config: Option<Config>,
 }
 
@@ -33,10 +33,11 @@ pub(crate) enum Clock {
     Running,
 }
 
-/// A run's settings, and how time passes in it.
+/// The conditions of one run.
 #[derive(Clone, Debug)]
 pub(crate) struct Setting {
     pub(crate) protocol: &'static ProtocolSpec,
+    /// The simulator's configuration: the servers, the options and the kind of disk.
     pub(crate) config: Config,
     pub(crate) clock: Clock,
     /// Bit sets of the message kinds that need to arrive late, and of those that need to arrive twice.
@@ -63,7 +64,7 @@ pub(crate) struct Setting {
 }
 
 impl Setting {
-    /// Returns settings for a manual run with no special needs.
+    /// Returns the setting for a manual run with no special needs.
     pub(crate) fn by_hand(protocol: &'static ProtocolSpec, config: Config) -> Setting {
         Setting {
             protocol,
@@ -84,35 +85,35 @@ impl Setting {
     }
 }
 
-/// Draws a run's settings. They meet the needs of the disabled rules, and are otherwise random.
-pub(crate) fn draw(fixed: &Fixed, random: &mut Random) -> Setting {
-    let spec = fixed.protocol;
+/// Draws a run's setting. It meets the needs of the disabled rules, and is otherwise random.
+pub(crate) fn draw(constraints: &Constraints, random: &mut Random) -> Setting {
+    let spec = constraints.protocol;
     let mut config = Config::of(spec);
-    config.off = fixed.off;
+    config.off = constraints.off;
 
-    let wanted: Vec<&Shape> = fixed.off.iter().map(|rule| &spec.rule(rule).shape).collect();
-    config.servers = servers(&wanted, random);
+    let shapes: Vec<&Shape> = constraints.off.iter().map(|rule| &spec.rule(rule).shape).collect();
+    config.servers = draw_servers(&shapes, random);
     config.clients = MAX_CLIENTS;
     config.seed = 1;
     draw_options(spec, &mut config, random);
 
-    for (key, value) in wanted.iter().flat_map(|shape| shape.options) {
+    for (key, value) in shapes.iter().flat_map(|shape| shape.options) {
         if let Some(position) = spec.option_named(key) {
             config.options[position] = *value;
         }
     }
 
     // If no rule is off, nothing is needed, so some runs try each condition anyway.
-    let needs = |condition: fn(&Shape) -> bool| wanted.iter().any(|shape| condition(shape));
-    let tries_anyway = |random: &mut Random| wanted.is_empty() && random.percent(30);
+    let needs = |condition: fn(&Shape) -> bool| shapes.iter().any(|shape| condition(shape));
+    let tries_anyway = |random: &mut Random| shapes.is_empty() && random.percent(30);
     let kinds = |names: fn(&Shape) -> &'static [&'static str]| {
-        let kinds = wanted.iter().flat_map(|shape| names(shape)).filter_map(|name| spec.kind_named(name));
+        let kinds = shapes.iter().flat_map(|shape| names(shape)).filter_map(|name| spec.kind_named(name));
         kinds.fold(0, |set, kind| set | 1 << kind)
     };
 
     let torn = needs(|shape| shape.torn_writes);
     let slow = needs(|shape| shape.slow_disk) || random.percent(10);
-    config.disk = draw_disk(&wanted, torn, slow, random);
+    config.disk = draw_disk(&shapes, torn, slow, random);
 
     let needs_reads = needs(|shape| shape.reads) || tries_anyway(random);
     let needs_retries = needs(|shape| shape.impatient_clients);
@@ -139,6 +140,9 @@ pub(crate) fn draw(fixed: &Fixed, random: &mut Random) -> Setting {
         draw_pace(&mut config, slow && !torn, needs_retries, random);
     }
 
+    // A protocol supports a feature unless its spec gives a reason not to.
+    let [supports_transfers, supports_snapshots, supports_damage] =
+        [spec.no_transfer, spec.no_snapshot, spec.no_damage].map(str::is_empty);
     let mut setting = Setting {
         protocol: spec,
         clock,
@@ -148,32 +152,32 @@ pub(crate) fn draw(fixed: &Fixed, random: &mut Random) -> Setting {
         needs_rivals: needs(|shape| shape.rivals),
         needs_reads,
         needs_time_to_pass,
-        allows_transfers: spec.no_transfer.is_empty()
-            && (needs(|shape| shape.transfers) || tries_anyway(random)),
-        allows_snapshots: spec.no_snapshot.is_empty(),
-        allows_reconfiguration: draw_members(spec, &wanted, &mut config, random),
-        allows_damage: spec.no_damage.is_empty() && (needs(|shape| shape.damage) || tries_anyway(random)),
+        allows_transfers: supports_transfers && (needs(|shape| shape.transfers) || tries_anyway(random)),
+        allows_snapshots: supports_snapshots,
+        allows_reconfiguration: draw_members(spec, &shapes, &mut config, random),
+        allows_damage: supports_damage && (needs(|shape| shape.damage) || tries_anyway(random)),
         allows_slow_disk: tries_anyway(random),
         config,
     };
 
-    if let Some(given) = &fixed.config {
-        setting.config = Config { off: fixed.off, clients: given.clients.max(MAX_CLIENTS), ..given.clone() };
+    if let Some(given) = &constraints.config {
+        setting.config =
+            Config { off: constraints.off, clients: given.clients.max(MAX_CLIENTS), ..given.clone() };
     }
     setting
 }
 
-fn servers(wanted: &[&Shape], random: &mut Random) -> u8 {
-    let given: Vec<u8> = wanted.iter().flat_map(|shape| shape.servers).copied().collect();
+fn draw_servers(shapes: &[&Shape], random: &mut Random) -> u8 {
+    let given: Vec<u8> = shapes.iter().flat_map(|shape| shape.servers).copied().collect();
     let sizes: &[u8] = if given.is_empty() { &[3, 3, 3, 3, 3, 5, 5, 5, 4] } else { &given };
     random.pick(sizes).copied().unwrap_or(3)
 }
 
 /// Draws the initial members. Returns true if the run has membership changes.
-fn draw_members(spec: &ProtocolSpec, wanted: &[&Shape], config: &mut Config, random: &mut Random) -> bool {
-    let given: Vec<u8> = wanted.iter().flat_map(|shape| shape.members).copied().collect();
-    let changes =
-        spec.no_members.is_empty() && (!given.is_empty() || wanted.is_empty() && random.percent(30));
+fn draw_members(spec: &ProtocolSpec, shapes: &[&Shape], config: &mut Config, random: &mut Random) -> bool {
+    let given: Vec<u8> = shapes.iter().flat_map(|shape| shape.members).copied().collect();
+    let supports_changes = spec.no_members.is_empty();
+    let changes = supports_changes && (!given.is_empty() || shapes.is_empty() && random.percent(30));
     if changes {
         let all = config.servers;
         let any = u8::try_from(random.below(all.into()) + 1).unwrap_or(all);
@@ -183,11 +187,11 @@ fn draw_members(spec: &ProtocolSpec, wanted: &[&Shape], config: &mut Config, ran
     changes
 }
 
-fn draw_disk(wanted: &[&Shape], torn: bool, slow: bool, random: &mut Random) -> Disk {
+fn draw_disk(shapes: &[&Shape], torn: bool, slow: bool, random: &mut Random) -> Disk {
     match slow {
         _ if torn => Disk::Torn,
         // With every rule on, the invariants must hold whatever a crash leaves on the disk.
-        true if wanted.is_empty() && random.percent(50) => Disk::Torn,
+        true if shapes.is_empty() && random.percent(50) => Disk::Torn,
         true => Disk::Explicit,
         false => Disk::Sync,
     }
