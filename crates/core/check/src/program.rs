@@ -30,8 +30,7 @@ use journey::Journeys;
 use leadership::Elections;
 use lie::Statement;
 use protocol::{
-    Answer, Content, Exception, Fact, Index, Message, NodeId, NodeSet, Protocol, RoleKind, Span, Term,
-    is_majority,
+    Answer, Content, Exception, Fact, Index, Message, NodeId, NodeSet, Protocol, Span, Term, is_majority,
 };
 use refusals::{Refusals, Request};
 use sim::{Addr, AppendOnlyList, Body, Client, Event, Flight, Link, Operation, Outcome, Sim, What};
@@ -352,11 +351,6 @@ impl Checker {
 
 fn term_of<P: Protocol>(sim: &Sim<P>, node: NodeId) -> Option<Term> {
     sim.machines()[node.slot()].core.as_deref().map(|core| core.status().term)
-}
-
-fn leads<P: Protocol>(sim: &Sim<P>, node: NodeId) -> bool {
-    let core = sim.machines()[node.slot()].core.as_deref();
-    core.is_some_and(|core| sim.spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading)
 }
 
 /// Whether nothing is held or paused, and all clocks and links have their default settings.

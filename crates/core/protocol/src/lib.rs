@@ -42,6 +42,8 @@ mod memo;
 mod node_set;
 mod notation;
 mod observer;
+#[doc(hidden)]
+pub mod phrase;
 mod preset;
 mod quorum;
 mod rename;

@@ -79,10 +79,7 @@ impl NodeSet {
     /// Formats the set for use in a sentence: `n1, n2 and n4`.
     pub fn listed(self) -> String {
         let names: Vec<String> = self.iter().map(|node| node.to_string()).collect();
-        match names.split_last() {
-            Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
-            _ => names.concat(),
-        }
+        crate::phrase::listed(&names)
     }
 
     /// Formats the set with three or more consecutive ids as a range: `n1–n3 n5`.

@@ -16,7 +16,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Whether a server is running and acting as leader, in any term.
-    pub(crate) fn leads(&self, node: NodeId) -> bool {
+    pub fn leads(&self, node: NodeId) -> bool {
         let core = self.machines[node.slot()].core.as_deref();
         core.is_some_and(|core| self.spec.roles[usize::from(core.status().role)].kind == RoleKind::Leading)
     }

@@ -3,10 +3,11 @@
 
 use crate::builder::named;
 use crate::judge::{BadResponse, Conflict, KeyVerdict, apply};
-use crate::report::{clipped, count, format_response};
+use crate::report::{clipped, format_response};
 use crate::why::why;
 use crate::{Calls, End, History, Judgement, Request};
 use check::history::Response;
+use protocol::phrase::counted;
 use protocol::{Op, Reply};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -130,7 +131,7 @@ impl History {
 
         let [operations, clients, keys] =
             [(self.facts.operations, "operation"), (self.processes.len(), "client"), (keys.len(), "key")]
-                .map(|(number, what)| count(number, what));
+                .map(|(number, what)| counted(number, what));
         HistoryView {
             verdict: verdict_name(report.judgement),
             size: format!("{operations} by {clients} on {keys}"),

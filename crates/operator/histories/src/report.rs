@@ -5,6 +5,7 @@ use crate::why::{who, why};
 use crate::{End, History, Request};
 use check::history::Response;
 use protocol::Reply;
+use protocol::phrase::counted;
 
 /// The verdict on a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,10 +42,6 @@ const PART: usize = 60;
 
 /// The maximum number of keys or fields to list.
 const MAX_NAMED: usize = 5;
-
-pub(crate) fn count(count: usize, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
-}
 
 /// Shortens a long string by eliding its middle.
 pub(crate) fn clipped(text: &str) -> String {
@@ -107,8 +104,8 @@ impl History {
     }
 
     fn linearizable(&self) -> String {
-        let operations = count(self.facts.operations, "operation");
-        let keys = count(self.keys.len(), "key");
+        let operations = counted(self.facts.operations, "operation");
+        let keys = counted(self.keys.len(), "key");
         let text = format!("linearizable: one order explains all responses ({operations}, {keys})");
 
         let held = self.keys.iter().zip(&self.initial_values).filter(|_| self.is_in_use);
@@ -147,13 +144,13 @@ impl History {
     }
 
     fn given_up(&self, given_up: &[usize]) -> String {
-        let keys = count(self.keys.len(), "key");
+        let keys = counted(self.keys.len(), "key");
         let mut text = format!("unknown: the search gave up on {} of {keys}", given_up.len());
 
         for key in given_up.iter().take(MAX_NAMED).map(|key| &self.keys[*key]) {
             let (peak, line) = self.overlap(&key.operations);
             let name = clipped(&key.name);
-            let operations = count(key.operations.len(), "operation");
+            let operations = counted(key.operations.len(), "operation");
             text += &format!("\n  {name}: {operations}, up to {peak} in flight at once (line {line})");
         }
         if given_up.len() > MAX_NAMED {
@@ -234,7 +231,7 @@ impl History {
         }
 
         if bad_responses.len() > 1 {
-            text += &format!("\nalso not linearizable on {}", count(bad_responses.len() - 1, "other key"));
+            text += &format!("\nalso not linearizable on {}", counted(bad_responses.len() - 1, "other key"));
         }
         text
     }

@@ -1,22 +1,18 @@
 //! The sentences of an answer. They're rendered from typed results, and nothing is decided here.
 
 use crate::advice::{Advice, Obstacle, Shortfall};
-use crate::numbers::{counted, exact, failover, grouped, listed, milliseconds};
+use crate::numbers::{exact, failover, grouped, milliseconds};
 use crate::plan::{Plan, Site};
 use crate::regions::PLACES;
 use crate::study::{Row, Study};
 use crate::systems::{DistanceLimit, Guidance, IDLE_FETCH, Setting, System};
 use crate::trial::election_deadline;
 use protocol::Span;
+use protocol::phrase::{capitalised, counted, listed};
 
 /// Joins sentences, skipping empty ones.
 pub(crate) fn paragraph(sentences: &[&str]) -> String {
     sentences.iter().copied().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
-}
-
-fn capitalised(text: &str) -> String {
-    let (first, rest) = text.split_at_checked(1).unwrap_or(("", text));
-    format!("{}{rest}", first.to_ascii_uppercase())
 }
 
 /// Names the setting: "the election timeout", or "raft_multiplier".

@@ -10,7 +10,7 @@ use crate::mix::{Mix, STARTS, Start};
 use crate::moves::{self, MessageKey, Move};
 use crate::random::Random;
 use crate::setting::{Clock, Setting};
-use protocol::{ClientId, Message, NodeId, Op, Protocol, RoleKind, Span, TimerId};
+use protocol::{ClientId, Message, NodeId, Op, Protocol, Span, TimerId};
 use sim::{Addr, Body, Flight, Kind};
 
 /// The maximum number of messages in flight. Beyond this, the oldest is dropped.
@@ -215,10 +215,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     pub(crate) fn leads(&self, node: NodeId) -> bool {
-        let core = self.cluster.sim.machines()[node.slot()].core.as_deref();
-        core.is_some_and(|core| {
-            self.cluster.sim.spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading
-        })
+        self.cluster.sim.leads(node)
     }
 
     pub(crate) fn servers(&self, wanted: impl Fn(NodeId) -> bool) -> Vec<NodeId> {

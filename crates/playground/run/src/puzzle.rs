@@ -7,6 +7,7 @@ mod renaming;
 
 pub use assignment::{Assignment, Variant, student_key};
 
+use crate::play::what_if::played;
 use crate::run::Run;
 use protocol::{ENGINE, Span};
 use scenario::{Invitation, Line, Scenario, parse};
@@ -146,13 +147,5 @@ impl Puzzle {
 /// Returns the lines that affect the run. This leaves out the narration and the expectations, and in
 /// particular any further goal, which would replace the puzzle's.
 fn events(lines: &[Line]) -> impl Iterator<Item = Line> {
-    lines.iter().filter_map(|line| match line {
-        Line::Invite { what: Invitation::Act(action), .. } => {
-            Some(Line::Act { action: action.clone(), tolerant: false })
-        }
-        Line::Act { .. } | Line::Run(_) | Line::At(_) | Line::Until { .. } | Line::DeliverAll => {
-            Some(line.clone())
-        }
-        _ => None,
-    })
+    lines.iter().filter_map(played)
 }

@@ -1,16 +1,12 @@
 //! Helpers for building sentences, lists, captions and titles.
 
-use protocol::Time;
+use protocol::{Time, phrase};
 use scenario::{Line, Scenario, limits};
 use std::borrow::Cow;
 
-/// Formats a list, such as `n1, n2 and n3`.
+/// Formats a list, such as `n1, n2 and n3`, or returns `nobody`.
 pub(crate) fn listed(things: &[String]) -> String {
-    match things {
-        [] => "nobody".to_owned(),
-        [one] => one.clone(),
-        [most @ .., last] => format!("{} and {last}", most.join(", ")),
-    }
+    if things.is_empty() { "nobody".to_owned() } else { phrase::listed(things) }
 }
 
 /// Escapes text for use as a caption, truncating it to the maximum length.

@@ -4,7 +4,8 @@
 //! therefore carry a few more fields than in the paper, to identify the request they answer.
 
 use crate::display::spec::RAFT;
-use crate::display::view::{entry_text, range_text};
+use crate::display::view::range_text;
+use protocol::phrase::entry_text;
 use protocol::{
     Digest, Entries, Index, Log, Members, NodeId, Prefix, Requirement, SentEntry, StateMachine, Term,
 };

@@ -3,9 +3,9 @@
 //! The DSN'11 paper uses different names for several of them, which are noted below.
 
 use crate::display::spec::ZAB;
-use crate::display::view::content_text;
 use crate::history::{Txn, Zxid};
 use crate::snapshot::Snapshot;
+use protocol::phrase::entry_text;
 use protocol::{Command, Digest, Index, NodeId, Requirement, SentEntry, Term};
 use std::sync::Arc;
 
@@ -377,7 +377,7 @@ impl Packet {
     fn txns_field(&self) -> Option<(&'static str, String)> {
         let txns = self.txns().iter();
         let texts: Vec<String> =
-            txns.map(|txn| format!("{} {}", txn.zxid, content_text(&txn.content))).collect();
+            txns.map(|txn| format!("{} {}", txn.zxid, entry_text(&txn.content))).collect();
         (!texts.is_empty()).then(|| ("txns", texts.join(", ")))
     }
 

@@ -1,6 +1,6 @@
 //! Follows a program's elections: who leads, how long each leader lasts, and how far each candidate gets.
 
-use super::{leads, running, term_of};
+use super::{running, term_of};
 use crate::checker::Checker;
 use crate::invariant::Invariant;
 use crate::violation::{EventTime, Witness};
@@ -132,11 +132,11 @@ impl Checker {
 
 /// Returns a leader that can reach a majority, in which no other server leads or is in a later term.
 fn undisputed_leader<P: Protocol>(sim: &Sim<P>) -> Option<(NodeId, Term)> {
-    running(sim).filter(|node| leads(sim, *node)).find_map(|leader| {
+    running(sim).filter(|node| sim.leads(*node)).find_map(|leader| {
         let term = term_of(sim, leader)?;
         let is_reached = |other: &NodeId| !sim.is_cut(Addr::Server(*other), Addr::Server(leader));
         let others = NodeSet::of(running(sim).filter(is_reached)).without(leader);
-        let follows = |other: NodeId| !leads(sim, other) && term_of(sim, other) <= Some(term);
+        let follows = |other: NodeId| !sim.leads(other) && term_of(sim, other) <= Some(term);
         let is_undisputed = is_majority(others.len() + 1, sim.machines().len()) && others.iter().all(follows);
         is_undisputed.then_some((leader, term))
     })

@@ -5,7 +5,7 @@ use super::catch_up::Acknowledged;
 use super::journey::{Arrival, Milestone};
 use super::leadership::{Campaign, Support, Tenure};
 use super::refusals::Request;
-use super::{leads, term_of};
+use super::term_of;
 use crate::checker::Checker;
 use crate::invariant::Invariant;
 use crate::violation::{EventTime, Witness};
@@ -44,7 +44,7 @@ impl Checker {
         let arrival = self.program.journeys.furthest(command);
         // Servers are right to redirect a command while there is no leader, so the election is then at fault.
         let is_turned_away = arrival.is_none_or(|arrival| arrival.milestone == Milestone::Redirected);
-        let has_leader = majority.iter().any(|node| leads(sim, node));
+        let has_leader = majority.iter().any(|node| sim.leads(node));
         let election = self.failed_election().filter(|_| is_turned_away && !has_leader);
 
         self.stalled_in_calm(sim, majority, what, election.or(arrival.map(command_diagnosis)));
@@ -88,7 +88,7 @@ impl Checker {
             return self.stalled_in_calm(sim, majority, what, Some(diagnosis));
         }
 
-        let what = match (majority.iter().any(|node| leads(sim, node)), is_idle) {
+        let what = match (majority.iter().any(|node| sim.leads(node)), is_idle) {
             (true, true) => "The servers don't agree on one leader".to_owned(),
             (true, false) => format!("The servers didn't agree on one leader for {patience} s"),
             (false, true) => "There's no leader".to_owned(),
@@ -183,7 +183,7 @@ impl Checker {
         let term = self.spec.term;
         let since = self.program.waits_since.position;
         let elections = self.leaderships.iter().filter(|one| one.moment.position > since).count();
-        let leaders = NodeSet::of(majority.iter().filter(|node| leads(sim, *node)));
+        let leaders = NodeSet::of(majority.iter().filter(|node| sim.leads(*node)));
 
         match (elections, leaders.len()) {
             _ if !self.program.shows_leadership => String::new(),

@@ -1,6 +1,6 @@
 //! The headline and the sentences below it.
 
-use super::{Writer, agree, counted, duration, in_term, list};
+use super::{Writer, agree, duration, in_term, list};
 use crate::diagnosis::{
     CauseKind, Departure, Diagnosis, Doubt, Finding, LeaderLoss, LossReason, MissingLogs, Onset, PastOutage,
     Position, Quote, Servers, Span, State,
@@ -9,6 +9,7 @@ use crate::groups::Group;
 use crate::line::LinkError;
 use crate::program::Program;
 use protocol::NodeId;
+use protocol::phrase::counted;
 
 impl Writer<'_> {
     /// Returns the headline and the details.

@@ -2,10 +2,11 @@
 
 use super::answer::{link_error, parenthesised};
 use super::cause::Tense;
-use super::{Writer, counted, duration, list};
+use super::{Writer, duration, list};
 use crate::diagnosis::{Finding, Quote, Servers};
 use crate::line::{Ineligibility, LinkError};
 use protocol::NodeId;
+use protocol::phrase::counted;
 
 impl Writer<'_> {
     /// Returns "node1 did something at 12:00:01.250".

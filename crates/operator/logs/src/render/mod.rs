@@ -108,11 +108,6 @@ fn agree<'a>(servers: &BTreeSet<NodeId>, singular: &'a str, plural: &'a str) -> 
     if servers.len() == 1 { singular } else { plural }
 }
 
-/// Formats a count and a regular noun: "1 server", "3 servers".
-fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
 /// Formats a duration given in microseconds: "35 ms", "4.2 s", "3 min", "2 h".
 fn duration(micros: u64) -> String {
     let seconds = micros / SECOND;

@@ -1,7 +1,7 @@
 //! The report that `consensus trace` prints, and the notes on how the files were read.
 
 use super::advice::lines_to_look_for;
-use super::{Answer, Writer, counted, duration, list};
+use super::{Answer, Writer, duration, list};
 use crate::diagnosis::{ErrorSummary, Leadership, Position};
 use crate::line::Location;
 use crate::parse::{Part, locate};
@@ -9,6 +9,7 @@ use crate::program::Program;
 use crate::{Logs, Observed, SkippedLine};
 use files::time::{DAY, day_of_year, time_of_day};
 use protocol::NodeId;
+use protocol::phrase::counted;
 
 /// How many skipped lines, other groups and leaders are listed individually.
 const MAX_SKIPPED: usize = 5;

@@ -6,10 +6,10 @@
 use super::spelling::suggestion;
 use super::tokens::is_number;
 use super::{Builder, SETTINGS};
-use crate::numbers::{counted, listed};
 use crate::plan::{DEFAULT_REGION, MAX_SERVERS, MAX_SITES, Plan, Site, pair_count};
 use crate::regions::{Location, NameKind, known_names};
 use protocol::Span;
+use protocol::phrase::{counted, listed};
 
 const MAX_NAME_LENGTH: usize = 24;
 /// The round trip shown for an unknown region until the user corrects it.
@@ -214,7 +214,7 @@ fn merged(sites: &[Site], group: impl Fn(Location) -> Option<&'static str>) -> (
             None => result.push(site.clone()),
             Some(key) if members[0] == site => {
                 result.push(Site::new(key, members.iter().map(|member| member.servers).sum()));
-                groups.push(listed(&members.iter().map(|member| &member.key).collect::<Vec<_>>()));
+                groups.push(listed(&members.iter().map(|member| member.key.as_str()).collect::<Vec<_>>()));
             }
             Some(_) => {}
         }

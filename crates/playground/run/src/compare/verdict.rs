@@ -1,6 +1,7 @@
 //! Summarises a comparison: the periods without a leader, the first difference, and a one-sentence verdict.
 
 use crate::play::tally::{ClientAnswer, Tally};
+use protocol::phrase::listed;
 use protocol::{ProtocolSpec, Time};
 
 /// A period in which no leader could reach a majority.
@@ -120,7 +121,7 @@ fn entry_difference(
     let at = does.iter().filter_map(|(at, _)| *at).min()?;
 
     let names = |list: &[(Option<Time>, &'static str)]| {
-        join_names(&list.iter().map(|(_, name)| *name).collect::<Vec<_>>())
+        listed(&list.iter().map(|(_, name)| *name).collect::<Vec<_>>())
     };
     let what = if does.len() > 1 { several } else { one };
     let verb = if does_not.len() > 1 { "don't" } else { "doesn't" };
@@ -208,13 +209,4 @@ pub(super) fn median_round_trips(tally: &Tally) -> Option<String> {
 /// Formats a duration, rounded to whole milliseconds.
 pub(super) fn format_ms(micros: u64) -> String {
     format!("{} ms", (micros + 500) / 1_000)
-}
-
-/// Joins names as `a`, `a and b` or `a, b and c`.
-fn join_names(names: &[&str]) -> String {
-    match names {
-        [] => String::new(),
-        [one] => (*one).to_owned(),
-        [most @ .., last] => format!("{} and {last}", most.join(", ")),
-    }
 }

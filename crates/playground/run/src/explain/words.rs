@@ -3,6 +3,7 @@
 use crate::frame::Frame;
 use crate::text::listed;
 use check::{Group, Subject, Witness};
+use protocol::phrase::capitalised;
 use protocol::{Content, Op, Reply, Time};
 use sim::Outcome;
 
@@ -81,10 +82,7 @@ pub(crate) fn client_name<'a>(name: &'a str, frame: &Frame) -> &'a str {
 pub(crate) fn capitalise(sentence: &str) -> String {
     let letters = sentence.bytes().take_while(u8::is_ascii_lowercase).count();
     let is_name = letters > 0 && sentence.as_bytes().get(letters).is_some_and(u8::is_ascii_digit);
-    match sentence.get(..1) {
-        Some(first) if !is_name => first.to_ascii_uppercase() + &sentence[1..],
-        _ => sentence.to_owned(),
-    }
+    if is_name { sentence.to_owned() } else { capitalised(sentence) }
 }
 
 /// Formats an operation's outcome as its client sees it: `x=1 is saved`, `x is 1`, `there is no x`. Returns an

@@ -116,7 +116,7 @@ fn variant(session: &RunSession, line: usize, answer: &Answer) -> Variant {
 }
 
 /// Returns a line if it affects the run. An invitation is replaced by its action.
-fn played(line: &Line) -> Option<Line> {
+pub(crate) fn played(line: &Line) -> Option<Line> {
     match line {
         Line::Act { .. } | Line::Run(_) | Line::At(_) | Line::Until { .. } | Line::DeliverAll => {
             Some(line.clone())

@@ -12,7 +12,7 @@ pub(crate) fn unknown(what: &str, word: &str, owner: &str, known: &[&str]) -> St
     if !known.is_empty() && known.len() <= 20 {
         let list = format!("{owner} {}", known.join(", "));
         message = if message.ends_with('?') {
-            format!("{message} {}", capitalized(&list))
+            format!("{message} {}", protocol::phrase::capitalised(&list))
         } else {
             format!("{message}; {list}")
         };
@@ -27,12 +27,6 @@ pub(crate) fn unknown_fact(owner: &str, key: &str, facts: &[&str]) -> String {
     let then = if near.is_empty() { "; it has" } else { " It has" };
     let has = if facts.is_empty() { String::new() } else { format!("{then} {}", facts.join(", ")) };
     format!("{owner} has no `{}`{near}{has}", echo(key))
-}
-
-/// Capitalizes the first letter.
-fn capitalized(words: &str) -> String {
-    let mut chars = words.chars();
-    chars.next().map_or(String::new(), |first| format!("{}{}", first.to_ascii_uppercase(), chars.as_str()))
 }
 
 /// Returns a message suffix that suggests the closest known word, or an empty string.

@@ -4,8 +4,8 @@ use super::spec::RAFT;
 use crate::persistent_state::Durable;
 use crate::reads::Reads;
 use crate::state::{Progress, Raft, Role};
-use protocol::{Cell, Content, FactView, Index, NodeSet, NodeView, Op, PeerView, Tally, majority};
-use std::fmt::Display;
+use protocol::phrase::{counted, entry_text, or_none};
+use protocol::{Cell, FactView, Index, NodeSet, NodeView, PeerView, Tally, majority};
 
 impl Raft {
     /// Returns a full view of this server. `disk` shows which parts of its state are durable.
@@ -37,7 +37,7 @@ impl Raft {
                 );
             }
             let (have, of) = self.members.count(*votes_granted);
-            format!("{}, needs {} of {of}", plural(have + self.repeated_votes, what), majority(of))
+            format!("{}, needs {} of {of}", counted(have + self.repeated_votes, what), majority(of))
         };
 
         match &self.role {
@@ -59,7 +59,7 @@ impl Raft {
                 if let Some(transfer) = &leader.transfer {
                     format!("handing over to {}", transfer.to)
                 } else if leader.reads.waiting() > 0 {
-                    format!("{} waiting", plural(leader.reads.waiting(), "read"))
+                    format!("{} waiting", counted(leader.reads.waiting(), "read"))
                 } else if last > self.commit_index && term < self.current_term {
                     format!("entry {last} (term {term}) needs one from term {}", self.current_term)
                 } else if last > self.commit_index {
@@ -197,23 +197,6 @@ impl Raft {
                 PeerView { node, facts }
             })
             .collect()
-    }
-}
-
-/// Formats a count, such as `1 vote` or `2 votes`.
-fn plural(count: usize, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
-}
-
-fn or_none<T: Display>(value: Option<T>) -> String {
-    value.map_or_else(|| "none".into(), |value| value.to_string())
-}
-
-/// Formats an entry for a log cell: `x=1` for a `set`, the full text of any other operation, or `no-op`.
-pub(crate) fn entry_text(content: &Content) -> String {
-    match content.command().map(|command| command.op()) {
-        Some(Op::Set { key, value }) => format!("{key}={value}"),
-        _ => content.to_string(),
     }
 }
 

@@ -4,8 +4,8 @@ use crate::display::spec::ZAB;
 use crate::durable::Durable;
 use crate::leader::{Handshake, Leading};
 use crate::node::{Phase, Role, Zab};
-use protocol::{Cell, Content, FactView, Index, NodeId, NodeSet, NodeView, Op, PeerView, Tally};
-use std::fmt::Display;
+use protocol::phrase::{entry_text, or_none};
+use protocol::{Cell, FactView, Index, NodeId, NodeSet, NodeView, PeerView, Tally};
 
 impl Phase {
     /// ZooKeeper's name for the phase.
@@ -121,7 +121,7 @@ impl Zab {
             snapshot_from: None,
             term,
             mark: Some(self.history.zxid_at(index).to_string()),
-            text: content_text(content),
+            text: entry_text(content),
             durable: disk.history.hash_at(index) == self.history.hash_at(index),
             committed: index <= self.last_committed,
             applied: index <= self.last_delivered,
@@ -190,17 +190,5 @@ impl Zab {
             PeerView { node, facts }
         };
         self.others().map(view).collect()
-    }
-}
-
-fn or_none<T: Display>(value: Option<T>) -> String {
-    value.map_or_else(|| "none".into(), |value| value.to_string())
-}
-
-/// Formats a transaction for a log cell: `x=1` for a `set`, and the whole operation otherwise.
-pub(crate) fn content_text(content: &Content) -> String {
-    match content.command().map(|command| command.op()) {
-        Some(Op::Set { key, value }) => format!("{key}={value}"),
-        _ => content.to_string(),
     }
 }

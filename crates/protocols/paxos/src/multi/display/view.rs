@@ -7,8 +7,9 @@ use crate::multi::leader::Role;
 use crate::multi::node::MultiPaxos;
 use crate::multi::slots::Slot;
 use crate::multi::snapshot::Snapshot;
-use crate::proposal::{Proposal, Value, ballot_text};
-use protocol::{Cell, FactView, Index, NodeView, Op, PeerView, Status, Tally};
+use crate::proposal::{Proposal, ballot_text};
+use protocol::phrase::{counted, entry_text, or_none};
+use protocol::{Cell, FactView, Index, NodeView, PeerView, Status, Tally};
 
 impl MultiPaxos {
     pub(crate) fn to_status(&self) -> Status {
@@ -68,7 +69,7 @@ impl MultiPaxos {
 
         match &self.role {
             Role::Preparing(scout) => {
-                format!("{}, needs {} of {of}", plural(scout.promises.len(), "promise"), quorums.to_lead(of))
+                format!("{}, needs {} of {of}", counted(scout.promises.len(), "promise"), quorums.to_lead(of))
             }
             Role::Leader(leader) => match leader.commanders.first() {
                 Some(first) => {
@@ -97,7 +98,7 @@ impl MultiPaxos {
             fact("promised", "promised", ballot_text(self.acceptor.promised), true),
             fact("last_accepted", "last slot accepted", self.acceptor.accepted().last().to_string(), true),
             fact("ballot", "own ballot", ballot_text(self.ballot().unwrap_or_default()), false),
-            fact("leader", "leader", self.leader.map_or("none".into(), |node| node.to_string()), false),
+            fact("leader", "leader", or_none(self.leader), false),
             fact("decided", "decided up to", self.decided_up_to.to_string(), false),
             fact("slot_in", "next slot to propose", slot_in, false),
             fact("slot_out", "next slot to run", self.slot_out.to_string(), false),
@@ -127,7 +128,7 @@ impl MultiPaxos {
             index: slot,
             snapshot_from: None,
             term: same.unwrap_or(held).ballot,
-            text: value_text(&held.value),
+            text: entry_text(&held.value),
             durable: disk.accepted().get(slot).is_some_and(|accepted| accepted.value == held.value),
             committed,
             applied: slot < self.slot_out,
@@ -193,19 +194,6 @@ fn snapshot_cell(snapshot: &Snapshot, disk: &Durable) -> Cell {
         committed: true,
         applied: true,
         acks: Vec::new(),
-    }
-}
-
-/// Formats a count, such as `1 promise` or `2 promises`.
-fn plural(count: usize, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
-}
-
-/// Formats a value for a cell: `x=1` for a `set`, the full text of any other operation, or `no-op`.
-fn value_text(value: &Value) -> String {
-    match value.command().map(|command| command.op()) {
-        Some(Op::Set { key, value }) => format!("{key}={value}"),
-        _ => value.to_string(),
     }
 }
 
