@@ -3,31 +3,31 @@ import { coursePlugin } from "./scripts/build/course.mjs";
 import { rawTextPlugin } from "./scripts/build/raw-text.mjs";
 import { sizesPlugin } from "./scripts/build/sizes.mjs";
 
-const ALL = ["www/**/*.test.js", "tests/unit/**/*.test.js"];
+const ALL = ["www/**/*.test.js", "tests/javascript/**/*.test.js"];
 const BUILT = ["**/node_modules/**", "www/dist/**", "www/wasm/**"];
 
 /** The tests that CI runs in addition to `npm test`. */
 const SLOW = [
   // These need another engine than the main one.
-  "tests/unit/engine.test.js",
-  "tests/unit/workshop/*.test.js",
+  "tests/javascript/engine.test.js",
+  "tests/javascript/workshop/*.test.js",
   "www/workshop/program/content.test.js",
   "www/workshop/program/interpreter.test.js",
   "www/workshop/program/variables.test.js",
   // These replay every recording, play every lesson or search for long.
-  "tests/unit/clock.test.js",
-  "tests/unit/cross-platform.test.js",
-  "tests/unit/diagram/sweep.test.js",
-  "tests/unit/labels.test.js",
-  "tests/unit/methods/any-calls.test.js",
-  "tests/unit/quiz.test.js",
-  "tests/unit/story-draft.test.js",
+  "tests/javascript/clock.test.js",
+  "tests/javascript/cross-platform.test.js",
+  "tests/javascript/diagram/sweep.test.js",
+  "tests/javascript/labels.test.js",
+  "tests/javascript/methods/any-calls.test.js",
+  "tests/javascript/quiz.test.js",
+  "tests/javascript/story-draft.test.js",
   "www/playground/games/network/network.test.js",
   "www/views/stage/messages.test.js",
   // This needs a POSIX shell.
-  "tests/unit/toolchain.test.js",
+  "tests/javascript/toolchain.test.js",
   // This compiles the package's declarations several times.
-  "tests/unit/package/published-types.test.js",
+  "tests/javascript/package/published-types.test.js",
 ];
 
 export default defineConfig({
@@ -37,7 +37,7 @@ export default defineConfig({
       { extends: true, test: { name: "everyday", include: ALL, exclude: [...BUILT, ...SLOW] } },
       { extends: true, test: { name: "slow", include: SLOW } },
     ],
-    globalSetup: process.env.PLAYGROUND_IS_BUILT ? [] : "tests/unit/setup.js",
+    globalSetup: process.env.PLAYGROUND_IS_BUILT ? [] : "tests/javascript/setup.js",
     update: Boolean(process.env.UPDATE_GOLDEN),
     environment: "node",
     pool: "threads",

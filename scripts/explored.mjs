@@ -6,7 +6,7 @@
 //
 // Each rule is searched with several seeds. A row shows the median and maximum wall-clock time, which run
 // found the violation, and that run's length in moves before and after shrinking. For comparison, it also
-// shows the length of the shortest scenario for the rule in tests/counterexamples. The CPU times are summed
+// shows the length of the shortest scenario for the rule in tests/data/counterexamples. The CPU times are summed
 // over all threads, and are more reliable than wall-clock times on a busy machine.
 
 import { spawn } from "node:child_process";
@@ -150,12 +150,12 @@ function childCpuSeconds() {
 }
 
 /**
- * Returns the length of the shortest scenario for a rule in tests/counterexamples, ignoring the header,
+ * Returns the length of the shortest scenario for a rule in tests/data/counterexamples, ignoring the header,
  * captions and expectations.
  * @param {Rule} rule
  */
 function writtenLength({ protocol, name }) {
-  const folder = at("tests", "counterexamples");
+  const folder = at("tests", "data", "counterexamples");
   const files = readdirSync(path.join(folder, protocol));
   const texts = files.map((file) => readText(path.join(folder, protocol, file)));
   const written = texts.filter((text) => text.split("\n").includes(`without ${name}`));

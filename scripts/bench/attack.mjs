@@ -10,9 +10,9 @@
 //   node scripts/bench/attack.mjs first    times the first result for the Raft example against a full pass
 
 import { readFileSync } from "node:fs";
-import { CORRECT_EXAMPLES } from "../../tests/unit/workshop/mutants.js";
-import { BUGS, PAXOS_BUGS, plant, READ_INDEX } from "../../tests/unit/workshop/planted-bugs.js";
-import { inClasses, renamed, STYLES } from "../../tests/unit/workshop/restyled.js";
+import { CORRECT_EXAMPLES } from "../../tests/javascript/workshop/mutants.js";
+import { BUGS, PAXOS_BUGS, plant, READ_INDEX } from "../../tests/javascript/workshop/planted-bugs.js";
+import { inClasses, renamed, STYLES } from "../../tests/javascript/workshop/restyled.js";
 import { THREADS } from "../../www/workshop/cli/threads.js";
 import { attackWith, DEFAULT_SCHEDULES } from "../../www/workshop/program/coordinator.js";
 import { openInterpreter } from "../../www/workshop/program/interpreter.js";
@@ -62,7 +62,7 @@ async function findBugs(names) {
  * @param {string[]} names
  */
 async function compareStyles(names) {
-  const { firstFailure, load, Program } = await import("../../tests/unit/workshop/harness.js"); // needs the engine
+  const { firstFailure, load, Program } = await import("../../tests/javascript/workshop/harness.js"); // needs the engine
   const { renamed: _, ...otherStyles } = STYLES;
   console.log(`bug, seed, schedules until it's found: renamed, ${Object.keys(otherStyles).join(", ")}`);
 

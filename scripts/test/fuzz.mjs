@@ -7,7 +7,7 @@ import { at, exitCode, locked, output, say, target } from "../tools.mjs";
 import { add, NONE, runTests } from "./tally.mjs";
 
 const TARGETS = ["text", "link"];
-const folder = at("tests", "fuzz");
+const folder = at("tests", "rust", "fuzz");
 const built = path.join(target, "fuzz");
 
 const COUNTERS = [
@@ -68,7 +68,7 @@ async function search(program, name, seconds) {
   if (code === 0) return { passed: 1, failed: 0 };
   const inputs = readdirSync(broken).map((file) => path.relative(at(), path.join(broken, file)));
   console.error(
-    `✗ the ${name} parser failed on ${inputs.join(", ")}. Fix the bug and add the input to tests/fuzz/corpus.`,
+    `✗ the ${name} parser failed on ${inputs.join(", ")}. Fix the bug and add the input to tests/rust/fuzz/corpus.`,
   );
   return { passed: 0, failed: 1 };
 }

@@ -4,8 +4,8 @@
 
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { CORRECT_EXAMPLES, mutantsOf } from "../../tests/unit/workshop/mutants.js";
-import { HARMLESS, MISSED } from "../../tests/unit/workshop/surviving-mutants.js";
+import { CORRECT_EXAMPLES, mutantsOf } from "../../tests/javascript/workshop/mutants.js";
+import { HARMLESS, MISSED } from "../../tests/javascript/workshop/surviving-mutants.js";
 import { THREADS } from "../../www/workshop/cli/threads.js";
 import { attackWith, DEFAULT_SCHEDULES } from "../../www/workshop/program/coordinator.js";
 import { buildEngines } from "../build/engine.mjs";

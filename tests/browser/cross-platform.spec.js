@@ -1,7 +1,7 @@
 // Checks that recorded runs play the same in Firefox as natively. Chromium doesn't run these tests, because it has
-// the same JavaScript and WebAssembly engine as Node, which replays them all (tests/unit/cross-platform.test.js).
+// the same JavaScript and WebAssembly engine as Node, which replays them all (tests/javascript/cross-platform.test.js).
 
-import { generated, written } from "../unit/records.js";
+import { generated, written } from "../javascript/records.js";
 import { open } from "./support/cluster.js";
 import { programsPlayedOtherwise } from "./support/play-programs.js";
 import { playedOtherwise } from "./support/play-records.js";

@@ -20,23 +20,24 @@ caption "Nothing but time has passed."
 run 1s
 `;
 
-test.each([...scenarios("tests/golden"), ...scenarios("www/lessons"), { path: "held messages", text: HELD }])(
-  "only a frame's clock changes before its nextAt: $path",
-  async ({ text }) => {
-    const run = await open(text);
-    const end = toScriptEnd(run);
-    for (let part = 0; part <= SAMPLES; part += 1) {
-      run.seek(Math.max(1, Math.floor((end * part) / SAMPLES)));
-      for (let guard = 0; guard < 3; guard += 1) {
-        const frame = run.frame();
-        if (frame.pause || frame.nextAt === null || frame.nextAt <= frame.at + 1) break;
-        run.run(frame.nextAt - 1);
-        expect({ ...run.frame(), at: frame.at }).toEqual(frame);
-        run.run(frame.nextAt);
-      }
+test.each([
+  ...scenarios("tests/data/golden"),
+  ...scenarios("www/lessons"),
+  { path: "held messages", text: HELD },
+])("only a frame's clock changes before its nextAt: $path", async ({ text }) => {
+  const run = await open(text);
+  const end = toScriptEnd(run);
+  for (let part = 0; part <= SAMPLES; part += 1) {
+    run.seek(Math.max(1, Math.floor((end * part) / SAMPLES)));
+    for (let guard = 0; guard < 3; guard += 1) {
+      const frame = run.frame();
+      if (frame.pause || frame.nextAt === null || frame.nextAt <= frame.at + 1) break;
+      run.run(frame.nextAt - 1);
+      expect({ ...run.frame(), at: frame.at }).toEqual(frame);
+      run.run(frame.nextAt);
     }
-  },
-);
+  }
+});
 
 /** Returns a player for a real run, with a counter of engine calls. */
 async function playerOf(text) {

@@ -21,7 +21,7 @@ test.each(golden())("$name matches its recorded trace", ({ source, trace, finger
 });
 
 test("every frozen link can be shown", () => {
-  const entries = readFileSync(new URL("tests/frozen-links/links.txt", root), "utf8").split("\n\n");
+  const entries = readFileSync(new URL("tests/data/frozen/links/links.txt", root), "utf8").split("\n\n");
   const links = entries.filter((entry) => !entry.startsWith("#")).map((entry) => entry.split("\n"));
   expect(links.length).toBeGreaterThan(90);
   for (const [name, link] of links) {

@@ -76,7 +76,7 @@ const fresh = () => {
 
 test.each([
   ["www/lessons", STAGES],
-  ["tests/counterexamples", STAGES.slice(-2)],
+  ["tests/data/counterexamples", STAGES.slice(-2)],
 ])(
   "labels stay clear throughout the scenarios in %s",
   async (folder, stages) => {

@@ -25,7 +25,7 @@ function lines(path) {
  * @returns {Recorded[]}
  */
 export function generated() {
-  return lines("tests/fixtures/cross-platform.txt").map(({ what, ...record }) => ({
+  return lines("tests/data/expected/cross-platform.txt").map(({ what, ...record }) => ({
     ...record,
     source: ["fromLink", [what]],
     name: what,
@@ -37,7 +37,7 @@ export function generated() {
  * @returns {Recorded[]}
  */
 export function written() {
-  return lines("tests/fixtures/fingerprints.txt").map(({ what, ...record }) => ({
+  return lines("tests/data/expected/fingerprints.txt").map(({ what, ...record }) => ({
     ...record,
     source: ["fromText", [read(what)]],
     name: what,
@@ -47,7 +47,9 @@ export function written() {
 /** Returns the golden runs that have a full recorded trace. */
 export function golden() {
   const traceOf = (path) => path.replace(/scenario$/, "trace");
-  const traced = scenarios("tests/golden").filter(({ path }) => existsSync(new URL(traceOf(path), root)));
+  const traced = scenarios("tests/data/golden").filter(({ path }) =>
+    existsSync(new URL(traceOf(path), root)),
+  );
   return traced.map(({ path, text }) => {
     const [events, outcome] = read(traceOf(path)).split("\n\n");
     const fingerprint = outcome.trimEnd().split("\n").at(-1).split(" ")[1];

@@ -1,7 +1,7 @@
 //! Links and files are untrusted input. Every input must produce either a clear error or a run that
 //! terminates.
 //!
-//! The expected messages are in `tests/fixtures/bad-input.txt`. To regenerate them, run
+//! The expected messages are in `tests/data/expected/bad-input.txt`. To regenerate them, run
 //! `UPDATE_GOLDEN=1 cargo test --test rust bad_input`.
 
 use playground::{MAX_EVENTS, Run, Time, info};
@@ -10,7 +10,7 @@ use std::fmt::Write as _;
 use tests::{hold_to_record, root};
 
 fn fixture() -> String {
-    std::fs::read_to_string(root().join("tests/fixtures/22-actions.scenario")).expect("the path exists")
+    std::fs::read_to_string(root().join("tests/data/narration/22-actions.scenario")).expect("the path exists")
 }
 
 fn a_link() -> String {
@@ -105,7 +105,7 @@ fn each_invalid_input_has_a_specific_error() {
     for (name, text) in bad_texts() {
         let _ = writeln!(messages, "text: {name}\n=> {}\n", text_refusal(&text));
     }
-    hold_to_record("tests/fixtures/bad-input.txt", &messages, "bad_input");
+    hold_to_record("tests/data/expected/bad-input.txt", &messages, "bad_input");
     assert!(!messages.contains("(opened)"), "an invalid input was accepted");
 }
 

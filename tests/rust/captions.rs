@@ -1,8 +1,8 @@
 //! Snapshot tests for the generated captions.
 //!
-//! The captions of each run in `tests/narration` are recorded in `tests/snapshots/captions`. Sentences that only
-//! occur in other runs are listed once each in `tests/fixtures/events.txt`. A rule's sentence is replaced with the
-//! rule's name and values, because its wording is already recorded in `tests/fixtures/sentences.txt`.
+//! The captions of each run in `tests/data/narration` are recorded in `tests/data/expected/captions`. Sentences that only
+//! occur in other runs are listed once each in `tests/data/expected/events.txt`. A rule's sentence is replaced with the
+//! rule's name and values, because its wording is already recorded in `tests/data/expected/sentences.txt`.
 //!
 //! Regenerate the snapshots with `UPDATE_GOLDEN=1 cargo test --test rust captions`. Before committing, read the diff
 //! both as a newcomer to the protocol and as an expert.
@@ -15,7 +15,7 @@ use std::fmt::Write;
 use std::sync::LazyLock;
 use tests::{Case, cases, hold_to_record, root};
 
-const RECORD: &str = "tests/snapshots/captions";
+const RECORD: &str = "tests/data/expected/captions";
 
 /// The longest caption that is still comfortable to read while the picture is moving.
 const MAX_WORDS: usize = 35;
@@ -39,14 +39,18 @@ impl Story {
 }
 
 /// Runs written to exercise the captions.
-static NARRATION: LazyLock<Vec<Story>> = LazyLock::new(|| {
-    ["tests/fixtures", "tests/narration"].into_iter().flat_map(cases).map(Story::of).collect()
-});
+static NARRATION: LazyLock<Vec<Story>> =
+    LazyLock::new(|| cases("tests/data/narration").into_iter().map(Story::of).collect());
 
 /// All other runs.
 static OTHERS: LazyLock<Vec<Story>> = LazyLock::new(|| {
-    let folders =
-        ["www/lessons", "www/content/starts", "tests/golden", "tests/counterexamples", "tests/progress"];
+    let folders = [
+        "www/lessons",
+        "www/content/starts",
+        "tests/data/golden",
+        "tests/data/counterexamples",
+        "tests/data/progress",
+    ];
     folders.into_iter().flat_map(cases).map(Story::of).collect()
 });
 
@@ -124,7 +128,7 @@ fn every_event_sentence_is_in_a_snapshot() {
             }
         }
     }
-    hold_to_record("tests/fixtures/events.txt", &found, "captions");
+    hold_to_record("tests/data/expected/events.txt", &found, "captions");
 }
 
 #[test]

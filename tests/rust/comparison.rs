@@ -88,7 +88,7 @@ fn the_bundled_comparisons_match_their_snapshot() {
     for case in comparisons() {
         found += &format!("{}\n{}\n", case.name, summarise(compared(&case.text).comparison()));
     }
-    hold_to_record("tests/fixtures/comparison.txt", &found, "comparison");
+    hold_to_record("tests/data/expected/comparison.txt", &found, "comparison");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Each scenario in `tests/counterexamples` switches off one rule and violates the invariant that depends on
+//! Each scenario in `tests/data/counterexamples` switches off one rule and violates the invariant that depends on
 //! it. The same schedule with the rule on violates nothing.
 //!
 //! This shows that the rule is needed, that its switch works through the whole stack, and that the checker
@@ -32,7 +32,7 @@ fn counterexamples() -> Vec<Counterexample> {
         let [rule] = off[..] else { panic!("{}: exactly one rule must be off", case.name) };
         Counterexample { case, scenario, spec, rule }
     };
-    cases("tests/counterexamples").into_iter().map(read).collect()
+    cases("tests/data/counterexamples").into_iter().map(read).collect()
 }
 
 /// Returns how often a rule held or refused, and how often it was overridden.

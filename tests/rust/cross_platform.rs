@@ -1,5 +1,5 @@
 //! Checks that runs are identical on every platform. These tests and the golden tests record runs natively.
-//! `tests/unit/cross-platform.test.js` replays them in Node, and `tests/browser/cross-platform.spec.js` replays them
+//! `tests/javascript/cross-platform.test.js` replays them in Node, and `tests/browser/cross-platform.spec.js` replays them
 //! in each browser using the built page's engine.
 //!
 //! The recording keeps its generated scenarios as links, so a line only changes if that run plays differently. A new
@@ -16,7 +16,7 @@ use std::fmt::Write;
 use tests::stories::wild_stories;
 use tests::{hold_to_record, root, summary};
 
-const GENERATED: &str = "tests/fixtures/cross-platform.txt";
+const GENERATED: &str = "tests/data/expected/cross-platform.txt";
 
 /// Generates a scenario from a seed.
 fn generated(seed: u8) -> Scenario {
@@ -49,7 +49,8 @@ fn scenarios() -> Vec<Scenario> {
     let mut candidates = (0..=u8::MAX).map(generated);
     while !missing.is_empty() {
         let found = candidates.find(|scenario| !covered_by(scenario).is_disjoint(&missing));
-        let scenario = found.unwrap_or_else(|| panic!("tests/src/stories.rs never generates {missing:?}"));
+        let scenario =
+            found.unwrap_or_else(|| panic!("tests/support/scenarios/stories.rs never generates {missing:?}"));
         missing = &missing - &covered_by(&scenario);
         scenarios.push(scenario);
     }

@@ -1,6 +1,6 @@
 //! Frozen links: once a link has been shared, it must replay the same run forever.
 //!
-//! `tests/frozen-links/links.txt` lists such links, each with the result that it gave when it was created.
+//! `tests/data/frozen/links/links.txt` lists such links, each with the result that it gave when it was created.
 //! **Entries are only ever added, never changed or removed.** To add some, name a scenario file or a folder
 //! of them:
 //!
@@ -18,8 +18,8 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use tests::{Case, cases, hold_to_record, root, summary_in};
 
-const FILE: &str = "tests/frozen-links/links.txt";
-const PLACES: &str = "tests/frozen-links/places.txt";
+const FILE: &str = "tests/data/frozen/links/links.txt";
+const PLACES: &str = "tests/data/frozen/links/places.txt";
 
 /// A link and the result that it gave when it was frozen.
 struct Frozen {

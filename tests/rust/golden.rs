@@ -1,4 +1,4 @@
-//! Golden runs. Each scenario in `tests/golden` demonstrates the claim made by its file name.
+//! Golden runs. Each scenario in `tests/data/golden` demonstrates the claim made by its file name.
 //!
 //! A scenario's expectations check the claim, and its trace is recorded too. The full trace is stored next to
 //! the scenario if it contains a kind of line that no other trace has. Otherwise only a fingerprint and a
@@ -12,7 +12,7 @@ use sim::{Action, Change, Disk};
 use std::collections::BTreeSet;
 use tests::{Case, cases, difference, files, hold_to_record, record, root, summary, surprises};
 
-const FOLDER: &str = "tests/golden";
+const FOLDER: &str = "tests/data/golden";
 
 fn scenarios() -> Vec<(Case, Scenario)> {
     let read = |case: Case| {
@@ -60,12 +60,13 @@ fn runs_match_their_recorded_traces() {
 #[test]
 fn all_other_scenarios_match_their_recorded_fingerprints() {
     let mut found = String::new();
-    let others = ["tests/counterexamples", "www/lessons", "www/content/starts"].into_iter().flat_map(cases);
+    let others =
+        ["tests/data/counterexamples", "www/lessons", "www/content/starts"].into_iter().flat_map(cases);
     for case in with_traces().1.into_iter().chain(others) {
         let summary = summary(case.open().run.as_mut());
         found += &format!("{summary} {}\n", case.file());
     }
-    hold_to_record("tests/fixtures/fingerprints.txt", &found, "golden");
+    hold_to_record("tests/data/expected/fingerprints.txt", &found, "golden");
 }
 
 #[test]

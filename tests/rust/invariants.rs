@@ -40,7 +40,7 @@ fn every_declined_guarantee_has_a_reason() {
 #[test]
 fn every_invariant_is_violated_with_some_rules_off() {
     let mut broken = BTreeSet::new();
-    for case in ["tests/counterexamples", "tests/golden"].into_iter().flat_map(cases) {
+    for case in ["tests/data/counterexamples", "tests/data/golden"].into_iter().flat_map(cases) {
         let mut run = case.open().run;
         run.ahead_to_script_end();
         let protocol = run.spec().key;
@@ -59,7 +59,7 @@ fn every_invariant_is_violated_with_some_rules_off() {
 
 #[test]
 fn the_witnesses_of_a_violation_can_be_looked_up() {
-    for case in cases("tests/counterexamples") {
+    for case in cases("tests/data/counterexamples") {
         let mut run = case.open().run;
         let end = run.ahead_to_script_end();
         run.seek(end);

@@ -230,7 +230,7 @@ fn too_small_a_budget_gives_no_verdict() {
 }
 
 /// Ten operations, several of them open at once, which is too many for the short search after each reply.
-const OVERLAPPING: &str = include_str!("../frozen-links/overlapping-appends-with-a-lease-read.scenario");
+const OVERLAPPING: &str = include_str!("../data/frozen/links/overlapping-appends-with-a-lease-read.scenario");
 
 #[test]
 fn a_run_its_expectation_and_its_history_give_the_same_verdict() {

@@ -1,4 +1,4 @@
-//! Tests stall detection. Each scenario in `tests/progress` shows a cluster that either stalls although it
+//! Tests stall detection. Each scenario in `tests/data/progress` shows a cluster that either stalls although it
 //! could make progress or only appears to. The verdict shown to users must agree with the scenario.
 
 use protocols::PROTOCOLS;
@@ -31,7 +31,7 @@ const VERDICTS: [(&str, &str); 11] = [
 #[test]
 fn only_stalled_clusters_are_reported() {
     let mut found = Vec::new();
-    for case in cases("tests/progress") {
+    for case in cases("tests/data/progress") {
         let mut run = case.open().run;
         assert_eq!(surprises(run.as_mut()), [""; 0], "{}", case.name);
         found.push((case.name, run.stuck().unwrap_or_default()));

@@ -1,7 +1,7 @@
 //! Runs the scenario parser and link decoder on the fuzz corpus and on seeded mutations of it.
 //! `CAMPAIGN=full` tries a hundred times as many mutations.
 //!
-//! If an input ever breaks a parser, add it to `tests/fuzz/corpus` under a descriptive name.
+//! If an input ever breaks a parser, add it to `tests/rust/fuzz/corpus` under a descriptive name.
 
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
@@ -10,7 +10,7 @@ use tests::{cases, root};
 
 /// Returns the seed inputs for a fuzz target.
 fn corpus(target: &str) -> Vec<Vec<u8>> {
-    let folder = root().join("tests/fuzz/corpus").join(target);
+    let folder = root().join("tests/rust/fuzz/corpus").join(target);
     let files = std::fs::read_dir(&folder).unwrap_or_else(|error| panic!("{folder:?}: {error}"));
     let mut paths: Vec<_> = files.filter_map(|file| Some(file.ok()?.path())).collect();
     paths.sort();
@@ -66,7 +66,7 @@ fn the_parsers_handle_the_whole_corpus() {
 
 #[test]
 fn the_parser_handles_every_scenario_in_the_repository() {
-    for folder in ["tests/golden", "tests/counterexamples", "www/lessons", "www/content/starts"] {
+    for folder in ["tests/data/golden", "tests/data/counterexamples", "www/lessons", "www/content/starts"] {
         for case in cases(folder) {
             try_text(case.text.as_bytes());
         }

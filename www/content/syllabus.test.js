@@ -22,7 +22,7 @@ const RAFT_TERMS = [
 const lessons = course().flatMap((chapter) => chapter.lessons);
 
 /** The key and title of each lesson, as they were published. Lines are only ever added to this file. */
-const published = readFileSync(new URL("../../tests/frozen-links/lessons.txt", import.meta.url), "utf8")
+const published = readFileSync(new URL("../../tests/data/frozen/links/lessons.txt", import.meta.url), "utf8")
   .trimEnd()
   .split("\n")
   .map((line) => ({ key: line.slice(0, line.indexOf(" ")), title: line.slice(line.indexOf(" ") + 1) }));

@@ -360,7 +360,7 @@ test("the host page receives results, events and error messages", async ({ page,
 });
 
 test("an invariant violation fires an event and appears above the stage", async ({ page, show }) => {
-  await show(figureWith(read("tests/counterexamples/raft/two-halves-elect-two-leaders.scenario")));
+  await show(figureWith(read("tests/data/counterexamples/raft/two-halves-elect-two-leaders.scenario")));
   const violation = await page.locator("consensus-playground").evaluate((figure) => {
     const heard = new Promise((resolve) => figure.addEventListener("violation", resolve, { once: true }));
     figure.seekTime(60_000_000);

@@ -3,7 +3,7 @@ import { expect, test } from "../support/playground.js";
 
 /**
  * With a rule off, a deposed leader gives c3 a stale read. The scenario is
- * `tests/counterexamples/raft/an-old-leader-that-answers-at-once-shows-an-old-value`.
+ * `tests/data/counterexamples/raft/an-old-leader-that-answers-at-once-shows-an-old-value`.
  */
 const STALE =
   "#an-old-leader-that-answers-at-once-shows-an-old-value.114f7T6K_1nyRp-FYRwUi9QXDjIbWhoqDtuWyItcDSreRZV_WUVN9-WzyHa0l1XKdjqJJeBQ8N2fm7todFdQKtK4AeKKlEx97AzDlj5CU7qnIxVWGRK7ohLrwNdK7nR7MrfXfSl_iuy0_HzgwrZx5EomtRjefpHA";

@@ -5,7 +5,7 @@ import { expect, test } from "../support/playground.js";
 
 const COUNTEREXAMPLE = "a-vote-for-a-log-that-is-behind-elects-a-leader-without-the-committed-entry.scenario";
 const machine = readFileSync(
-  new URL(`../../counterexamples/raft/${COUNTEREXAMPLE}`, import.meta.url),
+  new URL(`../../data/counterexamples/raft/${COUNTEREXAMPLE}`, import.meta.url),
   "utf8",
 );
 

@@ -1,6 +1,6 @@
-// Replays the frozen links to programs (tests/unit/workshop/frozen.js) in the worker of write.html.
+// Replays the frozen links to programs (tests/javascript/workshop/frozen.js) in the worker of write.html.
 
-import { changedLinks } from "../../unit/workshop/frozen.js";
+import { changedLinks } from "../../javascript/workshop/frozen.js";
 
 /** True once the page's own program is running. Runs in the page. */
 export const isProgramRunning = () => Boolean(document.querySelector("write-page")?.workbench?.running);

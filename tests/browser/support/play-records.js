@@ -1,6 +1,6 @@
-// Replays recorded runs (tests/unit/records.js) in a page, alongside the run on the stage.
+// Replays recorded runs (tests/javascript/records.js) in a page, alongside the run on the stage.
 
-import { sumOf } from "../../unit/records.js";
+import { sumOf } from "../../javascript/records.js";
 
 /** Matches the `beside` line and protocol names in conditions, which only comparisons have. */
 const OF_SEVERAL = /^beside .*\n|\b(multi-paxos|paxos|raft|zab)(?=\()/gm;
@@ -17,7 +17,7 @@ async function playHere(source, events) {
 /**
  * Returns the runs that behave differently in the browser than in the native engine.
  * @param {(work: Function, ...args: unknown[]) => Promise<any>} run evaluates a function in the page
- * @param {import("../../unit/records.js").Recorded[]} records
+ * @param {import("../../javascript/records.js").Recorded[]} records
  */
 export async function playedOtherwise(run, records) {
   const found = [];

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { preview } from "vite";
-import { generated, written } from "../../unit/records.js";
+import { generated, written } from "../../javascript/records.js";
 import { embeddings, foreignScenario, hasFigureStarted } from "../figures/snippets.js";
 import { foreignSite } from "../figures/third-party-site.js";
 import { isProgramRunning, programsPlayedOtherwise } from "../support/play-programs.js";

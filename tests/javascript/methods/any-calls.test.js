@@ -3,7 +3,7 @@
 // replay it.
 //
 // `npm run verify:full` makes 50,000 calls. To choose the count and seed, use `CALLS=200000 SEED=7 npx
-// vitest run tests/unit/methods/any-calls.test.js`.
+// vitest run tests/javascript/methods/any-calls.test.js`.
 
 import { expect, test } from "vitest";
 import { PARAMETERS } from "../../../www/engine/bindings/arguments.js";
@@ -167,7 +167,7 @@ function makeCall(table, call, made) {
 test(
   "every call returns or fails cleanly, and the resulting run can be replayed",
   async () => {
-    const all = ["www/lessons", "www/content/starts", "tests/counterexamples"].flatMap(scenarios);
+    const all = ["www/lessons", "www/content/starts", "tests/data/counterexamples"].flatMap(scenarios);
     let left = CALLS;
     while (left > 0) {
       const { path, text } = oneOf(all);

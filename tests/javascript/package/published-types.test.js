@@ -1,5 +1,5 @@
 // Code that was written against the published TypeScript declarations must still compile. This checks today's
-// declarations against the frozen copy in tests/types/published, which has the layout of the npm package.
+// declarations against the frozen copy in tests/data/frozen/types, which has the layout of the npm package.
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -24,7 +24,7 @@ const SOURCES = {
 const read = (file) => readFileSync(new URL(file, root), "utf8");
 const filesFrom = (contentOf) =>
   Object.fromEntries([ENTRY, ENGINE, ANSWERS, ELEMENT].map((file) => [file, contentOf(file)]));
-const published = filesFrom((file) => read(`tests/types/published/${file}`));
+const published = filesFrom((file) => read(`tests/data/frozen/types/${file}`));
 const current = filesFrom((file) => (file === ELEMENT ? elementTypes() : read(SOURCES[file])));
 
 /**

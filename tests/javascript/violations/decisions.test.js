@@ -78,7 +78,7 @@ function decisions(frame, info) {
 
 test("scrambling text and role names doesn't change what is drawn for any counterexample", async () => {
   const changed = [];
-  for (const { path, text } of scenarios("tests/counterexamples")) {
+  for (const { path, text } of scenarios("tests/data/counterexamples")) {
     const run = await open(text);
     playTo(run, () => false);
     const [end, info] = [run.frame(), run.info()];

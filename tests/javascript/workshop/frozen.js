@@ -4,7 +4,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { decodeProgramLink } from "../../../www/workshop/program/link.js";
 
-export const FROZEN_FILE = new URL("../../frozen-programs/links.json", import.meta.url);
+export const FROZEN_FILE = new URL("../../data/frozen/programs/links.json", import.meta.url);
 
 /** The number of events that are replayed. */
 const EVENTS = 300;

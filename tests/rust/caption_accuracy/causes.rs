@@ -132,7 +132,7 @@ fn captions_report_waits_and_replies_correctly() {
             findings.wrong.push(format!("in this scenario:\n{}", story.text));
         }
     }
-    for case in ["tests/narration", "www/content/starts", "www/lessons"].into_iter().flat_map(cases) {
+    for case in ["tests/data/narration", "www/content/starts", "www/lessons"].into_iter().flat_map(cases) {
         findings.check_run(case.open().run.as_mut());
     }
     assert!(findings.wrong.is_empty(), "\n{}", findings.wrong.join("\n"));
@@ -144,10 +144,12 @@ fn captions_report_waits_and_replies_correctly() {
     }
 }
 
-/// Returns all the captions of a scenario in `tests/narration`.
+/// Returns all the captions of a scenario in `tests/data/narration`.
 fn captions(name: &str) -> String {
-    let case =
-        cases("tests/narration").into_iter().find(|case| case.name == name).expect("the scenario exists");
+    let case = cases("tests/data/narration")
+        .into_iter()
+        .find(|case| case.name == name)
+        .expect("the scenario exists");
     let mut run = case.open().run;
     let end = run.ahead_to_script_end();
     run.moments(0, end).into_iter().map(|moment| moment.text + "\n").collect()

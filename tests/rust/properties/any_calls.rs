@@ -1,7 +1,7 @@
 //! After any sequence of user actions, a run's text and link must reopen and replay the same events at the
 //! same times. Merely viewing a run must not change it.
 //!
-//! `tests/unit/methods/any-calls.test.js` tests the built engines in the same way, with arguments of every
+//! `tests/javascript/methods/any-calls.test.js` tests the built engines in the same way, with arguments of every
 //! type.
 
 use playground::{Run, Time};
@@ -15,7 +15,7 @@ use tests::{Case, cases};
 
 /// The scenarios that users start from: lessons, each protocol's first story, and counterexamples.
 static FOUND: LazyLock<Vec<Case>> = LazyLock::new(|| {
-    ["www/lessons", "www/content/starts", "tests/counterexamples"].into_iter().flat_map(cases).collect()
+    ["www/lessons", "www/content/starts", "tests/data/counterexamples"].into_iter().flat_map(cases).collect()
 });
 
 /// A user's action on a run.

@@ -140,7 +140,7 @@ fn rules_that_spoke(run: &mut dyn Run) -> Vec<&'static str> {
     run.rules().iter().filter(|rule| rule.held + rule.refused > 0).map(|rule| rule.key).collect()
 }
 
-/// Rules that random runs rarely or never reach, so only the schedules in `tests/counterexamples` exercise
+/// Rules that random runs rarely or never reach, so only the schedules in `tests/data/counterexamples` exercise
 /// them. Random runs never tear a write in a crash, because that needs a manually synced disk. Two rules also
 /// depend on options that these runs don't set.
 const RARE: [&str; 11] = [

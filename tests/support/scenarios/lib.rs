@@ -1,7 +1,7 @@
 //! Helpers for the cross-crate tests, which find scenarios, record runs and compare recordings.
 
 #[cfg(doctest)]
-#[doc = include_str!("../../docs/library.md")]
+#[doc = include_str!("../../../docs/library.md")]
 struct LibraryManual;
 
 pub mod readers;
@@ -26,7 +26,7 @@ pub struct Case {
 }
 
 impl Case {
-    /// Returns the path relative to the repository root, such as `tests/golden/raft/….scenario`.
+    /// Returns the path relative to the repository root, such as `tests/data/golden/raft/….scenario`.
     pub fn file(&self) -> String {
         let path = self.path.strip_prefix(root()).unwrap_or(&self.path);
         path.components().map(|part| part.as_os_str().to_string_lossy()).collect::<Vec<_>>().join("/")

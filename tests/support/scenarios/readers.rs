@@ -1,7 +1,7 @@
 //! The fuzzed properties, which must hold for any input to the scenario and link parsers.
 //!
 //! `tests/rust/readers.rs` checks them against the corpus and seeded mutations of it on every test run. The
-//! targets in `tests/fuzz` use libFuzzer for coverage-guided search.
+//! targets in `tests/rust/fuzz` use libFuzzer for coverage-guided search.
 
 use protocol::Digest;
 use protocols::PROTOCOLS;

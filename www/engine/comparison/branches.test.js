@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../tests/unit/engines.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { leadersOf } from "../leaders.js";
 import { runOfBranches } from "./open.js";
 

@@ -1,7 +1,7 @@
 // A run of the real engine for unit tests: five servers, two of which get cut off. The scenario is
 // sample.scenario.
 
-import { Run } from "../../../tests/unit/engines.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import text from "./sample.scenario?raw";
 
 export const SAMPLE = text;

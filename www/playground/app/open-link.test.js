@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { course } from "../../../scripts/build/course.mjs";
-import { Run } from "../../../tests/unit/engines.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { RunTable } from "../../engine/run-table.js";
 import { challengeLinkOf, linkOf } from "../games/link.js";
 import { repaired } from "./open-link.js";

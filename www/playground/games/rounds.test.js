@@ -2,7 +2,7 @@
 // must fail to, and one must prevent it but block the servers.
 
 import { describe, expect, test } from "vitest";
-import { open } from "../../../tests/unit/engines.js";
+import { open } from "../../../tests/javascript/engines.js";
 import paxos from "./paxos/explored.json";
 import { PAXOS } from "./paxos/paxos.js";
 import { plain } from "./paxos/words.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../tests/unit/engines.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { leadersOf } from "../../engine/leaders.js";
 import { freshCluster } from "./fresh-cluster.js";
 import { leaderMinority, partitionCall } from "./partitions.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Run, scenarios } from "../../../tests/unit/engines.js";
+import { Run, scenarios } from "../../../tests/javascript/engines.js";
 import { DirectEngine } from "../../engine/direct.js";
 import { pictureOf, readPicture } from "../../package/cli/picture.js";
 import { withDiagram } from "../pictures/diagram.js";

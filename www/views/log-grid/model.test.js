@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Run, toScriptEnd } from "../../../tests/unit/engines.js";
+import { Run, toScriptEnd } from "../../../tests/javascript/engines.js";
 import { STALE_LEADER, TRUNCATED, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
 import { stateOfCopy } from "../draw/entry.js";
 import { mentionsInCard, mentionsInHeadline, mentionsInText } from "./mentions.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Run, scenarios } from "../../../tests/unit/engines.js";
+import { Run, scenarios } from "../../../tests/javascript/engines.js";
 import { textWidth } from "../draw/labels.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
 import { gridOf } from "./model.js";

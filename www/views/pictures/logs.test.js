@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../tests/unit/engines.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { STALE_LEADER, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
 import { logShapes } from "./logs.js";
 

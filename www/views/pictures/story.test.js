@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../tests/unit/engines.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { DirectEngine } from "../../engine/direct.js";
 import { pictureOf } from "../../package/cli/picture.js";
 import { pictureFile } from "./markup.js";

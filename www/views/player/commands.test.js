@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { playTo, Run, scenarios, toScriptEnd } from "../../../tests/unit/engines.js";
+import { playTo, Run, scenarios, toScriptEnd } from "../../../tests/javascript/engines.js";
 import { STALE_LEADER, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
 import { stateOfEntry } from "../draw/entry.js";
 import { commandStates } from "./commands.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../tests/unit/engines.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { recordedStory } from "../../content/rule-stories.js";
 import { STALE_LEADER } from "../../engine/testing/stale-leader.js";
 import { stateOfEntry } from "../draw/entry.js";

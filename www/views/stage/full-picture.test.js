@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { clashes, lostIn, thingsOf, wordsOf } from "../../../tests/unit/boxes.js";
-import { Run } from "../../../tests/unit/engines.js";
+import { clashes, lostIn, thingsOf, wordsOf } from "../../../tests/javascript/boxes.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { termsOf } from "../../engine/terms.js";
 import { STALE_LEADER, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
 import { distanceToLines, overlap, pointAt, squareAround } from "../draw/geometry.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../tests/unit/engines.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { cargoOf, plainTextOf, usesProtocolNames, wordingsOf } from "./message-text.js";
 import { SANDBOX, STORY } from "./presets.js";
 

@@ -1,8 +1,8 @@
 // Checks the rules for messages in seeded runs of every protocol.
 
 import { describe, expect, test } from "vitest";
-import { wordsOf } from "../../../tests/unit/boxes.js";
-import { Run } from "../../../tests/unit/engines.js";
+import { wordsOf } from "../../../tests/javascript/boxes.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { changedNothing, withEventMarked } from "../../playground/sandbox/step-event.js";
 import { distance, pointAt } from "../draw/geometry.js";
 import { computeLayout, layoutKey } from "./layout.js";

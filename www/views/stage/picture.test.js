@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { clashes, thingsOf, wordsOf } from "../../../tests/unit/boxes.js";
+import { clashes, thingsOf, wordsOf } from "../../../tests/javascript/boxes.js";
 import { pointOfView } from "../../engine/point-of-view.js";
 import { sampleRun } from "../../engine/testing/sample-run.js";
 import { distanceOutside, hull } from "../draw/geometry.js";

@@ -2,7 +2,7 @@
 // commands is the log that the cluster ends up with.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../tests/unit/engines.js";
+import { Run } from "../../../tests/javascript/engines.js";
 import { momentOf } from "../../package/cli/picture.js";
 import { PALETTE } from "../../ui/colour.js";
 import { momentPicture } from "../pictures/moment.js";

@@ -33,7 +33,7 @@ test("only a link to the user's own code or to an example is trusted", () => {
 
 test("a link to an earlier edition of an example opens today's, without waiting for Run", () => {
   const link = readFileSync(
-    new URL("../../../tests/frozen-programs/earlier-edition.txt", import.meta.url),
+    new URL("../../../tests/data/frozen/programs/earlier-edition.txt", import.meta.url),
     "utf8",
   );
   expect(openingAt(link).draft).toMatchObject({

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { load, play, shipped } from "../../../tests/unit/workshop/harness.js";
-import { inClasses, renamed } from "../../../tests/unit/workshop/restyled.js";
+import { load, play, shipped } from "../../../tests/javascript/workshop/harness.js";
+import { inClasses, renamed } from "../../../tests/javascript/workshop/restyled.js";
 import { EXAMPLES } from "./examples.js";
 
 const ELECT = shipped("stages/elect").replace(/\/\/.*/g, "");

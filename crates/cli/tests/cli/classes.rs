@@ -66,7 +66,7 @@ fn only_a_solution_to_the_students_own_variant_passes() {
     let links = assigned("Ann\nLee, Bob\nCy\n007\n", &["--page", "https://playground.example/"]);
     let [(_, ann), (_, bob), (untouched, _), (_, numbered)] = &links[..] else { panic!("{links:?}") };
     assert!(ann.starts_with("https://playground.example/#ann-"), "{ann}");
-    let frozen = include_str!("../../../../tests/frozen-links/solutions.txt");
+    let frozen = include_str!("../../../../tests/data/frozen/links/solutions.txt");
     let published =
         frozen.lines().find(|line| line.starts_with(&format!(",#{PUZZLE}"))).expect("it's frozen");
     let (start, end) = numbered.split_at(70);
@@ -343,7 +343,7 @@ fn assign_rejects_what_it_cannot_vary() {
     for (puzzle, student, expected) in [
         ("build-raft", "Ann", "only puzzles have variants"),
         ("no-such-puzzle", "Ann", "there is no puzzle `no-such-puzzle`"),
-        ("tests/fixtures/22-actions.scenario", "Ann", "it has no goal"),
+        ("tests/data/narration/22-actions.scenario", "Ann", "it has no goal"),
         (PUZZLE, "missing.csv", "missing.csv: no such file"),
         (PUZZLE, "?", "at least one letter or digit"),
         (PUZZLE, "-", "there are no students"),

@@ -4,7 +4,7 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
-const FIXTURE: &str = "tests/fixtures/22-actions.scenario";
+const FIXTURE: &str = "tests/data/narration/22-actions.scenario";
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
@@ -56,8 +56,8 @@ fn scenarios(folder: &str) -> Vec<String> {
 
 #[test]
 fn verify_prints_ok_for_every_passing_scenario() {
-    let mut files = scenarios("tests/golden");
-    files.extend(scenarios("tests/counterexamples"));
+    let mut files = scenarios("tests/data/golden");
+    files.extend(scenarios("tests/data/counterexamples"));
     let arguments: Vec<&str> = ["verify"].into_iter().chain(files.iter().map(String::as_str)).collect();
     let (code, out, err) = run(&arguments);
     assert_eq!((code, err.as_str()), (0, ""), "{out}");
@@ -85,7 +85,7 @@ fn verify_reports_the_actual_value_on_failure() {
 
 #[test]
 fn verify_fails_on_an_unexpected_violation() {
-    let file = "tests/counterexamples/raft/two-halves-elect-two-leaders.scenario";
+    let file = "tests/data/counterexamples/raft/two-halves-elect-two-leaders.scenario";
     let text = std::fs::read_to_string(root().join(file)).expect("the path exists");
     let silent: String =
         text.lines().filter(|line| !line.starts_with("expect")).map(|line| format!("{line}\n")).collect();
@@ -121,7 +121,7 @@ fn a_failed_expectation_reports_its_file_line_and_column() {
 
 #[test]
 fn one_failing_file_fails_the_whole_command() {
-    let good = scenarios("tests/golden").remove(0);
+    let good = scenarios("tests/data/golden").remove(0);
     let (code, out, _) = run_on(&["verify", &good, "-"], "consensus 1\nprotocol raft\nexpect leaders == 1\n");
     assert_eq!(code, 1);
     assert!(out.starts_with(&format!("ok    {good}\nFAIL  -\n")), "{out}");
@@ -130,7 +130,7 @@ fn one_failing_file_fails_the_whole_command() {
 #[test]
 fn traces_match_the_golden_files() {
     let on_record = |file: &String| root().join(file).with_extension("trace").exists();
-    let files: Vec<String> = scenarios("tests/golden").into_iter().filter(on_record).collect();
+    let files: Vec<String> = scenarios("tests/data/golden").into_iter().filter(on_record).collect();
     assert!(!files.is_empty());
     for file in files {
         let record =
@@ -426,7 +426,7 @@ fn a_link_keeps_the_open_position_of_its_file() {
 
 #[test]
 fn a_stall_is_reported_but_is_not_a_failure() {
-    let file = "tests/progress/an-old-leader-keeps-one-link-and-blocks-a-connected-majority.scenario";
+    let file = "tests/data/progress/an-old-leader-keeps-one-link-and-blocks-a-connected-majority.scenario";
     let verdict = "no progress for 20s although n1, n2 and n3 are connected";
     let (code, out, _) = run(&["run", file]);
     assert!(code == 0 && out.contains(&format!("\n{verdict}\n")), "{out}");

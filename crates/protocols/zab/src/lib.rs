@@ -123,7 +123,7 @@
 //! A server is a pure state machine ([`protocol::Protocol`]) that turns one input into effects. The code
 //! checks each rule by name at the point where it applies, as in `fx.allows(…, LeaderKnowsMost { … })`, so
 //! the rule can be explained, counted and switched off. With every rule on, nothing in `without` is called, and
-//! `narrate` only reports to the page and the checker. The scenarios in `tests/counterexamples` show the failure
+//! `narrate` only reports to the page and the checker. The scenarios in `tests/data/counterexamples` show the failure
 //! that each rule prevents.
 //!
 //! # Design choices

@@ -132,8 +132,8 @@ fn a_puzzle_without_a_solution_has_no_variants() {
 
 #[test]
 fn every_frozen_solution_is_still_accepted() {
-    let frozen =
-        std::fs::read_to_string(root().join("tests/frozen-links/solutions.txt")).expect("the file exists");
+    let frozen = std::fs::read_to_string(root().join("tests/data/frozen/links/solutions.txt"))
+        .expect("the file exists");
     let tasks: Vec<(Puzzle, Assignment)> = puzzles()
         .into_iter()
         .map(|(case, puzzle)| (puzzle, assignment_of(&case.text, SECRET).expect("the puzzle has variants")))

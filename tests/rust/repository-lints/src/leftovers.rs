@@ -9,7 +9,9 @@ const TEXT: [&str; 12] =
 /// Returns true for text files, except for generated lock files and these lints, which contain the patterns
 /// that they forbid.
 fn is_text(path: &str) -> bool {
-    is_in(path, "", &TEXT) && path != "package-lock.json" && !path.starts_with("tests/repository-lints/src/")
+    is_in(path, "", &TEXT)
+        && path != "package-lock.json"
+        && !path.starts_with("tests/rust/repository-lints/src/")
 }
 
 fn hits(accepts: impl Fn(&str) -> bool, words: &str) -> Vec<String> {

@@ -1,5 +1,5 @@
 //! Records every sentence that the protocols can show, filled in with sample values, in
-//! `tests/fixtures/sentences.txt`.
+//! `tests/data/expected/sentences.txt`.
 //!
 //! This crate only depends on the protocols, so its tests run within seconds of a change. To regenerate the
 //! fixture, run `UPDATE_GOLDEN=1 cargo test -p sentences`. Snapshots of whole runs contain rule names instead
@@ -13,10 +13,10 @@ mod tables;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-const RECORD: &str = "tests/fixtures/sentences.txt";
+const RECORD: &str = "tests/data/expected/sentences.txt";
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
 }
 
 /// Replaces the values in a sentence with `#`, so that sentences from the same template compare equal.
@@ -72,7 +72,7 @@ impl Rules {
                 rules.entry(rule.to_owned()).or_default().extend(sentences(text).flat_map(words_in_context));
             }
         }
-        assert!(!rules.is_empty(), "{protocol} is missing from tests/sentences/src/record.rs");
+        assert!(!rules.is_empty(), "{protocol} is missing from tests/support/sentences/src/record.rs");
         Rules(rules)
     }
 

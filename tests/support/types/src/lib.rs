@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use ts_rs::{Config, TS, TypeVisitor};
 
-const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/engine/answers.d.ts");
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../www/engine/answers.d.ts");
 const COMMAND: &str = "UPDATE_GOLDEN=1 cargo test -p types";
 
 /// The declarations collected so far, with one field per line. They're sorted by name, because the order in

@@ -2,7 +2,7 @@
 // in every possible order.
 
 import { describe, expect, test } from "vitest";
-import { open } from "../../../../tests/unit/engines.js";
+import { open } from "../../../../tests/javascript/engines.js";
 import { SUBJECTS } from "../subjects.js";
 import { Network } from "./network.js";
 

@@ -10,7 +10,7 @@
 //! and the candidate's number, so grading doesn't repeat the search.
 //!
 //! **Assigned links must stay gradable**, so the candidates must never change. They are frozen in
-//! `tests/frozen-links/solutions.txt`.
+//! `tests/data/frozen/links/solutions.txt`.
 
 use super::own_write::{submit, with_own_write};
 use super::renaming::{Choices, Renaming, Write, writes};

@@ -5,12 +5,12 @@ use playground::{FutureView, Futures, FuturesView};
 use protocols::PROTOCOLS;
 
 const FIGURE_8: &str = include_str!(
-    "../../../../../tests/counterexamples/raft/an-entry-of-an-older-term-is-committed-and-overwritten.scenario"
+    "../../../../../tests/data/counterexamples/raft/an-entry-of-an-older-term-is-committed-and-overwritten.scenario"
 );
 const FORGOTTEN_VOTE: &str =
-    include_str!("../../../../../tests/counterexamples/raft/a-forgotten-vote-is-given-again.scenario");
+    include_str!("../../../../../tests/data/counterexamples/raft/a-forgotten-vote-is-given-again.scenario");
 const STALE_READ: &str = include_str!(
-    "../../../../../tests/counterexamples/raft/a-leader-that-asks-nobody-answers-an-old-value.scenario"
+    "../../../../../tests/data/counterexamples/raft/a-leader-that-asks-nobody-answers-an-old-value.scenario"
 );
 const LOST_DISK: &str =
     include_str!("../../../../../www/lessons/a-cluster-that-changes/an-empty-disk-needs-a-new-name.scenario");

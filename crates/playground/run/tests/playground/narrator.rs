@@ -15,7 +15,7 @@ pub(crate) fn root() -> PathBuf {
 
 /// Compares sentences with a fixture, or updates the fixture if `UPDATE_GOLDEN` is set.
 pub(crate) fn expect_recorded(name: &str, sentences: &str) {
-    let file = root().join("tests/fixtures").join(name);
+    let file = root().join("tests/data/expected").join(name);
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         fs::write(&file, sentences).expect("the fixture is writable");
     }
@@ -52,7 +52,7 @@ fn play_to_end(run: &mut dyn Run) {
 #[test]
 fn a_violation_is_described_from_the_clients_point_of_view() {
     let mut transcript = String::new();
-    for path in scenarios(&root().join("tests/counterexamples")) {
+    for path in scenarios(&root().join("tests/data/counterexamples")) {
         let mut run = PROTOCOLS
             .open_text(&fs::read_to_string(&path).unwrap())
             .unwrap_or_else(|error| panic!("{error}"))

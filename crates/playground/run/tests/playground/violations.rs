@@ -1,7 +1,7 @@
 //! Tests how violations are explained: the ending that a run shows, and the causal chain behind "Why?".
 //!
 //! Both are checked for every counterexample and for every bundled story that switches a rule off, and
-//! recorded in `tests/fixtures/why.txt`.
+//! recorded in `tests/data/expected/why.txt`.
 
 use crate::narrator::{expect_recorded, root, scenarios};
 use playground::frame::{Frame, ImpactView};
@@ -9,7 +9,7 @@ use playground::{FrameLimits, Run, WhyStep};
 use protocols::PROTOCOLS;
 use std::fmt::Write;
 
-const FOLDERS: [&str; 3] = ["tests/counterexamples", "www/content/starts", "www/lessons"];
+const FOLDERS: [&str; 3] = ["tests/data/counterexamples", "www/content/starts", "www/lessons"];
 
 /// Opens a scenario at the end of its script.
 fn played(text: &str) -> Box<dyn Run> {
@@ -101,7 +101,7 @@ fn the_fault_is_the_step_that_did_the_damage_and_not_a_later_one_that_exposed_it
             "n2 sends its answer for ballot 1.3",
         ),
     ] {
-        let path = root().join(format!("tests/counterexamples/{name}.scenario"));
+        let path = root().join(format!("tests/data/counterexamples/{name}.scenario"));
         let steps = chain(played(&std::fs::read_to_string(path).expect("a counterexample")).as_ref());
         assert!(steps.iter().any(|step| step.rule.is_some() && step.text.contains(expected)), "{steps:#?}");
     }
@@ -114,7 +114,7 @@ fn the_fault_is_never_a_rule_that_made_no_difference() {
         ("a-server-that-forgets-what-its-disk-lost-votes-it-away", "vote-survives-crash"),
         ("a-stale-entry-beyond-the-message-is-applied", "term-survives-crash"),
     ] {
-        let path = root().join(format!("tests/counterexamples/raft/{name}.scenario"));
+        let path = root().join(format!("tests/data/counterexamples/raft/{name}.scenario"));
         let text = std::fs::read_to_string(path).expect("a counterexample");
         let without_both = text.replacen("\nwithout ", &format!("\nwithout {needless}\nwithout "), 1);
         let fault = |text: &str| chain(played(text).as_ref()).into_iter().find(|step| step.rule.is_some());
@@ -162,7 +162,7 @@ fn an_ending_states_a_commit_that_no_client_was_told_about() {
 
 #[test]
 fn a_wrong_answer_is_still_wrong_when_it_is_repeated() {
-    let path = "tests/counterexamples/raft/a-leader-that-asks-nobody-answers-an-old-value.scenario";
+    let path = "tests/data/counterexamples/raft/a-leader-that-asks-nobody-answers-an-old-value.scenario";
     let text = std::fs::read_to_string(root().join(path)).expect("a counterexample");
     let again = "submit c3 -> n1 get x\ndeliver ClientRequest c3->n1\ndeliver ClientReply n1->c3\n";
     let impact = played(&format!("{text}{again}")).frame().harm.expect("there is a violation");

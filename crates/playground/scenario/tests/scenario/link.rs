@@ -7,7 +7,7 @@ use scenario::{Expr, Line, link, parse, print};
 /// A scenario with every kind of line, action and condition. `FROZEN` is its link in format version 1.
 const EVERYTHING: &str = include_str!("everything.scenario");
 const FROZEN: &str = include_str!("everything.link");
-const FIXTURE: &str = include_str!("../../../../../tests/fixtures/22-actions.scenario");
+const FIXTURE: &str = include_str!("../../../../../tests/data/narration/22-actions.scenario");
 
 #[test]
 fn a_run_of_22_actions_fits_in_160_characters() {

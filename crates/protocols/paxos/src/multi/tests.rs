@@ -1,5 +1,5 @@
-//! Tests for behaviour that the scenarios in `tests/golden/multi-paxos` and
-//! `tests/counterexamples/multi-paxos` don't cover.
+//! Tests for behaviour that the scenarios in `tests/data/golden/multi-paxos` and
+//! `tests/data/counterexamples/multi-paxos` don't cover.
 
 mod cluster;
 mod removals;

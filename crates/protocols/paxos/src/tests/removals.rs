@@ -1,5 +1,5 @@
 //! Shows that a value is chosen late or never when a liveness rule is switched off. Safety rules are covered
-//! by the schedules in `tests/counterexamples`.
+//! by the schedules in `tests/data/counterexamples`.
 
 use super::cluster::Cluster;
 use crate::rules;

@@ -1,5 +1,5 @@
 //! Shows what goes wrong when each liveness or optional rule is switched off. Safety rules are covered by the
-//! schedules in `tests/counterexamples`.
+//! schedules in `tests/data/counterexamples`.
 
 use crate::cluster::{Cluster, ELECTION, HEARTBEAT};
 use crate::disks::written;

@@ -1,5 +1,5 @@
 //! Shows what goes wrong when each liveness or optional rule is switched off. Safety rules are covered by the
-//! schedules in `tests/counterexamples`.
+//! schedules in `tests/data/counterexamples`.
 
 use super::cluster::Cluster;
 use crate::multi::display::spec::ELECTION;
