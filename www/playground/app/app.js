@@ -81,6 +81,8 @@ export class App extends RunElement {
      * @type {Source | null}
      */
     this.wanted = null;
+    /** False if the current run was overtaken as it opened, so the history entry belongs to another run. */
+    this.hasEntry = true;
     this.busy = true;
     /** @type {import("lit").TemplateResult | null} */
     this.dialog = null;
@@ -272,11 +274,12 @@ export class App extends RunElement {
     const waiting = setTimeout(() => player.frame && this.notify(SLOW_OPEN, true), SLOW_OPEN_MS);
 
     try {
-      const previousLink = addsHistory ? await lesson.linkHere() : null;
+      const previousLink = addsHistory && this.hasEntry ? await lesson.linkHere() : null;
       const isBack = await this.engine.open(source);
+      this.hasEntry = this.wanted === source;
       // Keep the old link until the new one is ready, because the editor discards its draft when the link
       // changes.
-      if (addsHistory && this.wanted === source) address.step(previousLink, address.fragment);
+      if (addsHistory && this.hasEntry) address.step(previousLink, address.fragment);
 
       modes.leave();
       await this.beginRun(async () => {
