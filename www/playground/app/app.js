@@ -289,7 +289,7 @@ export class App extends RunElement {
         this.story.endsFree = lesson.isFirst;
         await lessonPicture.onRunOpened();
         const isFrontPage = lesson.isFirst && !lesson.origin && !source.step;
-        if (isFrontPage && !this.activity.acted) await firstScreen.begin();
+        if (isFrontPage && !isBack) await firstScreen.begin(this.activity.acted);
         else if (!isBack) await this.startStory(plays);
         if (!isBack) await lesson.toFirstStep(source);
       });

@@ -69,11 +69,14 @@ export class FirstScreen {
     return this.round > 0;
   }
 
-  /** Plays from the first caption until the value is saved, waits briefly and starts again. */
-  async begin() {
+  /**
+   * Plays from the first caption until the value is saved, waits briefly and starts again.
+   * @param {boolean} [skips] true to go straight to that moment, for a user who has come back
+   */
+  async begin(skips = false) {
     const { player, story, reportErrors } = this.page;
     this.round += 1;
-    if (prefersReducedMotion()) return this.end();
+    if (skips || prefersReducedMotion()) return this.end();
 
     const [first] = story.steps;
     if (!first) return; // another run was opened in the meantime
