@@ -24,7 +24,7 @@ test("the quiz switches off a random rule and doesn't reveal it before the answe
   await inspect(page, "Events");
   await playToStop(page);
   const before = await page.evaluate(everything);
-  expect(before.split(off.words).length - 1, "only among the choices").toBe(1);
+  expect(before.split(off.words).length - 1, "only among the choices, shown and announced").toBe(2);
   expect(before).not.toContain(off.key);
   expect(before).not.toContain(off.whenOff);
   expect(await page.title()).toContain("a rule is off");
