@@ -31,7 +31,7 @@ export function arrowShapes(arrows, scene) {
    */
   const separate = (arrow, reach) => arrowShape(arrow, scene, [trailShape(arrow, reach)]);
   if (arrows.length <= CROWD)
-    return [...falseAnswerShapes(scene), ...arrows.map((arrow) => separate(arrow, 1))];
+    return [...arrows.map((arrow) => separate(arrow, 1)), ...falseAnswerShapes(scene)];
 
   const shared = arrows.filter((arrow) => sharesPath(arrow, scene));
   const others = arrows.filter((arrow) => !sharesPath(arrow, scene));
