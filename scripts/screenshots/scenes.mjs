@@ -40,7 +40,7 @@ export async function takeScreenshots(browser, address) {
     "rules.png": await shotOf(await open("#rules/raft", LAPTOP)),
     "fork.png": await shotOf(await open("#rules/raft/commit-own-term-only/8", LAPTOP)),
     "diagram.png": await shotOf(
-      await open("embed.html?show=messages+caption#a-proposer-takes-up-what-it-finds/5", DIAGRAM),
+      await open("embed.html?show=messages+caption#a-proposer-takes-up-what-it-finds/7", DIAGRAM),
     ),
     "figure.png": await shotOf(await open(`embed.html${link}`, FIGURE)),
     "failure.png": await failingProgram(await open("write.html", SCREEN)),

@@ -53,6 +53,14 @@ import { Stepper } from "./stepper.js";
  * @property {{ client: string } | null} [focusRequest] the client whose command field should get the focus
  */
 
+/**
+ * The tabs that a scenario's `look panel` line may name, but whose content is a client's part of another tab.
+ * @type {Record<string, string>}
+ */
+const TAB_ALIASES = {
+  clients: "server",
+};
+
 /** The calls that change the whole run, rather than act at the current moment. */
 const REWRITES = ["switchBranch", "switchRule", "setOption"];
 
@@ -197,8 +205,8 @@ export class Sandbox {
 
   /** @param {Choice} choice */
   select({ tab = this.chosenTab, ...choice }) {
-    // A scenario's `look panel` line may name the clients, which are part of the Inspect tab.
-    const client = tab === "clients" && { chosenTab: "server", server: choice.focusRequest?.client ?? "c1" };
+    const alias = TAB_ALIASES[tab];
+    const client = alias && { chosenTab: alias, server: choice.focusRequest?.client ?? "c1" };
     Object.assign(this, choice, { chosenTab: tab, cachedView: null }, client);
     this.owner.redraw();
   }

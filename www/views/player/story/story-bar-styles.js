@@ -49,11 +49,6 @@ const columnStyles = css`
     color: var(--dim);
     text-wrap: pretty;
   }
-  .takeaway {
-    padding-left: 12px;
-    border-left: 3px solid var(--ink);
-    color: var(--ink);
-  }
   .verdict {
     margin-top: 4px;
     padding-left: 12px;
