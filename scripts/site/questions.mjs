@@ -4,8 +4,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { citationSplitter } from "../../www/content/citation-parts.js";
-import { ruleAnswer } from "../../www/content/rule-answer.js";
 import { DirectEngine } from "../../www/engine/direct.js";
+import { ruleAnswer } from "../../www/playground/modes/rules/answer-content.js";
 import { escaped } from "../../www/ui/escape.js";
 import { sentencesOf } from "../../www/ui/format.js";
 import { pictureFile } from "../../www/views/pictures/markup.js";
@@ -20,7 +20,7 @@ import { openingRun, questionOf, recordedStory } from "../build/rule-stories.mjs
 import { at, readText } from "../tools.mjs";
 import { altText, page, truncate } from "./pages.mjs";
 
-/** @import { Answer } from "../../www/content/rule-answer.js" */
+/** @import { Answer } from "../../www/playground/modes/rules/answer-content.js" */
 /** @import { StepMoments } from "../../www/views/pictures/story-moments.js" */
 /** @import { Site } from "./make.mjs" */
 

@@ -108,8 +108,7 @@ test("the address of a rule without a story selects it, and its link opens the s
   await expect(page).toHaveURL(/#a-new-server-learns-before-it-counts/);
 });
 
-test("each sheet prints on one page, and a story's page isn't blank", async ({ page, browserName }) => {
-  test.skip(browserName !== "chromium", "only Chromium can print to a file");
+test("each sheet prints on one page, and a story's page isn't blank", async ({ page }) => {
   const margin = { top: "12mm", right: "12mm", bottom: "12mm", left: "12mm" };
   const print = async (format) => (await page.pdf({ format, margin })).toString("latin1");
 

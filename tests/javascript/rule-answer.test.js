@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { course } from "../../scripts/build/course.mjs";
 import { PROTOCOLS } from "../../www/content/protocols.js";
-import { ruleAnswer } from "../../www/content/rule-answer.js";
 import { RULES_TAUGHT } from "../../www/content/rule-lessons.js";
 import { openingRun } from "../../www/content/rule-stories.js";
+import { ruleAnswer } from "../../www/playground/modes/rules/answer-content.js";
 import { Run } from "./engines.js";
 
 const chapters = course();

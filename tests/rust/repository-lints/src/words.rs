@@ -59,7 +59,12 @@ fn the_page_uses_no_protocol_terms() {
     let word = pattern(WORDS);
     let message = message_in_quotes();
     // The folder recognises the names in users' programs, which follow any paper they like. The files teach protocols.
-    let exempt = ["www/workshop/program/variables/", "www/workshop/program/workshop.js", "www/article.html"];
+    let exempt = [
+        "www/workshop/program/variables/",
+        "www/workshop/program/workshop.js",
+        "www/article.html",
+        "www/content/rule-lessons.js",
+    ];
     let is_neutral = |path: &str| is_page(path) && !exempt.iter().any(|start| path.starts_with(start));
     let findings: Vec<String> =
         sources(is_neutral).iter().flat_map(|source| protocol_terms(source, &word, &message)).collect();

@@ -2,15 +2,15 @@
 
 import { chapters } from "virtual:course";
 import { renderCitation } from "../../../content/citations.js";
-import { ruleAnswer } from "../../../content/rule-answer.js";
 import { questionOf } from "../../../content/rule-stories.js";
 import { css, html, media, nothing } from "../../../ui/element.js";
 import { sentencesOf } from "../../../ui/format.js";
 import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
 import { withVariables } from "../../../views/player/story/struck.js";
+import { ruleAnswer } from "./answer-content.js";
 import { nextRule, renderLink } from "./words.js";
 
-/** @import { Answer } from "../../../content/rule-answer.js" */
+/** @import { Answer } from "./answer-content.js" */
 /** @import { RulesMode } from "./mode.js" */
 
 const SEARCHES = [

@@ -18,7 +18,7 @@ export class StoryPage {
    * @type {{ kind: "answer" | "earlier", source: unknown, moment: string } | null}
    */
   cover = null;
-  /** @type {import("../../../content/rule-answer.js").Answer[]} */
+  /** @type {import("./answer-content.js").Answer[]} */
   answers = [];
 
   /** @param {RulesMode} mode */

@@ -100,16 +100,20 @@ export const sheetLayouts = css`
     :host {
       container-type: normal;
       overflow: visible;
-      font-size: 8.5pt;
+      --s1: 0.8em;
+      --s2: 8.5pt;
+      --s3: 1.15em;
+      font-size: var(--s2);
     }
     .columns {
       --row: 1.25em;
       --air: 3px;
       --sheet-gap: 6px;
       columns: var(--count);
+      font-size: var(--s2);
     }
     .columns[data-count="3"]:has(dl) {
-      font-size: 7pt;
+      --s2: 7pt;
     }
     .columns div .box {
       margin: 0 0 6px;
@@ -118,7 +122,7 @@ export const sheetLayouts = css`
       border-radius: 5px;
     }
     .columns .box :is(h2, summary) {
-      font-size: 1.15em;
+      font-size: var(--s3);
       font-weight: 700;
     }
     .columns .box :is(li, li > .line) {
@@ -129,7 +133,7 @@ export const sheetLayouts = css`
       color: var(--ink);
     }
     .note {
-      font-size: 0.8em;
+      font-size: var(--s1);
     }
     .words {
       font-weight: 700;

@@ -1,9 +1,9 @@
 // The answer to a rule's question. The story's last screen and the question's static page both show it, so this
 // module must load in Node too.
 
-import { lessonTeaching } from "./rule-lessons.js";
+import { lessonTeaching } from "../../../content/rule-lessons.js";
 
-/** @import { PromiseView, RuleView, SheetView } from "../engine/types" */
+/** @import { PromiseView, RuleView, SheetView } from "../../../engine/types" */
 
 /**
  * @typedef {object} Answer
