@@ -42,8 +42,8 @@ export function wordsOf(shapes) {
 }
 
 /**
- * Returns the boxes of servers and clients, plus arrowheads in a static image. A server's log sits on its
- * edge.
+ * Returns the boxes of servers and clients, plus arrowheads in a static image. A server's log and tag sit
+ * on its edge.
  */
 export function thingsOf(shapes, layout, still) {
   return shapes.flatMap(({ key, attrs, children = [] }) => {
@@ -101,6 +101,7 @@ export function clashes(words, things, { width, height }) {
       if (
         touch(word, other) &&
         word.key !== `${other.key} log` &&
+        !word.key.startsWith(`${other.key} tag`) &&
         (!other.isHead || word.key.startsWith("label "))
       )
         found.push(`“${word.text}” touches ${other.text ? `“${other.text}”` : other.key}`);

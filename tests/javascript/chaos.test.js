@@ -73,7 +73,16 @@ test.each([
 ])("random faults switch themselves off when %s", async (_, ended, failures) => {
   const frame = { nodes: [{ name: "n1", up: true }], clients: [], cuts: [], ended };
   const changeRun = () => Promise.reject("too many actions");
-  const player = { setSpeed() {}, setDeadline, play() {}, moving: true, at: 0, frame, changeRun };
+  const player = {
+    setSpeed() {},
+    setDeadline,
+    play() {},
+    inTurn() {},
+    moving: true,
+    at: 0,
+    frame,
+    changeRun,
+  };
   const page = { player, fail: vi.fn(), redraw() {} };
   const mode = new ChaosMode(page);
   mode.open();

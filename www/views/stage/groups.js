@@ -175,7 +175,7 @@ export function tagsOf({ frame, layout, info }, entries) {
       const boxes = spots.map((spot) => boxAt({ w, h }, onStage(spot, w, h - 6, layout)));
       const box = boxes.find((one) => covered.every((other) => !overlap(one, other))) ?? boxes[0];
       covered.push(box);
-      return { shape: labelShape({ key: `tag ${n}`, class: "tag", text, size }, box), box };
+      return { shape: labelShape({ key: `${name} tag ${n}`, class: "tag", text, size }, box), box };
     });
 }
 

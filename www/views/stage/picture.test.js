@@ -323,7 +323,7 @@ test.each(SIZES)(
     for (const [n, { servers }] of one.layout.sides.entries()) {
       const looks = [{ kind: "group", text: "commits", places: [servers[0]] }];
       const shapes = picture({ ...one, frame: { ...one.frame, looks } });
-      expect(textOf(find(shapes, "tag 0"))).toBe("commits");
+      expect(textOf(find(shapes, `${servers[0]} tag 0`))).toBe("commits");
       expect(keys(shapes)).not.toContain(`side ${n}`);
     }
     expect(one.layout.sides).toHaveLength(2);
