@@ -20,7 +20,7 @@ function modeFor(protocol) {
     player: { info: { protocol: { key: protocol, name: protocol } } },
     modes: { linked: () => false, open: (_, request) => mode.open(request) },
     firstScreen: { end() {} },
-    address: { notes: {} },
+    address: { notes: {}, note() {} },
     runMode: {},
     open: async () => true,
     screen: () => ({ hasSheet: true }),
