@@ -22,6 +22,7 @@ function modeFor(protocol) {
     firstScreen: { end() {} },
     address: { notes: {}, note() {} },
     runMode: {},
+    sandbox: {},
     open: async () => true,
     screen: () => ({ hasSheet: true }),
     redraw() {},
