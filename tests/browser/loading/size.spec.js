@@ -1,7 +1,7 @@
 // The project's one size limit. It is an alarm for accidents, not a budget to optimise against.
 
 import { expect } from "@playwright/test";
-import { accept, caption, path } from "../support/cluster.js";
+import { accept, caption } from "../support/cluster.js";
 import { freshTest as test } from "../support/kept-page.js";
 import { playUntil } from "../support/playback.js";
 import { countingServer } from "../support/static-server.js";
@@ -18,8 +18,9 @@ test("the first story and a counterexample search download less than 1.3 MB", as
   await switchOn.click();
   await playUntil(page, caption(page), "Your turn");
   await page.evaluate(() => document.querySelector("consensus-app").enter("breaks"));
+  await page.getByRole("button", { name: "Answer", exact: true }).click();
   await page.getByRole("button", { name: "Search for another run" }).click();
-  await playUntil(page, path(page), "Raft without up-to-date-log");
+  await playUntil(page, page.getByRole("region", { name: "Question" }), "Raft without");
   await page.close();
   await site.close();
 
