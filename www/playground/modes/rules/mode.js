@@ -56,7 +56,7 @@ export class RulesMode extends VisitingMode {
     story: (/** @type {string} */ text) => this.show({ text }),
     own: () => this.page.modes.open("counterexample", { keys: this.keys, own: true }),
     search: () => this.page.modes.open("counterexample", { keys: this.keys, searches: true }),
-    origin: () => (this.from === "run" ? this.dismiss() : this.page.modes.open(this.from ?? "")),
+    origin: () => this.toOrigin(),
     return: () => this.page.presenter.goOn("return"),
   };
 
@@ -139,6 +139,15 @@ export class RulesMode extends VisitingMode {
     return page.open(source, addsHistory).finally(() => {
       if (this.source === source) this.isOpening = false;
     });
+  }
+
+  toOrigin() {
+    const { from = "", page } = this;
+    if (from === "run") return this.dismiss();
+
+    // The quiz stays in the current history entry, and this one belongs to the Rules page.
+    if (from === "quiz") page.address.step(null, "?play=quiz");
+    return page.modes.open(from);
   }
 
   async toSheet() {
