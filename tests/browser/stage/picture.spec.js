@@ -45,7 +45,7 @@ test("dragging across the picture draws a partition", async ({ page }) => {
 test("Figure 8 compares its logs in the grid", async ({ page }) => {
   await open(page, `${FIGURE_8}/6`);
   const grid = page.getByRole("table", { name: "Logs" });
-  await expect(grid.getByRole("row", { name: /^S5/ })).toContainText("c=3, term 3, uncommitted");
+  await expect(grid.getByRole("row", { name: /^S5/ })).toHaveAccessibleName(/c=3, term 3, uncommitted/);
   await expect(page.locator("playground-stage .log")).toHaveCount(0);
 
   await page.getByRole("button", { name: "Open in Sandbox" }).click();
@@ -71,7 +71,7 @@ test("a thousand entries can be scrolled with the keyboard", async ({ page }) =>
   const row = grid.getByRole("row", { name: /^n1/ });
   await grid.getByRole("button", { name: /^1–\d+, show/ }).press("Enter");
   await grid.getByRole("slider", { name: "First index shown" }).press("Home");
-  await expect(row).toContainText("k=0, term 1, committed");
+  await expect(row).toHaveAccessibleName(/k=0, term 1, committed/);
   await grid.getByRole("button", { name: "Show latest" }).press("Enter");
   await expect(row).toContainText("k=999");
   await expect(grid.getByRole("button", { name: /^1–\d+, show/ })).toBeFocused();
