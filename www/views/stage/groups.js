@@ -141,6 +141,9 @@ function namedGroups({ looks }) {
 /** @param {{ text: string, places: string[] }} named */
 const isTag = ({ text, places }) => text !== "" && places.length === 1;
 
+/** @type {(name: string, frame: Scene["frame"]) => boolean} */
+export const hasTag = (name, frame) => namedGroups(frame).some((one) => isTag(one) && one.places[0] === name);
+
 /** @param {Scene["frame"]} frame */
 const outlinedGroups = (frame) => namedGroups(frame).filter((one) => !isTag(one));
 

@@ -8,6 +8,7 @@ import { withNames } from "../../ui/names.js";
 import { distance, overlap, padded } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
 import { crosses } from "./border.js";
+import { hasTag } from "./groups.js";
 import { labelShape } from "./labels.js";
 import { boxOf, isServer, positionOf } from "./layout.js";
 import { lossWords } from "./lost-entries.js";
@@ -62,6 +63,7 @@ function noteOf(node, scene) {
     return { text: role, more: layout.isCompact ? "" : note };
   }
 
+  if (hasTag(node.name, frame) && pointedAt !== node.name) return null;
   if (node.fault) return showsLack(node, layout) ? null : { text: node.fault.text, isRed: true };
   if (node.twinOf) return { text: `poses as ${node.twinOf}`, isRed: true };
   if (pointedAt === node.name || node.disk?.faulty)

@@ -329,3 +329,11 @@ test.each(SIZES)(
     expect(one.layout.sides).toHaveLength(2);
   },
 );
+
+test("an author's tag replaces the server's own note", () => {
+  const one = scene(1262, SIZES[0], 3);
+  one.frame.nodes[0].fault = { text: "Says x=1" };
+  const looks = [{ kind: "group", text: "commits", places: ["n1"] }];
+  expect(keys(picture(one))).toContain("n1 note");
+  expect(keys(picture({ ...one, frame: { ...one.frame, looks } }))).not.toContain("n1 note");
+});

@@ -217,7 +217,7 @@ function termShape(term, word, { w: room, h, y, size }) {
 function diskShapes({ up, disk }, radius) {
   if (!up || !disk || (!disk.faulty && disk.state === "works")) return [];
 
-  const offset = round(radius * 1.12);
+  const offset = round(radius * 0.94);
   const halfWidth = round(radius * 0.15);
   const halfHeight = round(radius * 0.11);
 
