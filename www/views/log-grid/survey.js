@@ -87,7 +87,7 @@ export function surveyOf(info, frames, captions) {
     looks.some((look) => look.kind === "panel" && look.panel === "clients"),
   );
   const exceedsRing = hasLogs ? steps.some(needsMoreEntries) : frames.some(hasRivalValues);
-  // The harm of a missing rule is to the clients, and a puzzle lets the user act for them.
+  // A missing rule affects the clients, and a puzzle lets the user act for them.
   const needsClients = info.struck !== undefined || info.story.some(({ kind }) => kind === "goal");
 
   return {

@@ -49,7 +49,7 @@ export function renderAnswers(mode, answers) {
 
 /**
  * @param {Answer} answer
- * @param {boolean} isAdded true for a rule that the protocol doesn't have, which does its harm when it's on
+ * @param {boolean} isAdded true for a rule that the protocol doesn't have, which causes a failure when it's on
  * @param {unknown} searches
  */
 function renderAnswer({ words, whenOff, protects, condition, source, lesson }, isAdded, searches) {

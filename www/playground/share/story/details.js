@@ -54,10 +54,10 @@ export async function detailsOf(engine, keyEvents) {
 
 /**
  * Adds one message of each kind that led to a story's ending, if they all fit. Half an explanation would mislead.
- * @param {StoryEvent[]} told oldest first
+ * @param {StoryEvent[]} selected oldest first
  * @param {Detail[]} details
  */
-export function withDetails(told, details) {
+export function withDetails(selected, details) {
   /** @type {(from: number, to: number, server?: string) => Detail[]} */
   const oneOfEachCause = (from, to, server) => {
     const between = details
@@ -70,10 +70,10 @@ export function withDetails(told, details) {
   };
 
   // A story about a single action also shows how its election or commit works.
-  const acts = actsOf(told).length;
-  const last = told.at(-1);
-  const added = told.slice(1).flatMap(({ kind, position, servers }, n) => {
-    const from = told[n].position;
+  const acts = actsOf(selected).length;
+  const last = selected.at(-1);
+  const added = selected.slice(1).flatMap(({ kind, position, servers }, n) => {
+    const from = selected[n].position;
     if (kind === "caught-up" && position === last?.position)
       return oneOfEachCause(from, position, servers[0]);
     return acts <= 1 && ["elected", "committed"].includes(kind) ? oneOfEachCause(from, position) : [];
@@ -82,5 +82,5 @@ export function withDetails(told, details) {
   if (acts === 1 && last?.kind === "committed")
     added.push(...oneOfEachCause(last.position, Infinity).slice(-AFTER_COMMIT));
 
-  return fits([...told, ...added]) ? [...told, ...added] : told;
+  return fits([...selected, ...added]) ? [...selected, ...added] : selected;
 }

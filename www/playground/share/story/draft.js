@@ -68,9 +68,9 @@ export class Draft {
     const fork = earlier?.isEdited ? draft.forkFrom(earlier) : 0;
     const kept = earlier?.steps.filter(({ position }) => position < fork) ?? [];
     if (!earlier || kept.length === 0) {
-      const told = storyOf(draft.candidates);
-      draft.title = titleOf(info, told, window);
-      await draft.caption(engine, withDetails(told, draft.details));
+      const selected = storyOf(draft.candidates);
+      draft.title = titleOf(info, selected, window);
+      await draft.caption(engine, withDetails(selected, draft.details));
       if (draft.steps.length === 0) await draft.addStep(engine, now, []);
       return draft;
     }

@@ -68,7 +68,7 @@ export const sheetLayouts = css`
     }
   }
 
-  /* The conditions go under their lines wherever they can't be shown by hovering. The height is that of the tab. */
+  /* The conditions go under their lines wherever they can't be shown by hovering. The height query measures the tab. */
   @media ${unsafeCSS(CAN_POINT)} {
     @container (height >= 340px) {
       .exact:not(:has(:checked)) {

@@ -101,9 +101,9 @@ export function storyOf(events, from = 0) {
       lastBefore("elected", start),
       lastBefore("committed", start),
     ];
-    const told = outcomes.filter((event) => event.position >= start || scene.includes(event));
-    const reactions = REACTIONS.map((kinds) => told.filter(({ kind }) => kinds.includes(kind)));
-    return [kept.concat(told.filter(isResult), effects, violation ?? []), ...reactions];
+    const recent = outcomes.filter((event) => event.position >= start || scene.includes(event));
+    const reactions = REACTIONS.map((kinds) => recent.filter(({ kind }) => kinds.includes(kind)));
+    return [kept.concat(recent.filter(isResult), effects, violation ?? []), ...reactions];
   };
 
   // A long run would rather lose an episode than its most important reactions.
@@ -112,10 +112,10 @@ export function storyOf(events, from = 0) {
     acts.find(({ position }) => position >= from && fits(tiersFrom(position).slice(0, tiers).flat()));
   const first = (acts.length > ALWAYS_TOLD && firstThatFits(2)) || firstThatFits(1);
 
-  const [told, ...optional] = tiersFrom(first?.position ?? (acts.at(-1)?.position ?? 0) + 1);
+  const [selected, ...optional] = tiersFrom(first?.position ?? (acts.at(-1)?.position ?? 0) + 1);
   for (const event of optional.flatMap((tier) => tier.toReversed()))
-    if (fits([...told, event])) told.push(event);
-  return inSteps(events.filter((event) => told.includes(event)))
+    if (fits([...selected, event])) selected.push(event);
+  return inSteps(events.filter((event) => selected.includes(event)))
     .slice(-MAX_STEPS)
     .flat();
 }
