@@ -1,9 +1,11 @@
 // Checks that the page's copy of the feed stays current, and that it's only fetched when something is new.
 
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { loadEngine } from "../../scripts/build/engine.mjs";
 import { Engine } from "../../www/engine/engine.js";
 import { MainThreadHost } from "../../www/engine/main-thread-host.js";
+import { DiagramSource } from "../../www/views/diagram/source.js";
+import { Lighting } from "../../www/views/panel/sheet/lighting.js";
 import { FeedSource } from "../../www/views/player/feed-source.js";
 import { Player } from "../../www/views/player/player.js";
 
@@ -54,4 +56,18 @@ test("later events stay in the feed after seeking, until the user branches off",
   await source.refresh();
   expect(source.feed.later).toEqual([]);
   expect(source.feed.events[0]).toMatchObject({ kind: "action", position, servers: ["n1"] });
+});
+
+test("neither the feed nor another view asks an opening run about the old run's position", async () => {
+  const { player, source } = await elected();
+  await player.changeRun(["act", ["crash n5"]]);
+  const opening = player.engine.open({ text: "consensus 1\nprotocol zab\n" });
+  const send = vi.spyOn(player.engine, "send");
+
+  source.refresh();
+  new Lighting(() => {}).follow(player);
+  expect(new DiagramSource().isStale(player)).toBe(false);
+
+  await opening;
+  expect(send).not.toHaveBeenCalled();
 });

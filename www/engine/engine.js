@@ -160,6 +160,14 @@ export class Engine {
   }
 
   /**
+   * True while another run is replacing the one on screen. Calls already reach the new run, so a view mustn't ask about
+   * its old position: the engine would play the new run that far.
+   */
+  get isOpening() {
+    return this.cancelOpen !== null;
+  }
+
+  /**
    * Opens a scenario. If it is invalid, this throws and the previous run stays open.
    * @param {Source} source
    * @returns {Promise<boolean>} true if a suspended run was resumed where it left off

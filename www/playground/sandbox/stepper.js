@@ -90,7 +90,7 @@ export class Stepper {
     const isSkipping = skipsHeartbeats && player.frame !== null && !isManual(player.frame);
     player.pause();
     const hasMoved = await player.inTurn(() => player.step(isForward, isSkipping));
-    if (hasMoved || !isForward || !player.frame || engine.cancelOpen) return hasMoved;
+    if (hasMoved || !isForward || !player.frame || engine.isOpening) return hasMoved;
 
     const idle = `Nothing ${isSkipping ? "but heartbeats" : "more"} will happen until you act.`;
     this.owner.notify(player.frame?.ended ? (player.frame.caption?.text ?? "") : idle, true);
@@ -146,7 +146,7 @@ export class Stepper {
     // The headline and the feed say more about an action, such as a partition, than its card would.
     const hasActed = engine.source !== this.run && this.movesInFlight === 0;
     if (player.isPlaying || hasActed) this.closeCard();
-    if (!this.isStepping || frame === this.requested) return;
+    if (!this.isStepping || frame === this.requested || engine.isOpening) return;
 
     this.requested = frame;
     // The player uses the same engine, and reports its failures.

@@ -33,7 +33,7 @@ export class DiagramSource {
   /** @param {Player} player */
   isStale({ frame, info, engine, visited }) {
     const { history, request } = this;
-    if (!frame || !info || info.comparison) return false;
+    if (!frame || !info || info.comparison || engine.isOpening) return false;
     if (!history || !this.isFrom(frame, info) || request.run !== engine.source) return true;
 
     const next = Math.min(frame.position + 1, visited.steps);

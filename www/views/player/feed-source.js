@@ -39,7 +39,7 @@ export class FeedSource {
   /** True unless `feed` describes the moment on screen. */
   get isStale() {
     const { feed, request, player } = this;
-    if (!player.frame || player.isFixed) return false;
+    if (!player.frame || player.isFixed || player.engine.isOpening) return false;
     if (!feed || request.run !== player.engine.source || request.limit !== this.limit) return true;
 
     const { position } = player.frame;

@@ -456,7 +456,7 @@ export class Player {
   inTurn(press) {
     const { info, engine } = this;
     const turn = Promise.resolve(this.#queue).then(async () =>
-      this.frame && info === this.info && !engine.cancelOpen ? press(this.frame) : false,
+      this.frame && info === this.info && !engine.isOpening ? press(this.frame) : false,
     );
 
     const queue = Promise.allSettled([turn]).then(() => {

@@ -36,8 +36,8 @@ export class Lighting {
    * @param {Player} player
    */
   follow(player) {
-    const { frame, info, isPlaying } = player;
-    if (!frame || !info) return;
+    const { frame, info, isPlaying, engine } = player;
+    if (!frame || !info || engine.isOpening) return;
 
     const switched = [...frame.off, ...frame.extra].map(({ key }) => key).join();
     const isSameRun = info === this.asked.info && switched === this.asked.switched;
