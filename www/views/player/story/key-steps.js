@@ -81,44 +81,59 @@ export function actsOf(events) {
  */
 export function storyOf(events, from = 0) {
   const acts = actsOf(events);
-  const outcomes = outcomesOf(events, acts);
-  const violation = events.find(({ kind }) => kind === "violation");
-  // An "action" that nobody performed is the first effect of a switched rule.
-  const effects = events.filter(({ kind, action, servers }) => kind === "action" && !action && servers[0]);
-  const ends = acts.map(
-    (act) =>
-      (events.findLast((event) => isResult(event) && isSameOp(act, event)) ?? repairOf(act, acts)).position,
-  );
+  const ends = acts.map((act) => (resultOf(act, events) ?? repairOf(act, acts)).position);
+  const run = { acts, ends, outcomes: outcomesOf(events, acts), harm: harmOf(events) };
 
+  // Start as early as possible. A long run would rather lose an episode than its most important reactions.
+  /** @param {number} tiers */
+  const firstThatFits = (tiers) =>
+    acts.find(({ position }) => position >= from && fits(tiersFrom(position, run).slice(0, tiers).flat()));
+  const first = (acts.length > ALWAYS_TOLD && firstThatFits(2)) || firstThatFits(1);
+  const afterLastAct = (acts.at(-1)?.position ?? 0) + 1;
+
+  const [selected, ...reactions] = tiersFrom(first?.position ?? afterLastAct, run);
+  for (const event of reactions.flatMap((tier) => tier.toReversed()))
+    if (fits([...selected, event])) selected.push(event);
+
+  const steps = inSteps(events.filter((event) => selected.includes(event)));
+  return steps.slice(-MAX_STEPS).flat();
+}
+
+/**
+ * Ranks a story's events. The first tier must be told, and the others are those of `REACTIONS`.
+ * @param {number} start the story leaves out the episodes that were over by this position
+ * @param {{ acts: StoryEvent[], ends: number[], outcomes: StoryEvent[], harm: StoryEvent[] }} run `ends` has the
+ *   position at which each act's episode is over
+ */
+function tiersFrom(start, { acts, ends, outcomes, harm }) {
+  const kept = acts.filter((_, n) => ends[n] >= start);
+
+  // The leader and the last write set the scene, even if they come from an episode that is left out.
   /** @type {(kind: KeyEventKind, end?: number) => StoryEvent | undefined} */
   const lastBefore = (kind, end = 0) =>
     outcomes.findLast((event) => event.kind === kind && event.position < end);
-  /** @param {number} start the story leaves out the episodes that were over by this position */
-  const tiersFrom = (start) => {
-    const kept = acts.filter((_, n) => ends[n] >= start);
-    const scene = [
-      lastBefore("elected", kept[0]?.position),
-      lastBefore("elected", start),
-      lastBefore("committed", start),
-    ];
-    const recent = outcomes.filter((event) => event.position >= start || scene.includes(event));
-    const reactions = REACTIONS.map((kinds) => recent.filter(({ kind }) => kinds.includes(kind)));
-    return [kept.concat(recent.filter(isResult), effects, violation ?? []), ...reactions];
-  };
+  const scene = [
+    lastBefore("elected", kept[0]?.position),
+    lastBefore("elected", start),
+    lastBefore("committed", start),
+  ];
 
-  // A long run would rather lose an episode than its most important reactions.
-  /** @param {number} tiers */
-  const firstThatFits = (tiers) =>
-    acts.find(({ position }) => position >= from && fits(tiersFrom(position).slice(0, tiers).flat()));
-  const first = (acts.length > ALWAYS_TOLD && firstThatFits(2)) || firstThatFits(1);
-
-  const [selected, ...optional] = tiersFrom(first?.position ?? (acts.at(-1)?.position ?? 0) + 1);
-  for (const event of optional.flatMap((tier) => tier.toReversed()))
-    if (fits([...selected, event])) selected.push(event);
-  return inSteps(events.filter((event) => selected.includes(event)))
-    .slice(-MAX_STEPS)
-    .flat();
+  const recent = outcomes.filter((event) => event.position >= start || scene.includes(event));
+  const reactions = REACTIONS.map((kinds) => recent.filter(({ kind }) => kinds.includes(kind)));
+  return [kept.concat(recent.filter(isResult), harm), ...reactions];
 }
+
+/**
+ * Returns the first effect of each switched rule, which is an "action" that nobody performed, and the first violation.
+ * @param {StoryEvent[]} events
+ */
+function harmOf(events) {
+  const effects = events.filter(({ kind, action, servers }) => kind === "action" && !action && servers[0]);
+  return effects.concat(events.find(({ kind }) => kind === "violation") ?? []);
+}
+
+/** @type {(command: StoryEvent, events: StoryEvent[]) => StoryEvent | undefined} */
+const resultOf = (command, events) => events.findLast((event) => isResult(event) && isSameOp(command, event));
 
 /**
  * Returns the action that ends a lasting fault. Any other action is its own end.
