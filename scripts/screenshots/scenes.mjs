@@ -9,7 +9,7 @@ import { gifOf } from "../../www/playground/share/gif.js";
 
 const SCREEN = { width: 1280, height: 800 };
 const LAPTOP = { width: 1366, height: 680 };
-const DIAGRAM = { width: 820, height: 600 };
+const DIAGRAM = { width: 820, height: 480 };
 const FIGURE = { width: 820, height: 460 };
 /** The screen time between two frames of the animation, and how long a frame is shown, in milliseconds. */
 const STRIDE_MS = 900;
