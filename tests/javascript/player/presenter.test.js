@@ -29,6 +29,7 @@ test("the previous action isn't reported as having no effect while a new one is 
   const player = /** @type {any} */ ({
     frame: { ...frame, checks: { broken: [] } },
     info: {},
+    engine: {},
     state: "paused",
     allowReading() {},
   });
