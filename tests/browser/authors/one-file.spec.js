@@ -79,8 +79,9 @@ test("the single file can run a search and switch protocols", { tag: "@full" }, 
   await inspect(page, "Rules");
   await line(page, "up-to-date-log").click();
   await page.getByRole("tabpanel").getByRole("button", { name: "Show what breaks" }).click();
+  await page.getByRole("button", { name: "Answer", exact: true }).click();
   await page.getByRole("button", { name: "Search for another run" }).click();
-  await playUntil(page, page.getByRole("navigation", { name: "Breadcrumb" }), "Raft without up-to-date-log");
+  await playUntil(page, page.getByRole("region", { name: "Question" }), "Raft without");
   await setProtocol(page, "ZAB");
   await playUntil(page, page.getByRole("button", { name: /^n\d (.*, )?leading[,.]/ }));
   expect(problems).toEqual([]);
