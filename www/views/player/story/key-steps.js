@@ -100,7 +100,7 @@ export function storyOf(events, from = 0) {
 }
 
 /**
- * Ranks a story's events. The first tier must be told, and the others are those of `REACTIONS`.
+ * Ranks a story's events. The first tier must be told, and each later tier is a row of `REACTIONS`.
  * @param {number} start the story leaves out the episodes that were over by this position
  * @param {{ acts: StoryEvent[], ends: number[], outcomes: StoryEvent[], harm: StoryEvent[] }} run `ends` has the
  *   position at which each act's episode is over
