@@ -153,6 +153,13 @@ test("the browser's Back button returns from a story to the six cards, and a rel
   page,
 }) => {
   await open(page, "?play=drop");
+  // With a slow worker, the second press comes while the story is still opening.
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      setTimeout(() => postMessage.call(this, message), 200);
+    };
+  });
   await button(page, "Vote twice").click();
   await button(page, "Open in Sandbox").click();
   await settled(page);

@@ -103,8 +103,8 @@ export class PageSandbox extends Sandbox {
     if (!addsHistory) this.isChosen = this.app.address.has(OPTION);
     else {
       const { story, page } = this.app;
-      const isEditingStory =
-        this.tab === "text" && this.wasOpen && story.steps.length > 0 && !page.lesson.key;
+      const hasOwnPage = page.lesson.key !== "" || page.modes.screens.includes("rules");
+      const isEditingStory = this.tab === "text" && this.wasOpen && story.steps.length > 0 && !hasOwnPage;
       this.setChosen(isEditingStory);
     }
 

@@ -113,7 +113,6 @@ export class RulesMode extends VisitingMode {
     const isOpen = await this.openRun(source, addsHistory);
     if (this.source !== source) return; // a second press has taken over
     if (!isOpen) return this.leave();
-    if (addsHistory) this.page.sandbox.close(); // otherwise the address decides
     // The user's own run is only kept in memory, so a reload can't offer to go back to it.
     if (this.from !== "run") this.page.address.note({ isOnRulesPage: true, from: this.from });
     await this.sheetPage.select(story ? "" : rule);
