@@ -26,7 +26,7 @@ const GAMES = [
     by: "on a phone",
     size: PHONE,
     rounds: ["2", "31", "3", "3", "1", "2", "2", "1", "2", "1", "3", "3", "1"],
-    lastRoundButtons: ["Try everything", "Really?", "Hold another election"],
+    lastRoundButtons: ["Really?", "Hold another election"],
     end: "345,776 situations, and nothing breaks. The search didn't cover everything that can happen with four terms, as in Figure 8. Thirteen rules, 1 wrong card.",
   },
 ];
@@ -93,7 +93,7 @@ for (const { name, by, size, rounds, lastRoundButtons, end } of GAMES)
     await next(...lastRoundButtons, "Attack", "Skip", "Prevent it");
     await solve(rounds.at(-1));
 
-    await next("Continue", "Try everything");
+    await next("Continue");
     await expect(sentence(page, `You've built ${name}.`)).toBeVisible();
     await expect(game.getByText(end)).toBeVisible();
     expect(new URL(page.url()).hash).toBe(`#${link}-3=${rounds.join(".")}.`);
@@ -138,7 +138,7 @@ test("by touch, delivering in order is harmless, holding back wins, and the next
   await page.goto("./#build-raft-3=2.1.3.3.1.2.");
   const { game, press, advance, message } = controlsOf(page);
 
-  await press("Try everything", "Continue", "Add client requests", "Attack", "Skip", "Prevent it");
+  await press("Continue", "Add client requests", "Attack", "Skip", "Prevent it");
   await press(/at least as up to date/, "Skip", "Now you attack");
   await expect(message("may I lead. t1")).toBeVisible();
 
@@ -176,7 +176,7 @@ test("after the last round, the player wins the puzzle by keyboard and goes on t
   const { game, press, advance, message } = controlsOf(page);
   const right = () => page.keyboard.press("ArrowRight");
 
-  await press("Try everything", "Now you attack");
+  await press("Now you attack");
   await expect(message("question 1.1")).toBeVisible();
 
   await advance(2, right);
@@ -205,7 +205,7 @@ test("the whole page of rules is in view, and Build Raft leads on to the course"
   await expect(rules).toHaveCount(13);
   for (const rule of await rules.all()) await expect(rule).toBeInViewport({ ratio: 1 });
 
-  await press("Try everything", "Now you attack");
+  await press("Now you attack");
   await expect(button(/^Hold back/)).toBeVisible();
   await press("Skip this puzzle", "Skip this riddle", "Course");
   await expect(page).toHaveURL(/course\.html$/);

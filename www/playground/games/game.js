@@ -4,11 +4,11 @@
 /** @import { Outcome } from "./trial.js" */
 
 /**
- * At the end of a part, `checkpoint` offers to try every schedule, `end` shows the result and `doubt` points
- * out what wasn't covered. In `network` the player attacks. After the last round, `riddle` asks which rule
- * isn't needed and `finale` is the closing screen.
- * @typedef {"ready" | "attack" | "failure" | "cards" | "trial" | "verdict" | "checkpoint" | "end" | "doubt"
- *   | "network" | "riddle" | "finale"} State
+ * At the end of a part, `end` shows the result of an exhaustive search and `doubt` points out what it didn't
+ * cover. In `network` the player attacks. After the last round, `riddle` asks which rule isn't needed and
+ * `finale` is the closing screen.
+ * @typedef {"ready" | "attack" | "failure" | "cards" | "trial" | "verdict" | "end" | "doubt" | "network"
+ *   | "riddle" | "finale"} State
  */
 
 /** The pseudo-card that records that the player asked to see the answer. */
@@ -33,7 +33,7 @@ export class Game {
      * The first round opens on its attack.
      * @type {State}
      */
-    this.state = isAtEnd ? "checkpoint" : this.round === 0 ? "attack" : "ready";
+    this.state = isAtEnd ? "end" : this.round === 0 ? "attack" : "ready";
     /** The card being tested, counting from 1. `outcome` is its result. */
     this.card = 0;
     /** @type {Outcome | null} */
@@ -82,7 +82,6 @@ export class Game {
       attack: "failure",
       failure: "cards",
       trial: "verdict",
-      checkpoint: "end",
       end: this.isLast ? "network" : "doubt",
       network: "riddle",
       riddle: "finale",
@@ -92,7 +91,7 @@ export class Game {
 
   afterVerdict() {
     if (this.outcome !== "prevented") this.state = "cards";
-    else if (this.isLastOfPart) this.state = "checkpoint";
+    else if (this.isLastOfPart) this.state = "end";
     else if (this.breaks.includes(this.round + 1)) this.state = "network";
     else this.enter(this.round + 1);
   }
@@ -123,7 +122,7 @@ export class Game {
       cards: "failure",
       trial: "cards",
       verdict: "cards",
-      end: "checkpoint",
+      end: "cards",
       doubt: "end",
       riddle: "network",
       finale: "riddle",
@@ -132,7 +131,6 @@ export class Game {
     const previous = before[this.state];
     if (previous) this.state = previous;
     else if (this.state === "attack" && this.round > 0) this.state = "ready";
-    else if (this.state === "checkpoint") this.state = "cards";
     else if (this.state === "network") this.state = this.isLast ? "end" : "cards";
     else if (this.state === "ready" && this.round > 0) {
       this.round -= 1;

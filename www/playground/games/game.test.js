@@ -38,7 +38,7 @@ test("the last round is followed by the exhaustive search and the ending", () =>
   const game = new Game([1]);
   press(game, 2);
   game.choose(1, "prevented", true);
-  expect(press(game, 7)).toEqual(["verdict", "checkpoint", "end", "network", "riddle", "finale", "finale"]);
+  expect(press(game, 6)).toEqual(["verdict", "end", "network", "riddle", "finale", "finale"]);
   expect(game.wrong).toBe(1); // showing the answer counts as a wrong card
 });
 
@@ -52,7 +52,7 @@ test("after some rounds, the player attacks before the computer does", () => {
 
 test("the end of a part leads to the next part, and back again", () => {
   const game = new Game([1, 2], ["2", ""]);
-  expect(press(game, 3)).toEqual(["end", "doubt", "ready"]);
+  expect(press(game, 2)).toEqual(["doubt", "ready"]);
   expect(game.round).toBe(1);
   game.back();
   expect(game).toMatchObject({ round: 0, state: "doubt" });
@@ -91,7 +91,7 @@ test("a link holds the tried cards and opens the first unsolved round", () => {
   expect(triedIn("build-paxos-3=2.13.2.", PAXOS.rounds)).toEqual(tried);
   expect(triedIn("build-paxos-3=2.13.2", PAXOS.rounds)).toEqual(tried); // a chat app dropped the last dot
   expect(new Game([6], tried)).toMatchObject({ round: 3, state: "ready", wrong: 1 });
-  expect(new Game([3], tried)).toMatchObject({ round: 2, state: "checkpoint" });
+  expect(new Game([3], tried)).toMatchObject({ round: 2, state: "end" });
 });
 
 test("a link from an earlier edition keeps its score and doesn't cross out new cards", () => {

@@ -90,7 +90,6 @@ export class BuildMode extends LinkedMode {
       menu: [
         menuItem("Open this run in the playground", () => this.openRun(play.session.run)),
         menuItem("Restart the game", () => play.begin([""], { isOwn: play.isOwn, isRestart: true })),
-        menuItem("Leave the game", () => this.dismiss()),
       ],
     };
   }

@@ -186,6 +186,8 @@ export class GameSession {
     // A trial has nothing to show until it has been computed, so the player waits at the cards.
     const isTrial = ["trial", "verdict"].includes(position?.game.state ?? "");
     Object.assign(game, position?.game, isTrial && { state: "cards" });
+    // A history entry from an earlier version may name the screen that used to precede a part's result.
+    if (String(game.state) === "checkpoint") game.state = "end";
     Object.assign(this, { game, isPlayed: false, isChallenge, riddleGuesses: [] });
     this.isBack = isBack && game.solved > 0;
 
@@ -272,7 +274,7 @@ export class GameSession {
     if (state === "cards") this.report(this.preloadTrials());
     if (turn !== this.turn) return;
 
-    const still = state === "ready" || state === "checkpoint" ? rest : null;
+    const still = state === "ready" ? rest : null;
     const at = state === "attack" ? 0 : steps.length - 1;
     Object.assign(this, {
       steps,

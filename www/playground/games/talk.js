@@ -85,7 +85,7 @@ function linksOf({ links = [] }) {
 /** @param {GameSession} session */
 function headingOf({ game, part, state, subject }) {
   if (state === "network") return "You are the network";
-  return ["checkpoint", "end", "doubt", "riddle", "finale"].includes(state)
+  return ["end", "doubt", "riddle", "finale"].includes(state)
     ? `Part ${part + 1} of ${subject.parts.length}`
     : `Round ${game.round + 1} of ${subject.rounds.length}`;
 }
@@ -138,11 +138,6 @@ const TALKS = {
     ...stepping(session),
   }),
   verdict: verdictOf,
-  checkpoint: ({ session }) => ({
-    detail: "You've stopped all these attacks, but there are many more.",
-    headline: `Your page has ${rules(session.game.round + 1)}. Can the computer still break them?`,
-    button: onward(session, "Try everything"),
-  }),
   end: endOf,
   doubt: ({ session, session: { subject, part } }) => ({
     headline: subject.parts[part].says,
