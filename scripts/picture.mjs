@@ -1,5 +1,5 @@
 // `npm run picture -- RUN [FILE] [--at WHERE] [--colours light|dark|auto] [--width N]`: draws one moment of a
-// run as SVG or PNG, or its story as a GIF. `--diagram` draws the message diagram instead of the servers.
+// run as SVG or PNG, or its story as a GIF. `--diagram` draws the sequence diagram instead of the servers.
 //
 // RUN is a scenario file, a link or a lesson name. FILE must end in .svg, .png or .gif; without it, the SVG goes to
 // standard output. WHERE is a story step (`3`) or a time (`1.2s`). It defaults to the step in a rule's

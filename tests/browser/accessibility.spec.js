@@ -180,10 +180,10 @@ test("nothing is clipped, overlapping or off screen at any screen size", async (
   }
 });
 
-test("on a phone, the message diagram leaves a lesson's logs and answers uncovered", async ({ page }) => {
+test("on a phone, the sequence diagram leaves a lesson's logs and answers uncovered", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, "#a-leader-makes-six-messy-logs-its-own/3");
-  await chooseOption(page, "Message diagram");
+  await chooseOption(page, "Sequence diagram");
   for (const name of [/^n1/, /^n7/]) await page.getByRole("row", { name }).click({ trial: true });
   await goOn(page).click({ trial: true });
   expect(await violations(page)).toEqual([]);

@@ -44,7 +44,7 @@ const EXAMPLES = {
     {
       address: "?play=logs",
       press: "Show an example",
-      controls: (page) => [playhead(page), play(page), button(page, "Message diagram"), goOn(page)],
+      controls: (page) => [playhead(page), play(page), button(page, "Sequence diagram"), goOn(page)],
     },
   ],
   rules: [
@@ -106,22 +106,22 @@ for (const { name } of SCREENS)
     }
   });
 
-/** Opens and closes the message diagram, and checks that some parts of the screen stay as they were. */
+/** Opens and closes the sequence diagram, and checks that some parts of the screen stay as they were. */
 async function expectUnchangedByDiagram(page, parts) {
   const look = () =>
     Promise.all(parts.map(async (part) => [await part.boundingBox(), await part.ariaSnapshot()]));
   const before = await look();
 
-  await chooseOption(page, "Message diagram");
+  await chooseOption(page, "Sequence diagram");
   await expect(page.locator("playground-diagram")).toBeVisible();
   expect(await look()).toEqual(before);
 
-  await chooseOption(page, "Message diagram");
+  await chooseOption(page, "Sequence diagram");
   await expect(page.locator("playground-diagram")).toHaveCount(0);
   expect(await look()).toEqual(before);
 }
 
-test("the message diagram leaves a lesson's captions and steps alone", async ({ page }) => {
+test("the sequence diagram leaves a lesson's captions and steps alone", async ({ page }) => {
   await open(page, LESSON);
   await expectUnchangedByDiagram(page, [bar(page), steps(page)]);
 });

@@ -115,7 +115,7 @@ export interface Info extends Answers.Info {
 }
 
 /**
- * The space-time diagram between two times (scale "time") or two positions (scale "steps"). The first lanes
+ * The sequence diagram between two times (scale "time") or two positions (scale "steps"). The first lanes
  * are the servers, and the rest are the clients.
  */
 export interface TimelineWindow {
@@ -212,7 +212,7 @@ export interface Run {
   seekLine(line: Whole): void;
   /** Returns to the point where the user left the story. */
   toStory(): void;
-  /** @internal Returns part of the run as data for a space-time diagram. */
+  /** @internal Returns part of the run as data for a sequence diagram. */
   window(from: Instant, to: Instant, pixels: Amount, scale: Scale): TimelineWindow;
   /** @internal Returns the events that lead to a position, or only those since the result that `token` is from. */
   diagramEvents(to: Position, limit: Whole, token: string): Answers.DiagramEvents;

@@ -20,7 +20,7 @@ const USAGE = `usage:
                                                    draw one moment (default: where the scenario opens, or its end)
   consensus-playground picture FILE|LINK FILE.gif [--colours light|dark] [--width N]
                                                    animate the story, or the run's key events if it has none
-  consensus-playground picture ... --diagram       draw the message diagram instead of the servers
+  consensus-playground picture ... --diagram       draw the sequence diagram instead of the servers
   consensus-playground preview FILE|FOLDER...      preview scenarios in a browser as you edit them
   consensus-playground attack FILE|LINK... [--stage NAME] [--highest] [--csv FILE.csv] [--json] (more: attack --help)
                                                    search for a run that breaks each program; exit 1 if one is found`;

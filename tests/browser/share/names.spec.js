@@ -48,13 +48,13 @@ test("names typed in the dialog reach the figure and its exports, but not the st
   await dialog.getByTitle("Show and reword this step").first().click();
   await dialog.getByLabel("Caption of step 1").fill("node2 leads.");
 
-  for (const picture of ["Servers", "Messages"]) {
+  for (const picture of ["Servers", "Diagram"]) {
     await dialog.getByLabel(picture, { exact: true }).check();
     for (const name of ["Save picture", "All steps"]) await dialog.getByRole("button", { name }).click();
     const svg = await savedPicture(page, dialog);
     expect(svg).toContain("node2 leads.");
     expect(svg).not.toMatch(NUMBERED);
-    expect(svg.includes(">RequestVote</tspan>") && !svg.includes(">follower")).toBe(picture === "Messages");
+    expect(svg.includes(">RequestVote</tspan>") && !svg.includes(">follower")).toBe(picture === "Diagram");
 
     await page.keyboard.press("Escape");
     await settled(page);
@@ -145,7 +145,7 @@ test("pasted embed code opens its story and options for editing, and a reload ke
   await share(page);
   await expect(dialog.getByRole("list", { name: "Steps" })).toContainText("B is gone.");
   await expect(dialog.getByLabel("Title")).toHaveValue("Gone");
-  await expect(dialog.getByLabel("Messages", { exact: true })).toBeChecked();
+  await expect(dialog.getByLabel("Diagram", { exact: true })).toBeChecked();
   await dialog.getByRole("button", { name: "This moment", exact: true }).click();
   await expect(dialog.getByLabel(/^Caption/)).toHaveValue("Who leads?");
 });

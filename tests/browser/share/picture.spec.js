@@ -42,7 +42,7 @@ test("Share still offers the link if the picture can't be drawn", async ({ page 
   await expect(page.getByLabel("Opens at this moment", { exact: true })).toHaveValue(
     new RegExp(`${LESSON}$`),
   );
-  await page.getByRole("checkbox", { name: "Messages" }).check();
+  await page.getByRole("checkbox", { name: "Diagram" }).check();
   await page.getByRole("button", { name: "Save picture" }).click();
   await expect(page.getByText("This moment can't be drawn as a picture.")).toBeVisible();
 });

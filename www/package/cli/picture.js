@@ -140,7 +140,7 @@ function toEnd(run) {
 
 /**
  * Returns the SVG file that the Share dialog would save for a step of the story, for any other moment, or for the
- * whole message diagram up to either.
+ * whole sequence diagram up to either.
  * @param {RunConstructor} maker
  * @param {Run} run
  * @param {string | undefined} where as for `momentOf`

@@ -1,4 +1,4 @@
-// Remembers whether the user prefers the message diagram to the ring in lessons and recordings.
+// Remembers whether the user prefers the sequence diagram to the ring in lessons and recordings.
 
 import { track } from "../../ui/pending.js";
 import { storedText, storeText } from "../../ui/storage.js";

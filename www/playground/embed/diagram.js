@@ -1,4 +1,4 @@
-// Everything that a figure needs for the message diagram. It's only loaded if `show` names it.
+// Everything that a figure needs for the sequence diagram. It's only loaded if `show` names it.
 
 import "../../views/diagram/diagram.js";
 import { lastRows, withDiagram } from "../../views/pictures/diagram.js";

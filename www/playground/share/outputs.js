@@ -114,7 +114,7 @@ export class Outputs {
       sharing.run?.diagram && button("diagram", "Whole diagram"),
     ].filter(Boolean);
     const choice = html`<span class="switch">${button("one", `Just ${one}`)}${others}</span>`;
-    const shown = { one, all: "all steps", diagram: "the whole message diagram" }[subject];
+    const shown = { one, all: "all steps", diagram: "the whole sequence diagram" }[subject];
     const box = html`<playground-picture .svg=${picture} .name=${sharing.title}
       .alt=${`A picture of ${shown}`}></playground-picture>`;
     const placeholder = html`<p class="dim">Drawing…</p>`;

@@ -20,7 +20,7 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {string} text the scenario
  * @property {(appearance: import("../../views/pictures/story.js").Appearance) => Promise<string>} picture returns an SVG file
  *   of the moment, or an empty string
- * @property {SharedStory["diagram"]} [diagram] returns the whole message diagram, unless the run is a comparison
+ * @property {SharedStory["diagram"]} [diagram] returns the whole sequence diagram, unless the run is a comparison
  * @property {import("./transcript-box.js").Write | null} write
  * @property {string[]} forms the transcript's formats
  * @property {{ code: import("./qr-code.js").QrCode | null, message: string } | null} phone if there's no QR
@@ -258,7 +258,7 @@ export class Sharing {
     this.changed();
   }
 
-  /** Finds the height of the message diagram, so that the figure can make room for it. */
+  /** Finds the height of the sequence diagram, so that the figure can make room for it. */
   async measureDiagram() {
     if (!this.options.messages) return;
     const { width } = attributesOf(this.options);

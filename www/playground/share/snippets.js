@@ -34,7 +34,7 @@ const NARROW_HEIGHT = 480;
 
 /**
  * Returns the height of a figure's iframe. It can't grow on a phone as the element does, so it starts out higher.
- * A message diagram has had its height chosen already.
+ * A sequence diagram has had its height chosen already.
  * @param {Pick<Embedding, "height" | "picture">} figure
  */
 export function frameHeight({ height, picture }) {

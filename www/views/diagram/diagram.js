@@ -258,7 +258,7 @@ export class Diagram extends BaseElement {
 
     return html`
       <svg class="names" translate="no" @click=${this.onName} @keydown=${this.onName}></svg>
-      <div class="window" role=${passive ? "list" : "listbox"} tabindex="0" aria-label="Message diagram" translate="no"
+      <div class="window" role=${passive ? "list" : "listbox"} tabindex="0" aria-label="Sequence diagram" translate="no"
         aria-activedescendant=${marked && !passive ? "marked" : nothing} @scroll=${this.onScroll} @keydown=${this.onKey}>
         <svg class="rows" aria-hidden="true" width="100%" height=${Math.max(layout?.height ?? 0, window.height - 1)}></svg>
         ${repeat(

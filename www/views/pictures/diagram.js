@@ -49,7 +49,7 @@ export async function wholeDiagram(engine, moment, { width = 640, colours = "aut
     attrs: {},
     text: rows.map((row) => rowText(row, info)).join("\n"),
   };
-  const title = withNames(info.title, info) || "Message diagram";
+  const title = withNames(info.title, info) || "Sequence diagram";
   return sheet(
     width,
     HEADER + layout.height,

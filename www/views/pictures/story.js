@@ -27,7 +27,7 @@ import { SMALL } from "./words.js";
  * @property {boolean} [isBare] true to leave out the caption and the border, for a page that has its own
  * @property {boolean} [servers] false to leave out the servers
  * @property {boolean} [logs] false to leave out the logs. Unless it's set, only empty logs are left out
- * @property {boolean} [messages] true for the message diagram in place of the servers
+ * @property {boolean} [messages] true for the sequence diagram in place of the servers
  * @property {(moment: PictureInput, box: Box) => Shape[] | null} [diagram] draws it. It's passed in, so that a
  *   figure without one doesn't load its code
  */
@@ -38,7 +38,7 @@ import { SMALL } from "./words.js";
  * @property {number} width
  * @property {number} height
  * @property {number} picture the height above the caption
- * @property {Box | null} stage the area for the servers or the message diagram
+ * @property {Box | null} stage the area for the servers or the sequence diagram
  * @property {Box | null} logs the area for the logs
  * @property {number} pitch the distance between log rows
  * @property {import("../log-grid/survey.js").Survey} survey

@@ -143,7 +143,7 @@ export class SharedStory {
   }
 
   /**
-   * Returns the message diagram up to the last step. A restored ending is another run, so it's left out.
+   * Returns the sequence diagram up to the last step. A restored ending is another run, so it's left out.
    * @param {Appearance} appearance
    */
   diagram(appearance) {

@@ -46,6 +46,6 @@ async function returnTo(player, frame) {
   await player.seekMoment(frame);
   // Seeking to a time stops at its first pause, which a link may already have passed.
   while (player.frame?.pause && player.frame.pause.line < frame.line) await player.proceed();
-  // The way back may overshoot, and the message diagram would then give the story away.
+  // The way back may overshoot, and the sequence diagram would then give the story away.
   await player.restoreVisited(visited);
 }

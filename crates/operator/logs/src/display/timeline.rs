@@ -1,4 +1,4 @@
-//! Builds the space-time diagram for a range of times or positions.
+//! Builds the sequence diagram for a range of times or positions.
 
 use super::draw::{hue, role_kind};
 use super::{Arrow, Recording, apply, views};

@@ -1,4 +1,4 @@
-//! The events of a recording's message diagram. The page writes a note when a running server changes its role.
+//! The events of a recording's sequence diagram. The page writes a note when a running server changes its role.
 
 use crate::analyse;
 use logs::display::Recording;
