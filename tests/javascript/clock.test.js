@@ -21,7 +21,7 @@ run 1s
 `;
 
 test.each([
-  ...scenarios("tests/data/golden"),
+  ...scenarios("tests/data/behaviours"),
   ...scenarios("www/lessons"),
   { path: "held messages", text: HELD },
 ])("only a frame's clock changes before its nextAt: $path", async ({ text }) => {

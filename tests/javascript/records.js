@@ -46,8 +46,8 @@ export function written() {
 
 /** Returns the golden runs that have a full recorded trace. */
 export function golden() {
-  const traceOf = (path) => path.replace(/scenario$/, "trace");
-  const traced = scenarios("tests/data/golden").filter(({ path }) =>
+  const traceOf = (path) => path.replace("behaviours", "expected/traces").replace(/scenario$/, "trace");
+  const traced = scenarios("tests/data/behaviours").filter(({ path }) =>
     existsSync(new URL(traceOf(path), root)),
   );
   return traced.map(({ path, text }) => {

@@ -47,7 +47,7 @@ static OTHERS: LazyLock<Vec<Story>> = LazyLock::new(|| {
     let folders = [
         "www/lessons",
         "www/content/starts",
-        "tests/data/golden",
+        "tests/data/behaviours",
         "tests/data/counterexamples",
         "tests/data/progress",
     ];

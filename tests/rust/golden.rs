@@ -1,18 +1,19 @@
-//! Golden runs. Each scenario in `tests/data/golden` demonstrates the claim made by its file name.
+//! Golden runs. Each scenario in `tests/data/behaviours` demonstrates the claim made by its file name.
 //!
-//! A scenario's expectations check the claim, and its trace is recorded too. The full trace is stored next to
-//! the scenario if it contains a kind of line that no other trace has. Otherwise only a fingerprint and a
-//! checksum are stored. Regenerate the recordings with `UPDATE_GOLDEN=1 cargo test --test rust golden`, and
-//! review the diff before committing. To record a scenario's full trace, first create an empty trace file for
-//! it.
+//! A scenario's expectations check the claim, and its trace is recorded too. The full trace is stored in
+//! `tests/data/expected/traces` if it contains a kind of line that no other trace has. Otherwise only a fingerprint and
+//! a checksum are stored. Regenerate the recordings with `UPDATE_GOLDEN=1 cargo test --test rust golden`, and review the
+//! diff before committing. To record a scenario's full trace, first create an empty trace file for it.
 
 use protocols::PROTOCOLS;
 use scenario::{Line, Scenario, parse};
 use sim::{Action, Change, Disk};
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use tests::{Case, cases, difference, files, hold_to_record, record, root, summary, surprises};
 
-const FOLDER: &str = "tests/data/golden";
+const FOLDER: &str = "tests/data/behaviours";
+const TRACES: &str = "tests/data/expected/traces";
 
 fn scenarios() -> Vec<(Case, Scenario)> {
     let read = |case: Case| {
@@ -22,9 +23,13 @@ fn scenarios() -> Vec<(Case, Scenario)> {
     cases(FOLDER).into_iter().map(read).collect()
 }
 
+fn trace_path(case: &Case) -> PathBuf {
+    root().join(case.file().replace(FOLDER, TRACES)).with_extension("trace")
+}
+
 /// Splits the golden runs into those with and without a full recorded trace.
 fn with_traces() -> (Vec<Case>, Vec<Case>) {
-    cases(FOLDER).into_iter().partition(|case| case.path.with_extension("trace").exists())
+    cases(FOLDER).into_iter().partition(|case| trace_path(case).exists())
 }
 
 #[test]
@@ -42,7 +47,7 @@ fn runs_match_their_recorded_traces() {
     let rewrite = std::env::var_os("UPDATE_GOLDEN").is_some();
     let mut findings = Vec::new();
     for case in with_traces().0 {
-        let file = case.path.with_extension("trace");
+        let file = trace_path(&case);
         let found = record(case.open().run.as_mut());
         let wanted = std::fs::read_to_string(&file).unwrap_or_default();
         let Some(difference) = difference(&wanted, &found) else { continue };
@@ -71,9 +76,10 @@ fn all_other_scenarios_match_their_recorded_fingerprints() {
 
 #[test]
 fn every_trace_belongs_to_a_scenario() {
-    let mut lonely = files(&root().join(FOLDER), "trace");
-    lonely.retain(|path| !path.with_extension("scenario").exists());
-    assert!(lonely.is_empty(), "remove {lonely:?} or restore the missing scenarios");
+    let used: Vec<PathBuf> = cases(FOLDER).iter().map(trace_path).collect();
+    let mut unused = files(&root().join(TRACES), "trace");
+    unused.retain(|path| !used.contains(path));
+    assert!(unused.is_empty(), "remove {unused:?} or restore the missing scenarios");
 }
 
 #[test]

@@ -27,7 +27,8 @@ fn has_one_verdict(name: &str, text: &str) -> Option<bool> {
 
 #[test]
 fn linearizability_violations_show_up_in_exported_histories() {
-    let all = ["tests/data/counterexamples", "tests/data/golden", "tests/data/progress"].map(cases).concat();
+    let all =
+        ["tests/data/counterexamples", "tests/data/behaviours", "tests/data/progress"].map(cases).concat();
     let verdicts: Vec<bool> = all.iter().filter_map(|case| has_one_verdict(&case.name, &case.text)).collect();
     let broken = verdicts.iter().filter(|broken| **broken).count();
     assert!(broken >= 5 && verdicts.len() >= 2 * broken, "{broken} of {}", verdicts.len());

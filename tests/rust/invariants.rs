@@ -40,7 +40,7 @@ fn every_declined_guarantee_has_a_reason() {
 #[test]
 fn every_invariant_is_violated_with_some_rules_off() {
     let mut broken = BTreeSet::new();
-    for case in ["tests/data/counterexamples", "tests/data/golden"].into_iter().flat_map(cases) {
+    for case in ["tests/data/counterexamples", "tests/data/behaviours"].into_iter().flat_map(cases) {
         let mut run = case.open().run;
         run.ahead_to_script_end();
         let protocol = run.spec().key;

@@ -35,7 +35,7 @@ fn raft_scenarios(folder: &str) -> Vec<(String, Scenario)> {
 #[test]
 #[ignore = "slow"]
 fn a_correct_run_shows_no_violation() {
-    let folders = ["tests/data/golden/raft", "tests/data/counterexamples/raft", "www/lessons"];
+    let folders = ["tests/data/behaviours/raft", "tests/data/counterexamples/raft", "www/lessons"];
     let mut tested = [false; logs::rules::RULES.len()];
     for (name, scenario) in folders.into_iter().flat_map(raft_scenarios) {
         let mut run = PROTOCOLS.open(scenario).unwrap_or_else(|error| panic!("{name}: {error}")).run;
@@ -107,7 +107,7 @@ fn a_parsed_trace_gives_the_same_frames_as_the_run() {
     let kinds: Vec<&str> = spec.kinds.iter().map(|kind| kind.name).collect();
     assert_eq!(kinds, Kind::ALL.map(|(name, _)| name), "the page draws them by their index");
     let mut compared = 0;
-    for (name, scenario) in raft_scenarios("tests/data/golden/raft") {
+    for (name, scenario) in raft_scenarios("tests/data/behaviours/raft") {
         let mut run = PROTOCOLS.open(scenario).unwrap_or_else(|error| panic!("{name}: {error}")).run;
         let text = trace(run.as_mut());
         // A trace doesn't show who is a learner, or what remains on a disk that lost data.

@@ -66,7 +66,8 @@ fn the_parsers_handle_the_whole_corpus() {
 
 #[test]
 fn the_parser_handles_every_scenario_in_the_repository() {
-    for folder in ["tests/data/golden", "tests/data/counterexamples", "www/lessons", "www/content/starts"] {
+    for folder in ["tests/data/behaviours", "tests/data/counterexamples", "www/lessons", "www/content/starts"]
+    {
         for case in cases(folder) {
             try_text(case.text.as_bytes());
         }

@@ -26,7 +26,7 @@ fn a_listed_rule_has_its_templates() {
 #[test]
 fn every_fact_is_declared_with_the_right_kind_and_shown_at_least_once() {
     let mut shown = BTreeSet::new();
-    for case in cases("tests/data/golden").into_iter().chain(cases("www/lessons")) {
+    for case in cases("tests/data/behaviours").into_iter().chain(cases("www/lessons")) {
         let mut run = case.open().run;
         let end = run.ahead_to_script_end();
         let spec = run.spec();

@@ -31,7 +31,7 @@ function literal(value) {
 /** Returns engine results paired with their type names. */
 async function answers() {
   const all = [];
-  const sources = ["www/lessons", "tests/data/counterexamples", "tests/data/golden"].flatMap((folder) =>
+  const sources = ["www/lessons", "tests/data/counterexamples", "tests/data/behaviours"].flatMap((folder) =>
     scenarios(folder),
   );
   for (const { text } of sources.filter((_, n) => n % STRIDE === 0)) {

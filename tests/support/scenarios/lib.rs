@@ -26,7 +26,7 @@ pub struct Case {
 }
 
 impl Case {
-    /// Returns the path relative to the repository root, such as `tests/data/golden/raft/….scenario`.
+    /// Returns the path relative to the repository root, such as `tests/data/behaviours/raft/….scenario`.
     pub fn file(&self) -> String {
         let path = self.path.strip_prefix(root()).unwrap_or(&self.path);
         path.components().map(|part| part.as_os_str().to_string_lossy()).collect::<Vec<_>>().join("/")

@@ -56,7 +56,7 @@ fn scenarios(folder: &str) -> Vec<String> {
 
 #[test]
 fn verify_prints_ok_for_every_passing_scenario() {
-    let mut files = scenarios("tests/data/golden");
+    let mut files = scenarios("tests/data/behaviours");
     files.extend(scenarios("tests/data/counterexamples"));
     let arguments: Vec<&str> = ["verify"].into_iter().chain(files.iter().map(String::as_str)).collect();
     let (code, out, err) = run(&arguments);
@@ -121,7 +121,7 @@ fn a_failed_expectation_reports_its_file_line_and_column() {
 
 #[test]
 fn one_failing_file_fails_the_whole_command() {
-    let good = scenarios("tests/data/golden").remove(0);
+    let good = scenarios("tests/data/behaviours").remove(0);
     let (code, out, _) = run_on(&["verify", &good, "-"], "consensus 1\nprotocol raft\nexpect leaders == 1\n");
     assert_eq!(code, 1);
     assert!(out.starts_with(&format!("ok    {good}\nFAIL  -\n")), "{out}");
@@ -129,12 +129,13 @@ fn one_failing_file_fails_the_whole_command() {
 
 #[test]
 fn traces_match_the_golden_files() {
-    let on_record = |file: &String| root().join(file).with_extension("trace").exists();
-    let files: Vec<String> = scenarios("tests/data/golden").into_iter().filter(on_record).collect();
+    let trace_path =
+        |file: &str| root().join(file.replace("behaviours", "expected/traces")).with_extension("trace");
+    let mut files = scenarios("tests/data/behaviours");
+    files.retain(|file| trace_path(file).exists());
     assert!(!files.is_empty());
     for file in files {
-        let record =
-            std::fs::read_to_string(root().join(&file).with_extension("trace")).expect("the path exists");
+        let record = std::fs::read_to_string(trace_path(&file)).expect("the path exists");
         let (events, outcome) = record.split_once("\n\n").expect("a blank line between events and outcome");
         let (code, out, err) = run(&["run", &file, "--trace"]);
         assert_eq!((code, err.as_str()), (0, ""), "{file}");

@@ -1,4 +1,4 @@
-//! Tests for behaviour that the scenarios in `tests/data/golden/paxos` and `tests/data/counterexamples/paxos` don't
+//! Tests for behaviour that the scenarios in `tests/data/behaviours/paxos` and `tests/data/counterexamples/paxos` don't
 //! cover. Section numbers refer to *Paxos Made Simple*.
 
 mod cluster;

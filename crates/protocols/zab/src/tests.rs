@@ -1,4 +1,4 @@
-//! Unit tests for behaviour that the scenarios in `tests/data/golden/zab` and `tests/data/counterexamples/zab` don't
+//! Unit tests for behaviour that the scenarios in `tests/data/behaviours/zab` and `tests/data/counterexamples/zab` don't
 //! cover.
 
 mod broadcast;

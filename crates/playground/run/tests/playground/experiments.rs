@@ -12,7 +12,7 @@ use std::fs;
 use std::path::PathBuf;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../www/playground/sandbox/experiments");
-const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/playground/experiments.txt");
+const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/data/expected/experiments.txt");
 const WITH_LEADER: [&str; 3] = ["raft", "multi-paxos", "zab"];
 const MAX_CAPTION_WORDS: usize = 35;
 

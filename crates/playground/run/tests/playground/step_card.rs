@@ -4,7 +4,7 @@ use crate::feed::{open, played};
 use playground::{CardEntry, CheckOutcome, EntryState, Run, StepCard, Time};
 use std::fmt::Write;
 
-const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/playground/step_cards.txt");
+const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/data/expected/step-cards.txt");
 
 const ELECT_AND_COMMIT: &str = "hold timers\nfire n1 election\ndeliver all\n\
     submit c1 -> n1 set x=1\ndeliver all\nfire n1 heartbeat\ndeliver all";
@@ -71,7 +71,7 @@ fn the_cards_of_an_election_and_a_commit_match_the_golden_file() {
     let is_current = std::fs::read_to_string(GOLDEN).is_ok_and(|stored| stored == text);
     assert!(
         is_current,
-        "step_cards.txt is out of date: run this test with UPDATE_GOLDEN=1 and read the diff"
+        "step-cards.txt is out of date: run this test with UPDATE_GOLDEN=1 and read the diff"
     );
 }
 

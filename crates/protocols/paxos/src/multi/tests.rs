@@ -1,4 +1,4 @@
-//! Tests for behaviour that the scenarios in `tests/data/golden/multi-paxos` and
+//! Tests for behaviour that the scenarios in `tests/data/behaviours/multi-paxos` and
 //! `tests/data/counterexamples/multi-paxos` don't cover.
 
 mod cluster;

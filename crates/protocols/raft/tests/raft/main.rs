@@ -1,6 +1,6 @@
 //! Tests for the parts of Raft that scenarios don't reach.
 //!
-//! The scenarios in `tests/data/golden/raft` cover the behaviour that the paper requires, and those in
+//! The scenarios in `tests/data/behaviours/raft` cover the behaviour that the paper requires, and those in
 //! `tests/data/counterexamples/raft` show why each safety rule is needed. Here, each test's name states a property
 //! and its comment cites the source.
 
