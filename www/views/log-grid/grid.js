@@ -5,33 +5,33 @@
 import { leadersOf } from "../../engine/leaders.js";
 import { decidesOneValue } from "../../engine/terms.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
-import { BaseElement, define, html, keepKey, nothing } from "../../ui/element.js";
+import { BaseElement, define, html, nothing } from "../../ui/element.js";
 import { withNames } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { isEqual } from "../draw/equal.js";
-import { FeedSource } from "../player/feed-source.js";
 import { targetOfAnswer } from "../player/story/picture-answers.js";
 import { CommitLine, commitLineStyles } from "./commit-line.js";
-import { startAfterOpening, tailStart } from "./folds.js";
+import { tailStart } from "./folds.js";
 import { logGridStyles } from "./grid-styles.js";
+import { renderHeading, renderLatestButton } from "./heading.js";
 import { legendLines, renderLegend } from "./legend.js";
-import { mentionsInCard, mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "./mentions.js";
-import { bundlesOf, messageStyles, renderBundles } from "./messages.js";
-import { commitName, gridOf, haveSameLogs } from "./model.js";
+import { messageStyles, renderBundles } from "./messages.js";
+import { commitName, gridOf } from "./model.js";
 import { progressKeys, variableName } from "./progress.js";
-import { LogQueries } from "./queries.js";
+import { LogQueries, logCalls } from "./queries.js";
 import { neededWidth, reserveFor } from "./reserve.js";
-import { renderBand, renderServer, serverHeads, serverSpace, serverStyles, sharedTerm } from "./servers.js";
-import { hasShownConflicts, lossesInStep, variablesAround } from "./survey.js";
+import { LogScroller } from "./scroller.js";
+import { renderBand, renderServer, ringOf, serverSpace, serverStyles } from "./servers.js";
+import { hasShownConflicts, lossesInStep } from "./survey.js";
 import { classes, renderPill, renderTable, widthOf } from "./table.js";
-import { MAX_COLUMNS, NAMES_WIDTH, namesWidth } from "./widths.js";
+import { TextOnScreen } from "./text-on-screen.js";
+import { isSameInput, reuseUnchanged } from "./unchanged.js";
+import { NAMES_WIDTH, namesWidth } from "./widths.js";
 
 /** @import { Frame, Info, StepCard } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Player } from "../player/player.js" */
-/** @import { Column } from "./folds.js" */
 /** @import { GridCell } from "./cells.js" */
-/** @import { Mentions } from "./mentions.js" */
 /** @import { Grid, GridRow, Input } from "./model.js" */
 /** @import { Reserve } from "./reserve.js" */
 /** @import { ServerSpace } from "./servers.js" */
@@ -49,8 +49,6 @@ const NARROW = 480;
 const LARGE = { entries: 4, width: 760, row: 58 };
 /** With this many servers, the rows are too low for large names. */
 const MANY_SERVERS = 7;
-/** How far a wheel or touchpad has to scroll sideways to move by one column, in pixels. */
-const WHEEL_STEP = 40;
 
 export class LogGrid extends BaseElement {
   /** @type {import("lit").PropertyDeclarations} */
@@ -75,17 +73,10 @@ export class LogGrid extends BaseElement {
   width = 0;
   fontSize = 14;
   /**
-   * The first index in view, or null to follow the text on screen and the end of the logs.
-   * @type {number | null}
-   */
-  start = null;
-  /**
    * The keys of the leader's variables for each server, once the run has had a leader.
    * @type {string[]}
    */
   peerNames = [];
-  /** The sideways scrolling that hasn't added up to a column yet, in pixels. */
-  wheelRemainder = 0;
   /**
    * Everything that was last rendered.
    * @type {ReturnType<LogGrid["describe"]> | null}
@@ -106,8 +97,8 @@ export class LogGrid extends BaseElement {
    * @type {{ survey: Survey | null, key: string, space: ServerSpace | null, reserve: Reserve | null }}
    */
   reserved = { survey: null, key: "", space: null, reserve: null };
-  /** What the caption and the card name. */
-  named = merged();
+  text = new TextOnScreen(this);
+  scroller = new LogScroller(this);
   queries = new LogQueries(() => this.requestUpdate());
   /** Turns the formulas for the rows' height into pixels, because evaluating them for every cell slows down drawing. */
   ruler = new BoxWatcher(() => {
@@ -121,9 +112,9 @@ export class LogGrid extends BaseElement {
   commitLine = new CommitLine(this);
   /** @type {import("./table.js").Actions} */
   actions = {
-    open: (fold) => this.open(fold),
+    open: (fold) => this.scroller.openFold(fold),
     press: (cell) => this.press(cell),
-    onWheel: (event) => this.onWheel(event),
+    onWheel: (event) => this.scroller.onWheel(event),
   };
 
   constructor() {
@@ -211,7 +202,10 @@ export class LogGrid extends BaseElement {
     if (this.width === 0) return false;
     if (changed.has("survey") || changed.has("servers")) this.measure();
 
-    if (info !== queries.info) Object.assign(this, { start: null, peerNames: [] });
+    if (info !== queries.info) {
+      this.scroller.reset();
+      this.peerNames = [];
+    }
     queries.follow({ info });
     const names = progressKeys(queries.insides[0]);
     if (names.length > 0 && !decidesOneValue(info)) this.peerNames = names;
@@ -236,37 +230,10 @@ export class LogGrid extends BaseElement {
     if (this.style.getPropertyValue("--rows") !== `${count}`) this.style.setProperty("--rows", `${count}`);
   }
 
-  /** Reads a new caption or card. If it names anything, that matters more than where the user has scrolled to. */
+  /** Reads a new caption or card. If it names an entry, that matters more than where the user has scrolled to. */
   followText() {
-    const { caption, card } = this;
-    this.named = merged(mentionsInText(caption), ...(card ? [mentionsInCard(card)] : []));
-    if (this.named.commands.length + this.named.indexes.length > 0) this.start = null;
-  }
-
-  /**
-   * Returns everything that the text on screen names.
-   * @param {Frame} frame
-   * @returns {Mentions}
-   */
-  mentionsAt(frame) {
-    const { player, caption, survey } = this;
-    const headline = !player || player.isFixed || caption || survey ? null : this.headlineOf(player);
-    const named = { ...this.named, variables: this.variables };
-    return merged(named, mentionsInLooks(frame), ...(headline ? [mentionsInHeadline(headline)] : []));
-  }
-
-  /**
-   * Returns the headline on screen. If it is out of date, the grid is drawn again once the new one has arrived.
-   * @param {Player} player
-   */
-  headlineOf(player) {
-    const source = FeedSource.of(player);
-    // The player uses the same engine and reports its failures.
-    source.refresh()?.then(
-      () => this.requestUpdate(),
-      () => {},
-    );
-    return source.feed?.headline;
+    this.text.read();
+    if (this.text.namesEntry) this.scroller.reset();
   }
 
   /**
@@ -275,7 +242,7 @@ export class LogGrid extends BaseElement {
    * @returns {Input}
    */
   inputOf(frame, info) {
-    const { player, survey, width, fontSize: size, start, queries, showsProgress } = this;
+    const { player, survey, width, fontSize: size, scroller, queries, showsProgress } = this;
     const seenAs = player?.seenAs ?? "";
     const { space, reserve } = this.reserveFor(info);
     const leader = this.needsLeader ? leadersOf(frame)[0]?.name : undefined;
@@ -287,13 +254,13 @@ export class LogGrid extends BaseElement {
       info,
       width,
       size,
-      start,
+      start: scroller.start,
       seenAs,
       showsProgress,
       logs: queries.logs,
       insides: queries.insides.filter(isWanted),
       losses: this.lossesAt(frame),
-      mentions: this.mentionsAt(frame),
+      mentions: this.text.mentionsAt(frame),
       keepsConflicts: survey !== null && hasShownConflicts(survey, frame),
       repeatsTerms: this.caption !== "",
       names: space?.names ?? namesWidth({ info, size }),
@@ -335,17 +302,10 @@ export class LogGrid extends BaseElement {
     return this.reserved;
   }
 
-  /** The variables that the text on screen names, or that the story is playing to or from. */
-  get variables() {
-    const { named, survey, frame } = this;
-    return survey && frame?.onStory
-      ? [...named.variables, ...variablesAround(survey, frame)]
-      : named.variables;
-  }
-
   /** True if any of the leader's variables are shown, because of the switch or because the text names them. */
   get needsLeader() {
-    const { showsProgress, peerNames, variables } = this;
+    const { showsProgress, peerNames } = this;
+    const { variables } = this.text;
     return showsProgress || peerNames.some((key) => variables.includes(variableName(key)));
   }
 
@@ -357,7 +317,8 @@ export class LogGrid extends BaseElement {
     reuseUnchanged(grid.rows, this.shown?.grid.rows ?? []);
 
     const end = tailStart(frame.log.last, grid.columns.length);
-    if (end <= 2) this.start = null;
+    if (end <= 2) this.scroller.reset();
+    const { start } = this.scroller;
 
     const isOneValue = decidesOneValue(info);
     return {
@@ -367,7 +328,7 @@ export class LogGrid extends BaseElement {
       title: isOneValue ? "Proposals" : "Logs",
       barName: isOneValue ? "" : commitName(info),
       isNarrow: width < NARROW,
-      scroll: this.start === null ? null : { start: Math.min(this.start, end), end },
+      scroll: start === null ? null : { start: Math.min(start, end), end },
       leader: withNames((grid.markers.length > 0 && leadersOf(frame)[0]?.name) || "", info),
       peerNames,
       showsProgress,
@@ -386,7 +347,7 @@ export class LogGrid extends BaseElement {
     if (decidesOneValue(info)) return this.queries.request(player, [], frame);
 
     const { needsLeader } = this;
-    const calls = logCalls(frame, grid, this.start);
+    const calls = logCalls(frame, grid, this.scroller.start);
     const isWanted = needsLeader || (this.peerNames.length === 0 && frame.nodes.length > 1);
     if (isWanted) calls.push(...leadersOf(frame).slice(0, 1).map(inside));
     // The leader's variables can change while all the logs stay the same.
@@ -408,7 +369,7 @@ export class LogGrid extends BaseElement {
       !this.isSide && "centred",
     );
     // Without a heading, the way back from scrolling has to go in the table itself.
-    const lastHead = scroll && !hasHeading ? this.renderLatest("latest") : undefined;
+    const lastHead = scroll && !hasHeading ? renderLatestButton("latest", this.scroller) : undefined;
     const renderName = ring ? this.serverRenderer(ring) : renderPill;
 
     // Logs that have to be folded have another width at each step, so centring them would make the rows jump.
@@ -427,7 +388,7 @@ export class LogGrid extends BaseElement {
     return html`
       <div class="box ${className}" .style=${style.join(";")}>
         <i class="ruler" ${this.ruler.target}></i>
-        ${hasHeading ? this.renderHeading(shown) : nothing}
+        ${hasHeading ? renderHeading(shown, this) : nothing}
         <div class="logs">
           ${grid.bands.map(renderBand)}
           ${renderTable({ grid, title, names, renderName, lastHead }, this.actions)}
@@ -473,89 +434,17 @@ export class LogGrid extends BaseElement {
     return (row, n) => renderServer(row, heads[n], hasDetails, this.player && !this.passive ? press : null);
   }
 
-  /** @param {string} label */
-  renderLatest(label) {
-    return html`
-      <button class="latest" aria-label="Show latest"
-        @click=${() => this.scrollLogs(null)}>${label}</button>`;
-  }
-
-  /** @param {NonNullable<LogGrid["shown"]>} shown */
-  renderHeading({ grid: { corner }, title, barName, isNarrow, scroll, peerNames, showsProgress }) {
-    /** @param {Event} event */
-    const onSlide = ({ target }) => this.scrollLogs(/** @type {HTMLInputElement} */ (target).valueAsNumber);
-    const onSwitch = () => {
-      this.showsProgress = !showsProgress;
-      this.emit("progress", this.showsProgress);
-    };
-
-    const slider =
-      scroll &&
-      html`
-        <input type="range" aria-label="First ${corner} shown" min="1" max=${scroll.end}
-          .value=${String(scroll.start)} @input=${onSlide} @keydown=${keepKey}>
-        ${this.renderLatest("Show latest")}`;
-    const toggle = html`
-      <button role="switch" aria-checked=${showsProgress} @click=${onSwitch}>
-        <span>${this.progressLabel}</span><i></i>
-      </button>`;
-    const key = html`<span class="commit" aria-hidden="true">${barName}</span>`;
-
-    return html`
-      <header>
-        <h2>${title}</h2>
-        ${slider || [barName && !isNarrow ? key : nothing, peerNames.length > 0 ? toggle : nothing]}
-      </header>`;
+  /** @param {boolean} isOn */
+  switchProgress(isOn) {
+    this.showsProgress = isOn;
+    this.emit("progress", isOn);
   }
 
   /** @param {GridCell} cell */
   press({ fold, answer, about }) {
-    if (fold) this.open(fold);
+    if (fold) this.scroller.openFold(fold);
     else if (answer !== undefined) this.giveAnswer(answer);
     else if (about && this.player) this.bubble("why", about);
-  }
-
-  /**
-   * Scrolls to the entries in a fold.
-   * @param {Column} fold
-   */
-  open(fold) {
-    const room = this.shown?.grid.columns.length ?? 0;
-    const start = startAfterOpening(fold, this.frame?.log.last ?? 0, room);
-    // Pinned entries can push the end of the logs into a fold, and then only scrolling shows it.
-    return this.scrollLogs(start ?? (this.start === null ? fold.from : null));
-  }
-
-  /**
-   * Scrolls all rows together. If that removes the focused button, the focus moves to another one.
-   * @param {number | null} start
-   */
-  async scrollLogs(start) {
-    const hadFocus = this.renderRoot.activeElement !== null;
-    this.start = start;
-    this.requestUpdate();
-    await this.updateComplete;
-
-    if (!hadFocus || this.renderRoot.activeElement) return;
-    /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("input, th button"))?.focus();
-  }
-
-  /** @param {WheelEvent} event */
-  onWheel(event) {
-    const room = this.shown?.grid.columns.length ?? 0;
-    const last = this.frame?.log.last ?? 0;
-    const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
-    if (!isSideways || last <= room) return;
-
-    event.preventDefault();
-    this.wheelRemainder += event.deltaX || event.deltaY;
-    const steps = Math.trunc(this.wheelRemainder / WHEEL_STEP);
-    this.wheelRemainder -= steps * WHEEL_STEP;
-    if (steps === 0) return;
-
-    const end = tailStart(last, room);
-    const start = Math.max(1, Math.min(this.start ?? end, end) + steps);
-    this.scrollLogs(start < end ? start : null);
   }
 
   /**
@@ -565,67 +454,6 @@ export class LogGrid extends BaseElement {
   giveAnswer(answer) {
     this.bubble("ask", { target: targetOfAnswer(answer), menu: false });
   }
-}
-
-/**
- * Describes the servers and messages that a grid shows in place of the ring.
- * @param {Input} input
- * @param {Grid} grid
- * @param {ServerSpace} space
- */
-function ringOf({ frame, info, seenAs = "" }, { rows }, space) {
-  return {
-    ...space,
-    heads: serverHeads(frame, info, rows, seenAs),
-    bundles: seenAs ? [] : bundlesOf(frame, info, space.margin),
-    note: space.hasDetails || seenAs ? "" : sharedTerm(frame, info),
-  };
-}
-
-/**
- * Replaces the rows and cells that haven't changed with their previous objects, so that the template skips them.
- * @param {GridRow[]} rows
- * @param {GridRow[]} before
- */
-function reuseUnchanged(rows, before) {
-  for (const [n, old] of before.slice(0, rows.length).entries()) {
-    rows[n].cells = rows[n].cells.map((cell, column) => {
-      const same = cell.index ? old.cells.find(({ index }) => index === cell.index) : old.cells[column];
-      return same && isEqual(same, cell) ? same : cell;
-    });
-    if (isEqual(rows[n], old)) rows[n] = old;
-  }
-}
-
-/**
- * True if two inputs describe the same grid. This is much cheaper than building the grid.
- * @param {Input} a
- * @param {Input} b
- */
-function isSameInput(a, b) {
-  const settings = (/** @type {Input} */ { frame, info, losses, ...others }) => [others, [...losses]];
-  return (
-    a.info === b.info &&
-    haveSameLogs(a.frame, b.frame, Boolean(a.seenAs)) &&
-    isEqual(settings(a), settings(b))
-  );
-}
-
-/**
- * Returns the calls for the parts of the logs that the frame omits. The entries in view determine how many
- * columns fit, so the calls cover every column that could.
- * @param {Frame} frame
- * @param {Grid} grid
- * @param {number | null} start
- * @returns {Call[]}
- */
-function logCalls({ log }, { columns }, start) {
-  if (log.from === 1) return [];
-  if (start !== null) return [["logs", [start, MAX_COLUMNS]]];
-
-  const early = columns.filter(({ from, to }) => from === to && from < log.from);
-  if (early.length === 0) return [["logs", [1, 0]]];
-  return early.map(({ from }) => ["logs", [from, 1]]);
 }
 
 define("playground-log-grid", LogGrid);

@@ -4,10 +4,12 @@
 // are spaced out. The previous results stay on screen in the meantime.
 
 import { delay } from "../../ui/pending.js";
+import { MAX_COLUMNS } from "./widths.js";
 
-/** @import { Inside, ServerLog } from "../../engine/types" */
+/** @import { Frame, Inside, ServerLog } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Player } from "../player/player.js" */
+/** @import { Grid } from "./model.js" */
 
 /** The minimum pause between two requests during playback, in milliseconds. */
 const PAUSE_MS = 80;
@@ -82,4 +84,21 @@ export class LogQueries {
     }
     this.isBusy = false;
   }
+}
+
+/**
+ * Returns the calls for the parts of the logs that the frame omits. The entries in view determine how many
+ * columns fit, so the calls cover every column that could.
+ * @param {Frame} frame
+ * @param {Grid} grid
+ * @param {number | null} start
+ * @returns {Call[]}
+ */
+export function logCalls({ log }, { columns }, start) {
+  if (log.from === 1) return [];
+  if (start !== null) return [["logs", [start, MAX_COLUMNS]]];
+
+  const early = columns.filter(({ from, to }) => from === to && from < log.from);
+  if (early.length === 0) return [["logs", [1, 0]]];
+  return early.map(({ from }) => ["logs", [from, 1]]);
 }
