@@ -76,7 +76,7 @@ test("a figure that is removed while opening doesn't start an engine or emit eve
     figure.text = text;
     document.querySelector("main").append(figure);
     const asked = figure.frame().catch(({ message }) => message);
-    while (!figure.figure?.opening) await new Promise((resolve) => setTimeout(resolve));
+    while (!figure.figure?.opener.opening) await new Promise((resolve) => setTimeout(resolve));
     figure.remove();
     return [await asked, ...emitted];
   }, three);

@@ -79,6 +79,7 @@ function offerOfEvents({ steps, player }) {
  * @param {import("../../views/player/story/band.js").Band | null} [band]
  */
 export function figureBar(figure, content, tools = nothing, band = null) {
+  const { input, opener, presenter } = figure;
   const { info } = figure.player;
   const has = (/** @type {string} */ part) => band?.parts.has(part) ?? true;
   if (!["caption", "transport", "story"].some(has)) return nothing;
@@ -86,11 +87,11 @@ export function figureBar(figure, content, tools = nothing, band = null) {
   const protocol = info?.comparison ? SHARED : (info?.protocol.key ?? "");
   return html`
     <playground-story role="group" .band=${band} .content=${content} .protocol=${protocol}
-      .naming=${info} @go=${(/** @type {CustomEvent} */ { detail }) => figure.go(detail)}
-      @back=${() => figure.back()}
-      @answer=${(/** @type {CustomEvent} */ { detail }) => figure.answer(detail)}
-      @step=${(/** @type {CustomEvent} */ { detail }) => figure.toStep(detail)}
-      @whatif=${(/** @type {CustomEvent} */ { detail }) => figure.showWhatIf(detail)}>
+      .naming=${info} @go=${(/** @type {CustomEvent} */ { detail }) => input.go(detail)}
+      @back=${() => input.back()}
+      @answer=${(/** @type {CustomEvent} */ { detail }) => figure.reportErrors(presenter.answer(detail))}
+      @step=${(/** @type {CustomEvent} */ { detail }) => input.toStep(detail)}
+      @whatif=${(/** @type {CustomEvent} */ { detail }) => figure.reportErrors(opener.showWhatIf(detail))}>
       ${has("transport") ? playButton(figure) : nothing}
       ${tools}
     </playground-story>`;
@@ -101,7 +102,7 @@ function playButton(figure) {
   const { isPlaying } = figure;
   const name = isPlaying ? "Pause (space)" : "Play";
   return html`
-    <button slot="play" class="play" title=${name} aria-label=${name} @click=${() => figure.toggle()}>
+    <button slot="play" class="play" title=${name} aria-label=${name} @click=${() => figure.input.toggle()}>
       <svg viewBox="0 0 16 16" aria-hidden="true">${isPlaying ? PAUSE : PLAY}</svg>
     </button>`;
 }

@@ -152,7 +152,7 @@ export class ConsensusPlayground extends Base {
 
   /** Waits until the element's scenario is open. */
   async ready() {
-    await (await this.load()).ready();
+    await (await this.load()).opener.ready();
   }
 
   /**
@@ -170,7 +170,7 @@ export class ConsensusPlayground extends Base {
    * @param {string} text
    */
   async fromText(text) {
-    await (await this.load()).fromText(text);
+    await (await this.load()).opener.fromText(text);
   }
 
   /**
@@ -178,11 +178,21 @@ export class ConsensusPlayground extends Base {
    * @param {string} link
    */
   async fromLink(link) {
-    await (await this.load()).fromLink(link);
+    await (await this.load()).opener.fromLink(link);
+  }
+
+  /**
+   * @template T
+   * @param {(figure: Figure) => T} use called once a run is open
+   */
+  async #withRun(use) {
+    const figure = await this.load();
+    await figure.opener.whenOpen();
+    return use(figure);
   }
 
   async play() {
-    await (await this.load()).play();
+    await this.#withRun(({ player }) => player.play());
   }
 
   async halt() {
@@ -191,7 +201,7 @@ export class ConsensusPlayground extends Base {
 
   /** Plays to the next step. Resolves to false if there is none. */
   async next() {
-    return (await this.load()).next();
+    return this.#withRun(({ steps }) => steps.next());
   }
 
   /**
@@ -199,15 +209,15 @@ export class ConsensusPlayground extends Base {
    * @param {number} step starting at 1
    */
   async goToStep(step) {
-    await (await this.load()).goToStep(step);
+    await this.#withRun(({ steps }) => steps.goToNumber(step));
   }
 
   /**
-   * Outlines part of the picture and dims the rest.
+   * Outlines part of the picture and dims the rest, until the next call or the next run.
    * @param {string | null} target
    */
   async highlight(target) {
-    await (await this.load()).highlight(target);
+    await this.#withRun(({ picture }) => picture.highlight(target));
   }
 }
 

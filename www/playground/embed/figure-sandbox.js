@@ -37,7 +37,7 @@ export class FigureSandbox extends Sandbox {
   /** @param {Figure} figure */
   constructor(figure) {
     super(figure, {
-      start: (text) => figure.fromText(text),
+      start: (text) => figure.opener.fromText(text),
       fresh: (servers) =>
         figure.program?.freshCluster(servers) ??
         freshCluster(figure.player.info?.protocol.key ?? FIRST, servers),

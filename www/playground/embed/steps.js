@@ -118,12 +118,24 @@ export class FigureSteps {
     if (player.frame) story.update(player.frame); // the caller may ask for the next step before this one is drawn
   }
 
+  /** @param {number} step the host page's number for a step, starting at 1 */
+  async goToNumber(step) {
+    const { length } = this.list;
+    if (length === 0) throw new Error("This run doesn't have any steps.");
+    if (!Number.isInteger(step) || step < 1 || step > length)
+      throw new Error(`There is no step ${String(step)}: pass a whole number from 1 to ${length}.`);
+
+    this.figure.story.autoplay = false;
+    await this.goTo(step - 1);
+  }
+
   /**
    * Plays to the next step. If the last call is still on its way there, it jumps instead.
    * @returns {Promise<boolean>} false if there is no further step
    */
   async next() {
     const { player, story } = this.figure;
+    story.autoplay = false;
     if (player.frame) story.update(player.frame);
     if (this.followsEvents) return this.toNextEvent();
     if (!this.hasStory) return Boolean(await player.next());

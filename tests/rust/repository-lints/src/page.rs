@@ -62,7 +62,7 @@ const CLOCK_OWNERS: [&str; 6] = [
     "www/playground/app/app.js",
     "www/playground/modes/modes.js",
     "www/playground/sandbox/",
-    "www/playground/embed/figure.js",
+    "www/playground/embed/",
 ];
 
 #[test]

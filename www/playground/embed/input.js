@@ -1,0 +1,97 @@
+// Handles the keys and buttons that move a figure through its run.
+
+import { move, toStep } from "../../views/player/controls.js";
+import { answerKey, isTaken, keepKeys, moveOf } from "../../views/player/keys.js";
+
+/** @import { Move } from "../../views/player/keys.js" */
+/** @import { Offer } from "../../views/player/story/offer.js" */
+
+export class FigureInput {
+  /** @param {import("./figure.js").Figure} figure */
+  constructor(figure) {
+    this.figure = figure;
+    keepKeys(figure.renderRoot, (event) => this.#passesOn(event));
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey = (event) => {
+    const { story, player } = this.figure;
+    if (event.key === "Escape" && this.figure.notice) {
+      this.figure.notify("");
+      event.stopPropagation(); // the host page may also use Escape to close something
+    }
+    if (this.figure.sandbox?.onKey(event)) return;
+    if (event.defaultPrevented || this.#passesOn(event) || isTaken(event.key, event.composedPath()[0]))
+      return;
+
+    const answer = answerKey(event, story.onStory ? (story.pause?.answers.length ?? 0) : 0);
+    const name = moveOf(event);
+    if (answer < 0 && !name) return;
+
+    event.preventDefault();
+    if (answer >= 0) this.figure.bar?.answer(answer);
+    else if (name && (!event.repeat || (name !== "go" && !player.isBusy))) this.#move(name);
+  };
+
+  /**
+   * True for a slide clicker's key once there is no step in that direction, so that the deck can move on.
+   * @param {KeyboardEvent} event
+   */
+  #passesOn({ key }) {
+    const { steps, sandbox } = this.figure;
+    if (sandbox?.isOpen) return false;
+    if (key === "PageUp")
+      return !steps.isAway && steps.list.length > 0 && steps.now <= (steps.hasStory ? 0 : -1);
+    return key === "PageDown" && steps.isAtEnd;
+  }
+
+  /** @param {Move} name */
+  #move(name) {
+    const { story, player } = this.figure;
+    const takesSpace = !this.figure.isPlaying && (player.isReplayOver || story.takesSpace);
+    if (name === "go" || (name === "toggle" && takesSpace)) return this.figure.bar?.press();
+    if (name === "toggle" || name === "play") return this.toggle();
+
+    story.autoplay = false; // users who step through the run set their own pace
+    return name === "back" ? this.back() : this.figure.reportErrors(move(player, name));
+  }
+
+  /**
+   * Performs the action that the story button offers.
+   * @param {Offer["kind"]} kind
+   */
+  go(kind) {
+    const { player, presenter, steps, opener, cameFrom } = this.figure;
+    this.figure.story.autoplay = false;
+    if (kind === "event") return this.figure.reportErrors(player.caughtUp().then(() => steps.next()));
+    if (kind === "rewind") return this.figure.reportErrors(steps.goTo(0));
+    if (kind !== "return" || !cameFrom) return this.figure.reportErrors(presenter.goOn(kind));
+    return this.figure.reportErrors(opener.openNext(cameFrom.source).then(() => this.toStep(cameFrom.line)));
+  }
+
+  /** Goes back one step. */
+  back() {
+    this.figure.story.autoplay = false;
+    const { player, steps, presenter, sandbox } = this.figure;
+    const isAtEvents = steps.followsEvents && !steps.isAway && !sandbox?.isOpen;
+    return this.figure.reportErrors(isAtEvents ? player.inTurn(() => steps.back()) : presenter.goBack());
+  }
+
+  /** Pauses or starts playback. Starting also makes a story advance automatically. */
+  toggle() {
+    if (this.figure.isPlaying) return this.figure.stopTime();
+    this.figure.story.autoplay = this.figure.story.steps.length > 0 && this.figure.story.onStory;
+    return this.figure.reportErrors(move(this.figure.player, "play"));
+  }
+
+  /**
+   * Jumps to the step that the user selected.
+   * @param {number} line the step's line or, in a run without a story, its index
+   */
+  toStep(line) {
+    const { player, steps } = this.figure;
+    this.figure.story.autoplay = false;
+    const jump = () => (steps.hasStory ? toStep(player, line) : steps.goTo(line));
+    return this.figure.reportErrors(player.inTurn(jump));
+  }
+}

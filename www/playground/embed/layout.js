@@ -1,0 +1,95 @@
+// Arranges a figure's notes, picture, timeline and story bar.
+
+import "../../views/player/story/story-bar.js";
+import "../../views/timeline/overview.js";
+import { html, nothing } from "../../ui/element.js";
+import { withAnswers } from "../../views/log-grid/survey.js";
+import { announcementOf, spokenOf } from "../../views/player/story/content.js";
+import { hasPicture } from "./attributes.js";
+import { bandContent, figureBar, figureContent } from "./controls.js";
+import { figureNotes } from "./notes.js";
+
+/** @import { Figure } from "./figure.js" */
+
+/** The inner height of a 520-pixel figure, from which it has a timeline unless the author chose its parts. */
+const TIMELINE_HEIGHT = 518;
+
+/** @param {Figure} figure */
+const hasTimeline = ({ shown, box }) =>
+  shown.parts.has("rows") && (shown.isChosen || box.height >= TIMELINE_HEIGHT);
+
+/** @param {Figure} figure */
+export function renderFigure(figure) {
+  const { parts } = figure.shown;
+  const { player } = figure;
+  const content = figureContent(figure);
+  const hasRows = hasTimeline(figure) && !player.info?.comparison && figure.hasWords;
+
+  const timeline = html`
+    <playground-overview .player=${player} .renderKey=${figure.renderKey}></playground-overview>`;
+  const loading = html`
+    <playground-loading class="wait" role="status">Starting the engine…</playground-loading>`;
+
+  return html`
+    <div class="figure ${hasPicture(parts) ? "staged" : "alone"}"
+      ?data-violated=${figure.showsFailure} role="group"
+      aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1"
+      @keydown=${figure.input.onKey} ${figure.box.target}>
+      ${parts.has("caption") ? figureNotes(figure, parts, content) : nothing}
+      ${figure.hasWords ? renderPicture(figure, withAnswers(spokenOf(content), player.frame)) : nothing}
+      ${hasRows ? timeline : nothing}
+      ${player.frame || figure.notice ? nothing : loading}
+      ${content && figure.hasWords ? renderBand(figure, content) : nothing}
+      ${figure.renderNotice()}
+      ${figure.menus?.render() ?? nothing}
+      <p class="sr" aria-live="polite">${announcementOf(content)}</p>
+    </div>`;
+}
+
+/**
+ * @param {Figure} figure
+ * @param {string} caption the text on screen
+ */
+function renderPicture(figure, caption) {
+  const { parts } = figure.shown;
+  const { player, presenter, survey, renderKey } = figure;
+  const { frame, info } = player;
+  if (info?.comparison && (hasPicture(parts) || parts.has("rows")))
+    return html`
+      <playground-lanes ?trackless=${survey !== null && !hasTimeline(figure)} .survey=${survey}
+        .caption=${caption} .player=${player} .renderKey=${renderKey}
+        @answer=${(/** @type {CustomEvent} */ { detail }) => figure.reportErrors(presenter.answer(detail))}
+      ></playground-lanes>`;
+  if (!hasPicture(parts)) return nothing;
+
+  const hasIntervals =
+    survey?.needsIntervals && !survey.comparesLogs && parts.has("stage") && parts.has("caption");
+  const intervals = html`<playground-intervals .frame=${frame}
+    .style=${`--clients:${frame?.clients.length}`}></playground-intervals>`;
+  return html`
+    ${figure.picture.render(parts, caption)}
+    ${hasIntervals ? intervals : nothing}`;
+}
+
+/**
+ * @param {Figure} figure
+ * @param {import("../../views/player/story/story-bar.js").Content} content
+ */
+function renderBand(figure, content) {
+  const { parts } = figure.shown;
+  const { steps, samples, player, story } = figure;
+  // In a story or a recording, healing the partition would only derail what the figure is showing.
+  const isOwnRun = story.isFree && (steps.isAway || !steps.isScripted);
+  const canHeal = isOwnRun && parts.has("actions") && (player.frame?.cuts.length ?? 0) > 0;
+  const healed = player.frame?.groups.length ? "the partition" : "the cut links";
+  const heal = html`<button class="plain" slot="tools" aria-label="Heal ${healed}"
+    @click=${() => figure.act(["heal"])}>Heal</button>`;
+  const hasLink = parts.has("link") && figure.playgroundLink.isPossible;
+  const tools = html`
+    ${hasLink && figure.program ? figure.program.renderLink() : nothing}
+    ${canHeal ? heal : nothing}
+    ${hasLink ? figure.playgroundLink.render() : nothing}`;
+
+  const band = { parts, samples, steps: steps.list, now: steps.now, isAway: steps.isAway };
+  return figureBar(figure, bandContent(figure, content), tools, band);
+}

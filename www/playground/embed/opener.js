@@ -1,0 +1,262 @@
+// Opens a figure's scenarios one at a time, each in the engine that it needs.
+
+import { checkCall } from "../../engine/bindings/arguments.js";
+import { Superseded } from "../../engine/errors.js";
+import { isProgramLink, loadFigureProgram } from "../../side-products/links.js";
+import { track } from "../../ui/pending.js";
+import { surveyStory } from "../../views/log-grid/survey.js";
+import { toFirstStep, toNamedStep } from "../../views/player/controls.js";
+import { runOf, sourceOf, unknownText } from "./attributes.js";
+import { EventReporter } from "./events.js";
+import { fragmentOf, inlineSource } from "./inline.js";
+import { preparePrint } from "./printing.js";
+import { samplesOf } from "./samples.js";
+
+/** @import { Source } from "../../engine/engine.js" */
+/** @import { FigureProgram } from "../../side-products/links.js" */
+/** @import { Figure } from "./figure.js" */
+/** @typedef {() => Source | Promise<Source>} FindSource */
+
+export const GONE = "This figure has been removed from the page.";
+/** The attributes that name a scenario. */
+export const SOURCES = ["link", "text", "src"];
+
+export class FigureOpener {
+  /** @type {Promise<void> | null} the most recent request to open a scenario */
+  opening = null;
+  isOpen = false;
+  /** @type {FindSource} returns the scenario being shown */
+  #source = () => this.#findSource();
+  /** @type {string | null} the element's inline source when its scenario was opened, as JSON */
+  #inside = null;
+  /** How many requests to open a scenario haven't finished. */
+  #queued = 0;
+  /** True while the scenario is about to be reopened, so that several changes only reopen it once. */
+  #isStale = false;
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.figure = figure;
+  }
+
+  /** Waits until the element's scenario is open. */
+  ready() {
+    return this.opening ?? this.openNext(() => this.#findSource());
+  }
+
+  /** Waits until a run is open. If a new run fails to open, the previous one is used. */
+  async whenOpen() {
+    await this.ready().catch((error) => {
+      if (!this.figure.player.frame) throw error;
+    });
+  }
+
+  /** @param {string} text */
+  fromText(text) {
+    return this.openNext(() => {
+      checkCall("fromText", [text]);
+      return { text };
+    });
+  }
+
+  /** @param {string} link */
+  fromLink(link) {
+    return this.openNext(() => {
+      checkCall("fromLink", [link]);
+      return runOf(fragmentOf(link));
+    });
+  }
+
+  /**
+   * Plays the run in which a wrong answer would have been right.
+   * @param {{ line: number, answer: number }} answer
+   */
+  async showWhatIf({ line, answer }) {
+    const { engine, player } = this.figure;
+    const source = this.#source;
+    const text = await engine.do("asTold", line, answer);
+    await this.openNext(() => ({ text }));
+
+    this.figure.cameFrom = { source, line };
+    player.markAsWhatIf();
+    player.play();
+  }
+
+  /** Reopens the scenario if a framework has changed the element's content since it was shown. */
+  onContent() {
+    const isShown = this.#inside !== null && !SOURCES.some((name) => this.figure.host.hasAttribute(name));
+    if (isShown && this.#inside !== JSON.stringify(inlineSource(this.figure.host))) this.openAgain();
+  }
+
+  /** Reopens the element's scenario after a change. */
+  openAgain() {
+    if (!this.opening || this.#isStale) return;
+    this.#isStale = true;
+    queueMicrotask(() => {
+      this.#isStale = false;
+      if (this.figure.isConnected) this.openNext(() => this.#findSource()).catch(() => {});
+    });
+  }
+
+  /** Returns the scenario specified by the attributes or the inline text. */
+  async #findSource() {
+    const source = await track(sourceOf(this.figure.host));
+    this.#inside = JSON.stringify(inlineSource(this.figure.host));
+    return source;
+  }
+
+  /**
+   * Queues a scenario to be opened. A slow one is cancelled in favour of the next.
+   * @param {FindSource} find
+   */
+  openNext(find) {
+    if (this.figure.isGone) return Promise.reject(new Error(GONE));
+
+    const before = this.opening ?? Promise.resolve();
+    this.figure.engine.endOpening();
+    this.figure.program?.withdraw();
+    this.#queued += 1;
+    this.opening = before.catch(() => {}).then(() => this.#open(find));
+    return this.opening;
+  }
+
+  /** @param {FindSource} find */
+  async #open(find) {
+    const { figure } = this;
+    const { player } = figure;
+    figure.stopTime();
+    const wasOpen = this.isOpen;
+    this.isOpen = false; // a run's events are only dispatched after its `open` event
+
+    try {
+      const source = await find();
+      const wasRun = await this.#openInEngine(source);
+
+      figure.menus?.close(); // its actions belong to the previous run
+      this.#source = find;
+      figure.cameFrom = null;
+      figure.notify(unknownText(figure.shown.unknown));
+      figure.reporter = new EventReporter(figure);
+
+      await figure.beginRun(async () => {
+        await this.#surveyRun();
+        await figure.loadSandbox();
+        await toFirstStep(player);
+      });
+      await toNamedStep(player, figure.story, source.step);
+
+      figure.program?.setState("running");
+      figure.dispatch("open", player.info);
+      this.isOpen = true;
+      figure.onChange();
+
+      const differs = await figure.engine.do("differs");
+      if (differs) figure.notify(differs, true);
+      if (figure.host.hasAttribute("autoplay")) figure.followAutoplay();
+      // The user has pressed Run, so don't make them press Play too if there's nothing to see yet.
+      else if (wasRun && figure.story.steps.length === 0 && !player.info?.openAt) player.play();
+
+      await figure.playgroundLink.refresh();
+      preparePrint(figure).catch(() => {}); // if this fails, the figure is printed as it appears on screen
+    } catch (error) {
+      this.isOpen = wasOpen && player.frame !== null;
+      if (!(error instanceof Superseded)) this.#failToOpen(error);
+      throw error;
+    } finally {
+      this.#queued -= 1;
+    }
+  }
+
+  /** Makes the choices that hold for the whole of an opening run, and loads the views that it needs. */
+  async #surveyRun() {
+    const { player } = this.figure;
+    if (player.info?.comparison) await track(import("../compare/lanes.js"));
+    const survey = await surveyStory(player);
+    if (survey?.needsIntervals) await track(import("../../views/timeline/intervals.js"));
+
+    this.figure.survey = survey;
+    this.figure.samples = player.info ? samplesOf(player.info, survey) : [];
+    await this.figure.picture.onRunOpened();
+    await this.figure.steps.onRunOpened();
+  }
+
+  /** @param {unknown} error */
+  #failToOpen(error) {
+    const { program } = this.figure;
+    if (program?.state === "starting") return program.fail(error);
+    // A program that never ran has no run to fall back on.
+    if (program && program.state !== "running") this.#switchEngine(null, null);
+    this.figure.fail("This run can't be opened", error);
+  }
+
+  /**
+   * Opens a scenario in the right engine: the shared one, or the one that belongs to the figure's program.
+   * @param {Source} source
+   * @returns {Promise<boolean>} true if the user had to press Run
+   */
+  async #openInEngine(source) {
+    if ("link" in source && isProgramLink(source.link)) return this.#openProgram(source.link);
+
+    const { engine, program } = this.figure;
+    const own = program?.adopt(source);
+    if (own || !program) await engine.open(own ?? source);
+    else {
+      await this.#finishCalls();
+      const before = engine.source;
+      this.#switchEngine(null, null);
+      await engine.open(source).catch((error) => {
+        // The next call restores the program's run, as it would after a crash.
+        if (program.state === "running") this.#switchEngine(program, before);
+        throw error;
+      });
+    }
+    return false;
+  }
+
+  /**
+   * Opens a program link once the user has pressed Run. Another run of the same code opens at once.
+   * @param {string} link
+   * @returns {Promise<boolean>} true if the user had to press Run
+   */
+  async #openProgram(link) {
+    const { figure } = this;
+    const FigureProgram = await loadFigureProgram();
+    const next = new FigureProgram(figure, link);
+    if (figure.program?.state === "running" && figure.program.contents.source === next.contents.source) {
+      await figure.engine.open(next.source);
+      figure.program = Object.assign(next, { state: "running" });
+      return false;
+    }
+
+    await this.#finishCalls();
+    const permission = next.permission();
+    if (this.#queued > 1 || figure.isGone) next.withdraw();
+    else {
+      figure.player.reset();
+      figure.notify("");
+      this.#switchEngine(next, null);
+      preparePrint(figure).catch(() => {}); // the page's other figures mustn't wait for this one
+    }
+
+    await permission;
+    await figure.engine.open(next.source);
+    return true;
+  }
+
+  /** Waits for the calls in flight, which would otherwise be retried in an engine without their run. */
+  async #finishCalls() {
+    if (this.figure.player.frame) await this.figure.player.refresh().catch(() => {});
+  }
+
+  /**
+   * Closes the engine, so that the next call starts one of the right kind.
+   * @param {FigureProgram | null} program
+   * @param {Source | null} source the run that the new engine should restore
+   */
+  #switchEngine(program, source) {
+    this.figure.engine.close();
+    this.figure.engine.source = source;
+    this.figure.program = program;
+    this.figure.updateStyles();
+  }
+}
