@@ -73,7 +73,7 @@ export async function measureFaults(table) {
 
     table.row(`${protocol}: simulated time`, at / MINUTE, "min");
     table.row("  events", frame.position);
-    table.row("  slowest frame, or captions between two faults", describing.milliseconds, "ms");
-    table.row("  slowest action, or advance to the next fault", advancing.milliseconds, "ms");
+    table.row("  slowest call to describe the run", describing.milliseconds, "ms");
+    table.row("  slowest call to advance it", advancing.milliseconds, "ms");
   }
 }

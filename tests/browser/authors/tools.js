@@ -52,7 +52,7 @@ const slides = (first, script = "") =>
  * Returns the iframe recipe as HTML and as JSX.
  * @param {string} playground
  */
-const frames = (playground) => recipe("As a frame in any of them", playground);
+const frames = (playground) => recipe("An iframe in any of these tools", playground);
 
 /**
  * Describes each tool's dependencies, source files, build command and output folder. `under` is the site's
