@@ -1,5 +1,5 @@
-//! A scenario must produce the same trace on every machine, so the engine can't depend on the wall clock,
-//! hash map order or floating-point rounding.
+//! A scenario must produce the same trace on every machine, so the engine can't depend on unseeded randomness
+//! or floating-point rounding. Hash maps and wall clocks are banned in `clippy.toml`.
 
 use crate::crates::{engine, is_source_of};
 use crate::sources::{Source, is_comment, none, pattern, sources};
@@ -27,15 +27,9 @@ fn findings(words: &str, allows_floats: bool) -> Vec<String> {
 }
 
 #[test]
-fn the_engine_has_no_hash_order() {
-    let found = findings(r"\b(HashMap|HashSet|RandomState)\b", false);
-    none(&found, "use BTreeMap, BTreeSet or a sorted Vec: iteration order must be the same in every run");
-}
-
-#[test]
-fn the_engine_has_no_wall_clock_or_unseeded_randomness() {
-    let found = findings(r"\bInstant::now\b|\bSystemTime\b|\bthread_rng\b|\bOsRng\b|\bgetrandom\b", false);
-    none(&found, "take simulated time from the caller, and randomness from a stream keyed by the seed");
+fn the_engine_has_no_unseeded_randomness() {
+    let found = findings(r"\bthread_rng\b|\bOsRng\b|\bgetrandom\b", false);
+    none(&found, "take randomness from a stream keyed by the seed");
 }
 
 #[test]

@@ -1,5 +1,4 @@
-//! Catches leftovers from development: to-do markers, debugging code, disabled tests, local paths and
-//! symbolic links.
+//! Catches leftovers from development: to-do markers, disabled tests, local paths and symbolic links.
 
 use crate::sources::{Source, is_in, none, paths, pattern, root, sources};
 
@@ -29,12 +28,6 @@ fn sources_have_no_todo_markers() {
 }
 
 #[test]
-fn no_debugging_aid_is_left_behind() {
-    let found = hits(is_text, r"\bdbg!|\bdebugger;|\btodo!\(|\bunimplemented!\(|\.only\(");
-    none(&found, "take it out before committing");
-}
-
-#[test]
 fn only_slow_tests_and_campaigns_are_ignored() {
     const SLOW: &str = r#"#[ignore = "slow"]"#;
     let is_campaign = |path: &str| path.ends_with("/campaigns.rs");
@@ -47,6 +40,7 @@ fn only_slow_tests_and_campaigns_are_ignored() {
     none(&hits(is_campaign, &regex::escape(SLOW)), "move the test, because the slow tier skips campaigns.rs");
 }
 
+/// Biome's `noSkippedTests` misses `test.todo`, and Playwright tests that have tags.
 #[test]
 fn no_test_is_skipped_in_javascript() {
     let scripts = |path: &str| is_in(path, "", &[".test.js", ".spec.js"]);

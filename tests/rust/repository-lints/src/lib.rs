@@ -2,8 +2,7 @@
 //! file, a line and advice on how to fix it.
 //!
 //! The lints treat source files as plain text. That's crude but sufficient, because `cargo fmt` and Biome
-//! keep the layout predictable: indentation shows where a function ends, for example. Checks that need a real
-//! parser belong in Clippy.
+//! keep the layout predictable. Anything that Clippy or Biome can check belongs in their settings instead.
 
 #![cfg(test)]
 

@@ -66,10 +66,10 @@ pub(crate) fn is_page(path: &str) -> bool {
 }
 
 impl Source {
-    /// Returns the numbered lines before the unit tests, which by convention come last in a file.
+    /// Returns the numbered lines before the module of unit tests. Clippy's `items_after_test_module` ensures that
+    /// nothing follows that module.
     pub(crate) fn shipped_lines(&self) -> impl Iterator<Item = (usize, &str)> {
-        let is_tests = |line: &str| line.trim_start().starts_with("#[cfg(test)]");
-        self.lines().take_while(move |(_, line)| !is_tests(line))
+        self.lines().take_while(|(_, line)| *line != "mod tests {")
     }
 
     pub(crate) fn lines(&self) -> impl Iterator<Item = (usize, &str)> {
@@ -126,4 +126,15 @@ pub(crate) fn none(findings: &[String], advice: &str) {
         let _ = write!(report, "\n  {finding}");
     }
     assert!(findings.is_empty(), "{} found:{report}\n→ {advice}", findings.len());
+}
+
+#[test]
+fn code_after_a_test_only_item_is_still_checked() {
+    let text =
+        "#[cfg(test)]\nfn helper() {}\nfn shipped() {}\n#[cfg(test)]\nmod tests {\n    fn case() {}\n}";
+    let source = Source { path: "x.rs".to_owned(), text: text.to_owned() };
+    let is_checked = |name| source.shipped_lines().any(|(_, line)| line.contains(name));
+
+    assert!(is_checked("shipped"));
+    assert!(!is_checked("case"));
 }
