@@ -37,7 +37,7 @@ const SERVE = `node node_modules/vite/bin/vite.js preview --port ${process.env.P
 
 export default defineConfig({
   testDir: "tests/browser",
-  testMatch: "*.spec.js",
+  testMatch: "[^.]*.spec.js", // macOS and some editors leave hidden files, such as `._a.spec.js`
   outputDir: "test-results",
   reporter: "list",
   forbidOnly: !!process.env.CI,

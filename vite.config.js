@@ -15,11 +15,12 @@ import { posterPlugin } from "./scripts/build/poster.mjs";
 import { rawTextPlugin } from "./scripts/build/raw-text.mjs";
 import { sizesPlugin } from "./scripts/build/sizes.mjs";
 import { workerLicencesPlugins } from "./scripts/build/worker-licences.mjs";
+import { isStray } from "./scripts/files.mjs";
 
 const www = fileURLToPath(new URL("www", import.meta.url));
 
 /** Every HTML file in www/ is a page. */
-const pages = readdirSync(www).filter((name) => name.endsWith(".html"));
+const pages = readdirSync(www).filter((name) => name.endsWith(".html") && !isStray(name));
 
 /**
  * The scripts without a content hash, because pages outside this build hard-code their URLs: other sites load

@@ -5,6 +5,8 @@ import { sizesPlugin } from "./scripts/build/sizes.mjs";
 
 const ALL = ["www/**/*.test.js", "tests/javascript/**/*.test.js"];
 const BUILT = ["**/node_modules/**", "www/dist/**", "www/wasm/**"];
+/** macOS and some editors leave hidden files that are named like tests, such as `._a.test.js`. */
+const HIDDEN = "**/.*";
 
 /** The tests that CI runs in addition to `npm test`. */
 const SLOW = [
@@ -36,8 +38,8 @@ export default defineConfig({
   plugins: [coursePlugin, rawTextPlugin, sizesPlugin],
   test: {
     projects: [
-      { extends: true, test: { name: "everyday", include: ALL, exclude: [...BUILT, ...SLOW] } },
-      { extends: true, test: { name: "slow", include: SLOW } },
+      { extends: true, test: { name: "everyday", include: ALL, exclude: [...BUILT, ...SLOW, HIDDEN] } },
+      { extends: true, test: { name: "slow", include: SLOW, exclude: [HIDDEN] } },
     ],
     globalSetup: process.env.PLAYGROUND_IS_BUILT ? [] : "tests/javascript/setup.js",
     update: Boolean(process.env.UPDATE_GOLDEN),

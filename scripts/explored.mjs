@@ -10,12 +10,13 @@
 // over all threads, and are more reliable than wall-clock times on a busy machine.
 
 import { spawn } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import path from "node:path";
 import { Worker } from "node:worker_threads";
 import { buildEngines } from "./build/engine.mjs";
 import { cargoOutput } from "./cargo.mjs";
+import { listFiles } from "./files.mjs";
 import { NONE } from "./test/tally.mjs";
 import { at, locked, main, output, readText, run, say } from "./tools.mjs";
 
@@ -156,7 +157,7 @@ function childCpuSeconds() {
  */
 function writtenLength({ protocol, name }) {
   const folder = at("tests", "data", "counterexamples");
-  const files = readdirSync(path.join(folder, protocol));
+  const files = listFiles(path.join(folder, protocol), ".scenario");
   const texts = files.map((file) => readText(path.join(folder, protocol, file)));
   const written = texts.filter((text) => text.split("\n").includes(`without ${name}`));
   const steps = (text) =>

@@ -22,6 +22,8 @@ fn main() -> io::Result<()> {
         for file in files {
             let stem = file.file_stem().unwrap_or_default().to_string_lossy();
             let key = match file.extension().and_then(|ending| ending.to_str()) {
+                // macOS and some editors leave hidden files with the same extension.
+                _ if stem.starts_with('.') => continue,
                 Some("scenario") if name.is_empty() => stem.into_owned(),
                 Some("scenario") => format!("{name}/{stem}"),
                 Some("json") if stem == "rounds" => name.to_owned(),

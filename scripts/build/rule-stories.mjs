@@ -1,7 +1,8 @@
 // Reads the rules' stories in Node. The page gets them from www/content/rule-stories.js, which needs Vite.
 
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import path from "node:path";
+import { listFiles } from "../files.mjs";
 import { at, readText } from "../tools.mjs";
 
 const FOLDER = at("www", "content", "rules");
@@ -39,6 +40,7 @@ export function questionOf(protocol, rule) {
  * @param {string} protocol
  */
 export function rulesWithStories(protocol) {
-  const names = readdirSync(path.join(FOLDER, protocol)).map((file) => path.basename(file, ".scenario"));
+  const files = listFiles(path.join(FOLDER, protocol), ".scenario");
+  const names = files.map((file) => path.basename(file, ".scenario"));
   return names.filter((name) => name !== OPENING);
 }

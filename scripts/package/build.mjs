@@ -207,7 +207,7 @@ export async function writePackage() {
   for (const file of ["engine/types.d.ts", "engine/answers.d.ts"]) put(path.join(www, file), `types/${file}`);
   mkdirSync(path.join(folder, "types", "embed"));
   writeFileSync(path.join(folder, "types", "embed", "types.d.ts"), elementTypes());
-  for (const file of readdirSync(at()).filter((name) => name.startsWith("LICENSE"))) put(at(file), file);
+  for (const file of ["LICENSE", "LICENSE-APACHE", "LICENSE-MIT"]) put(at(file), file);
   const json = { "package.json": description(), "custom-elements.json": manifest(ELEMENT) };
   for (const [name, value] of Object.entries(json))
     writeFileSync(path.join(folder, name), `${JSON.stringify(value, null, 2)}\n`);

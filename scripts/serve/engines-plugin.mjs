@@ -9,6 +9,7 @@ import compression from "compression";
 import { ENGINE_NAMES } from "../build/engine.mjs";
 import { pictures } from "../build/pictures.mjs";
 import { substitutePlugin } from "../build/substitute.mjs";
+import { isStray } from "../files.mjs";
 import { at } from "../tools.mjs";
 import { Builds } from "./builds.mjs";
 
@@ -51,6 +52,7 @@ export function enginesPlugin() {
       /** @type {NodeJS.Timeout | undefined} */
       let timer;
       watcher.add(SOURCES).on("all", (_event, file) => {
+        if (isStray(file)) return;
         if (!SOURCES.some((source) => file === source || file.startsWith(source + path.sep))) return;
         clearTimeout(timer);
         timer = setTimeout(() => builds.rebuild().then(() => ws.send({ type: "full-reload" })), DEBOUNCE_MS);

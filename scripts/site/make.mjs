@@ -2,6 +2,7 @@
 
 import { copyFileSync, cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { isStray } from "../files.mjs";
 import { at, UserError } from "../tools.mjs";
 import { writeAbout } from "./about.mjs";
 import { writeHeaders } from "./headers.mjs";
@@ -34,14 +35,16 @@ export function beginSite(site) {
   if (!existsSync(path.join(dist, "index.html")))
     throw new UserError("the playground hasn't been built yet: run `npm run build`");
   const isEarlierSite = MARKER_FILES.every((file) => existsSync(path.join(site.out, file)));
-  if (existsSync(site.out) && readdirSync(site.out).length > 0 && !isEarlierSite)
+  // The folder is about to be deleted, so other hidden files, such as `.git`, count as content.
+  const isContent = (/** @type {string} */ name) => name !== ".DS_Store" && name !== "Thumbs.db";
+  if (existsSync(site.out) && readdirSync(site.out).some(isContent) && !isEarlierSite)
     throw new UserError(`${site.out} isn't empty and doesn't contain an earlier site: choose another folder`);
   rmSync(site.out, { recursive: true, force: true });
   mkdirSync(site.out, { recursive: true });
   writeStyles(site);
   copyFileSync(at("scripts", "site", "files", "lesson.js"), path.join(site.out, "lesson.js"));
   copyFileSync(path.join(dist, "embed.js"), path.join(site.out, "embed.js"));
-  cpSync(dist, site.out, { recursive: true });
+  cpSync(dist, site.out, { recursive: true, filter: (file) => !isStray(file) });
 }
 
 /** @param {Site} site */

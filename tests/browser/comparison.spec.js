@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { loadEngine } from "../../scripts/build/engine.mjs";
+import { listFiles } from "../../scripts/files.mjs";
 import { violationsInAnyLight } from "./support/axe.js";
 import { caption, cluster, compareProtocols, goOn, open, proceed } from "./support/cluster.js";
 import { playFor, playUntil, settled } from "./support/playback.js";
@@ -8,7 +9,7 @@ import { expect, test } from "./support/playground.js";
 const lesson = (name) =>
   readFileSync(new URL(`../../www/lessons/three-protocols/${name}.scenario`, import.meta.url), "utf8");
 /** The number of side-by-side lessons. */
-const LESSONS = readdirSync(new URL("../../www/lessons/three-protocols", import.meta.url)).length;
+const LESSONS = listFiles(new URL("../../www/lessons/three-protocols", import.meta.url), ".scenario").length;
 const LESSON = lesson("same-failure-three-protocols-the-entry-lives-on");
 /** A comparison without a story. */
 const TEXT = `consensus 1

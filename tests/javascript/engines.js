@@ -1,7 +1,8 @@
 // The real engine and the repository's scenarios, for unit tests.
 
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { loadEngine } from "../../scripts/build/engine.mjs";
+import { listFiles } from "../../scripts/files.mjs";
 
 export const root = new URL("../../", import.meta.url);
 
@@ -12,9 +13,7 @@ export const open = async (text) => Run.fromText(text);
 
 /** Returns the path and text of every scenario under a folder. */
 export function scenarios(path) {
-  const all = readdirSync(new URL(path, root), { recursive: true });
-  const names = all.filter((name) => name.endsWith(".scenario"));
-  return names.sort().map((name) => ({
+  return listFiles(new URL(path, root), ".scenario").map((name) => ({
     path: `${path}/${name}`,
     text: readFileSync(new URL(`${path}/${name}`, root), "utf8"),
   }));

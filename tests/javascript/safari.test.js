@@ -1,12 +1,13 @@
 // The site supports Safari 17.4, which silently ignores a declaration that it doesn't understand. Styles inside
 // scripts aren't transformed by the build, so they have to be written in forms that it does.
 
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { listFiles } from "../../scripts/files.mjs";
 
 const www = new URL("../../www/", import.meta.url);
-const lines = readdirSync(www, { recursive: true })
-  .filter((file) => /\.(js|css|html)$/.test(file) && !/^(dist|wasm)\b/.test(file))
+const lines = listFiles(www, ".js", ".css", ".html")
+  .filter((file) => !/^(dist|wasm)\b/.test(file))
   .flatMap((file) =>
     readFileSync(new URL(file, www), "utf8")
       .split("\n")

@@ -13,6 +13,7 @@ use sentences::{Rules, sentences, words_in_context};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::sync::LazyLock;
+use test_files::list_files;
 use tests::{Case, cases, hold_to_record, root};
 
 const RECORD: &str = "tests/data/expected/captions";
@@ -134,9 +135,8 @@ fn every_event_sentence_is_in_a_snapshot() {
 #[test]
 fn every_snapshot_belongs_to_a_run() {
     let names: Vec<String> = NARRATION.iter().map(|story| format!("{}.txt", story.case.name)).collect();
-    let folder = std::fs::read_dir(root().join(RECORD)).expect("the folder exists");
-    let files = folder.filter_map(|file| Some(file.ok()?.file_name().to_string_lossy().into_owned()));
-    let orphans: Vec<String> = files.filter(|file| !names.contains(file)).collect();
+    let mut orphans = list_files(root().join(RECORD), "txt");
+    orphans.retain(|path| !names.iter().any(|name| path.ends_with(name)));
     assert!(orphans.is_empty(), "these snapshots have no scenario: {orphans:?}");
 }
 

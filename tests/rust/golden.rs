@@ -10,7 +10,8 @@ use scenario::{Line, Scenario, parse};
 use sim::{Action, Change, Disk};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use tests::{Case, cases, difference, files, hold_to_record, record, root, summary, surprises};
+use test_files::list_files;
+use tests::{Case, cases, difference, hold_to_record, record, root, summary, surprises};
 
 const FOLDER: &str = "tests/data/behaviours";
 const TRACES: &str = "tests/data/expected/traces";
@@ -77,7 +78,7 @@ fn all_other_scenarios_match_their_recorded_fingerprints() {
 #[test]
 fn every_trace_belongs_to_a_scenario() {
     let used: Vec<PathBuf> = cases(FOLDER).iter().map(trace_path).collect();
-    let mut unused = files(&root().join(TRACES), "trace");
+    let mut unused = list_files(root().join(TRACES), "trace");
     unused.retain(|path| !used.contains(path));
     assert!(unused.is_empty(), "remove {unused:?} or restore the missing scenarios");
 }

@@ -5,15 +5,13 @@
 
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
+use test_files::list_files;
 use tests::readers::{try_link, try_text, with_check};
 use tests::{cases, root};
 
 /// Returns the seed inputs for a fuzz target.
 fn corpus(target: &str) -> Vec<Vec<u8>> {
-    let folder = root().join("tests/rust/fuzz/corpus").join(target);
-    let files = std::fs::read_dir(&folder).unwrap_or_else(|error| panic!("{folder:?}: {error}"));
-    let mut paths: Vec<_> = files.filter_map(|file| Some(file.ok()?.path())).collect();
-    paths.sort();
+    let paths = list_files(root().join("tests/rust/fuzz/corpus").join(target), "");
     paths.iter().map(|path| std::fs::read(path).unwrap_or_else(|error| panic!("{path:?}: {error}"))).collect()
 }
 

@@ -1,12 +1,12 @@
-import { readdirSync } from "node:fs";
 import { basename } from "node:path";
 import { expect, test } from "vitest";
 import { claims, course, hour, isQuestion, moved, unlisted } from "../../scripts/build/course.mjs";
+import { listFiles } from "../../scripts/files.mjs";
 import { lesson, lessonAfter, lessonNamed, START_TITLE } from "./scenarios.js";
 
 test("every lesson is in the course once or is unlisted, and titles are unique", () => {
-  const files = readdirSync(new URL("../lessons", import.meta.url), { recursive: true }).map(String);
-  const keys = files.flatMap((file) => (file.endsWith(".scenario") ? [basename(file, ".scenario")] : []));
+  const files = listFiles(new URL("../lessons", import.meta.url), ".scenario");
+  const keys = files.map((file) => basename(file, ".scenario"));
   const listed = [...course(), unlisted()].flatMap(({ lessons }) => lessons);
   expect(listed.map(({ key }) => key).sort()).toEqual(keys.sort());
   expect(new Set(listed.map(({ title }) => title)).size).toBe(keys.length);

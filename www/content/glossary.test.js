@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { listFiles } from "../../scripts/files.mjs";
 import { explained, glossaryOf, loadGlossary, SHARED } from "./glossary.js";
 import { PROTOCOLS } from "./protocols.js";
 
@@ -16,7 +17,7 @@ test("each protocol's glossary has its own terms and the shared ones", async () 
 
 test("every explanation is one line of short sentences", () => {
   const folder = new URL("./glossary/", import.meta.url);
-  for (const file of readdirSync(folder)) {
+  for (const file of listFiles(folder, ".txt")) {
     for (const line of readFileSync(new URL(file, folder), "utf8").trimEnd().split("\n")) {
       const [, forms, says] = /^([^:]+): (.+[.])$/.exec(line) ?? [];
       expect(forms, `${file}: ${line}`).toBeDefined();

@@ -87,7 +87,7 @@ const PAGE = `<!doctype html>
 function filesOf(paths) {
   return paths.flatMap((entry) => {
     if (!statSync(entry).isDirectory()) return [entry];
-    const inside = readdirSync(entry).filter((name) => name.endsWith(".scenario"));
+    const inside = readdirSync(entry).filter((name) => name.endsWith(".scenario") && !name.startsWith("."));
     return inside.sort().map((name) => path.join(entry, name));
   });
 }

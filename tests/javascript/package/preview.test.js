@@ -1,14 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "vitest";
 import { preview } from "../../../www/package/preview.js";
 
 test("the preview server lists a folder's lessons, reports changes and serves no other files", async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), "lessons-"));
+  // On Windows, the temporary folder may have a short name such as RUNNER~1, which Node can't reliably watch.
+  const folder = mkdtempSync(path.join(realpathSync.native(tmpdir()), "lessons-"));
   const lesson = path.join(folder, "one.scenario");
   writeFileSync(lesson, "consensus 1\n");
-  writeFileSync(path.join(folder, "notes.txt"), "not a lesson");
+  for (const name of ["notes.txt", "._one.scenario"]) writeFileSync(path.join(folder, name), "not a lesson");
   const { address, close } = await preview([folder], (file) => ({ text: file, remarks: [] }), 0);
   try {
     expect(await (await fetch(address)).text()).toContain("<script");

@@ -8,7 +8,8 @@ mod reasons;
 use playground::Time;
 use protocols::PROTOCOLS;
 use scenario::{Line, Scenario, limits, link, parse, print};
-use tests::{Case, cases, files, record, root, surprises};
+use test_files::list_files;
+use tests::{Case, cases, record, root, surprises};
 
 const FOLDER: &str = "www/lessons";
 
@@ -222,7 +223,7 @@ fn every_lesson_can_be_played_to_its_end() {
 #[test]
 fn every_example_in_the_docs_passes() {
     let mut examples = 0;
-    for path in files(&root().join("docs"), "md") {
+    for path in list_files(root().join("docs"), "md") {
         let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path:?}: {error}"));
         for example in text.split("```scenario\n").skip(1) {
             let scenario = example.split("```").next().unwrap_or_default();

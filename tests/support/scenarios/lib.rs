@@ -13,6 +13,7 @@ use protocols::PROTOCOLS;
 use scenario::{Line, Scenario};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
+use test_files::list_files;
 
 /// A scenario file from the repository.
 #[derive(Clone, Debug)]
@@ -51,25 +52,12 @@ pub fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
-/// Returns every file under a folder that has the given extension.
-///
-/// # Panics
-/// If a folder cannot be read.
-pub fn files(folder: &Path, ending: &str) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
-    let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
-    paths
-        .flat_map(|path| if path.is_dir() { files(&path, ending) } else { vec![path] })
-        .filter(|path| path.extension().is_some_and(|found| found == ending))
-        .collect()
-}
-
 /// Returns every scenario under a folder, sorted by name.
 ///
 /// # Panics
 /// If the folder can't be read or contains no scenarios.
 pub fn cases(folder: &str) -> Vec<Case> {
-    let mut cases: Vec<Case> = files(&root().join(folder), "scenario")
+    let mut cases: Vec<Case> = list_files(root().join(folder), "scenario")
         .into_iter()
         .map(|path| {
             let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path:?}: {error}"));

@@ -3,6 +3,7 @@
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
+use test_files::list_files;
 
 const FIXTURE: &str = "tests/data/narration/22-actions.scenario";
 
@@ -41,15 +42,11 @@ pub(crate) fn run_on(arguments: &[&str], input: impl AsRef<[u8]>) -> (i32, Strin
     captured(&child.wait_with_output().expect("the process exits"))
 }
 
-/// Returns the scenario files in a folder's subfolders.
+/// Returns the scenario files under a folder, relative to the repository's root.
 fn scenarios(folder: &str) -> Vec<String> {
-    let names = |folder: &str| -> Vec<String> {
-        let files = std::fs::read_dir(root().join(folder)).expect("the folder exists");
-        files.filter_map(|file| Some(format!("{folder}/{}", file.ok()?.file_name().to_str()?))).collect()
-    };
-    let mut paths: Vec<String> = names(folder).iter().flat_map(|folder| names(folder)).collect();
-    paths.retain(|name| name.ends_with(".scenario"));
-    paths.sort();
+    let relative =
+        |path: PathBuf| path.strip_prefix(root()).expect("it is in the repository").display().to_string();
+    let paths: Vec<String> = list_files(root().join(folder), "scenario").into_iter().map(relative).collect();
     assert!(!paths.is_empty(), "{folder} contains no scenarios");
     paths
 }
@@ -58,10 +55,14 @@ fn scenarios(folder: &str) -> Vec<String> {
 fn verify_prints_ok_for_every_passing_scenario() {
     let mut files = scenarios("tests/data/behaviours");
     files.extend(scenarios("tests/data/counterexamples"));
-    let arguments: Vec<&str> = ["verify"].into_iter().chain(files.iter().map(String::as_str)).collect();
-    let (code, out, err) = run(&arguments);
-    assert_eq!((code, err.as_str()), (0, ""), "{out}");
-    assert_eq!(out.lines().filter(|line| line.starts_with("ok ")).count(), files.len());
+
+    // Windows limits a command line to 32,767 characters.
+    for files in files.chunks(100) {
+        let arguments: Vec<&str> = ["verify"].into_iter().chain(files.iter().map(String::as_str)).collect();
+        let (code, out, err) = run(&arguments);
+        assert_eq!((code, err.as_str()), (0, ""), "{out}");
+        assert_eq!(out.lines().filter(|line| line.starts_with("ok ")).count(), files.len());
+    }
 }
 
 #[test]

@@ -6,6 +6,7 @@ use protocol::{Firing, NodeId, Protocol, RuleId, Verdict};
 use raft::Raft;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use test_files::list_files;
 use zab::Zab;
 
 /// The server that the sentences are about.
@@ -81,12 +82,7 @@ fn the_fixture_is_up_to_date() {
 /// Returns the sentence templates in a protocol's source files, with their placeholders masked.
 fn templates(folder: &Path) -> BTreeMap<String, PathBuf> {
     let mut found = BTreeMap::new();
-    for entry in std::fs::read_dir(folder).expect("the folder exists") {
-        let path = entry.expect("the folder is readable").path();
-        if path.is_dir() {
-            found.extend(templates(&path));
-            continue;
-        }
+    for path in list_files(folder, "rs") {
         let source = std::fs::read_to_string(&path).expect("the file is text");
         // Join string literals that span several lines.
         let source: String = source.split("\\\n").map(str::trim_start).collect();

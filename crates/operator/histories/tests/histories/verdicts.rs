@@ -3,6 +3,7 @@
 use histories::{BUDGET, Judgement, judge_history};
 use std::collections::BTreeMap;
 use std::path::Path;
+use test_files::list_files;
 
 /// A small search budget, so that hard histories give up quickly.
 const SMALL_BUDGET: u64 = 100_000;
@@ -25,13 +26,12 @@ fn root() -> &'static Path {
 }
 
 fn fixtures() -> BTreeMap<String, String> {
-    let files = std::fs::read_dir(root().join("crates/operator/histories/tests/fixtures"))
-        .expect("the folder exists");
+    let files = list_files(root().join("crates/operator/histories/tests/fixtures"), "jsonl");
     let read = |path: std::path::PathBuf| {
         let name = path.file_stem().and_then(|name| name.to_str()).expect("the path is UTF-8").to_owned();
         (name, std::fs::read_to_string(&path).expect("it is text"))
     };
-    files.map(|file| read(file.expect("it can be listed").path())).collect()
+    files.into_iter().map(read).collect()
 }
 
 fn checked(text: &str) -> (Judgement, String) {

@@ -6,8 +6,8 @@
 use crate::{analyse, brief, try_analyse};
 use logs::Observed;
 use logs::summary::Statement;
-use std::collections::BTreeSet;
 use std::path::PathBuf;
+use test_files::list_files;
 
 const SEPARATOR: &str = "\n--- next file\n";
 
@@ -28,8 +28,7 @@ impl Case {
 }
 
 fn case_files() -> Vec<(PathBuf, Vec<Case>)> {
-    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/logs/cases"))
-        .expect("the folder exists");
+    let paths = list_files(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/logs/cases"), "txt");
     let parse = |text: &str| {
         let (name, rest) = text.trim_start_matches("=== ").split_once('\n').expect("a case has a name");
         let (log, answer) = rest.rsplit_once("\n--> ").expect("a case has an answer");
@@ -40,7 +39,6 @@ fn case_files() -> Vec<(PathBuf, Vec<Case>)> {
             std::fs::read_to_string(&path).expect("the file is text").split("\n\n=== ").map(parse).collect();
         (path, cases)
     };
-    let paths: BTreeSet<PathBuf> = folder.flatten().map(|entry| entry.path()).collect();
     paths.into_iter().map(read).collect()
 }
 

@@ -10,6 +10,7 @@ use scenario::{Line, Scenario};
 use std::fmt::Write;
 use std::fs;
 use std::path::PathBuf;
+use test_files::list_files;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../www/playground/sandbox/experiments");
 const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/data/expected/experiments.txt");
@@ -21,15 +22,13 @@ fn all_files() -> impl Iterator<Item = PathBuf> {
 }
 
 fn files(protocol: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(format!("{FOLDER}/{protocol}")).expect("the protocol has experiments");
-    let mut files: Vec<PathBuf> = entries.map(|entry| entry.expect("a readable folder").path()).collect();
-    files.sort();
-    files
+    list_files(format!("{FOLDER}/{protocol}"), "scenario")
 }
 
 /// Returns the scenario whose file name contains `name`.
 fn source(protocol: &str, name: &str) -> String {
-    let file = files(protocol).into_iter().find(|file| file.to_string_lossy().contains(name));
+    let is_named = |file: &PathBuf| file.file_name().unwrap_or_default().to_string_lossy().contains(name);
+    let file = files(protocol).into_iter().find(is_named);
     fs::read_to_string(file.expect("the experiment exists")).expect("a readable file")
 }
 

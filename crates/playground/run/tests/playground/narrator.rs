@@ -7,6 +7,7 @@ use protocols::PROTOCOLS;
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
+use test_files::list_files;
 
 /// Returns the root of the repository.
 pub(crate) fn root() -> PathBuf {
@@ -26,11 +27,7 @@ pub(crate) fn expect_recorded(name: &str, sentences: &str) {
 }
 
 pub(crate) fn scenarios(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("a folder").flatten().map(|entry| entry.path());
-    let (folders, mut files): (Vec<_>, Vec<_>) = entries.partition(|path| path.is_dir());
-    files.extend(folders.iter().flat_map(|folder| scenarios(folder)));
-    files.sort();
-    files
+    list_files(folder, "scenario")
 }
 
 fn frame(run: &dyn Run) -> Frame {
