@@ -2,7 +2,7 @@
 
 import path from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { once, output, target } from "./tools.mjs";
+import { once, output, run, target } from "./tools.mjs";
 
 /** Makes Cargo draw its progress bar even though its output is a pipe. */
 export const WITH_PROGRESS = { CARGO_TERM_PROGRESS_WHEN: "always", CARGO_TERM_PROGRESS_WIDTH: "120" };
@@ -19,6 +19,22 @@ const targetDirectory = once(() => {
  * @param {string[]} parts
  */
 export const cargoOutput = (...parts) => path.join(targetDirectory(), ...parts);
+
+/**
+ * Runs a Cargo command that builds the CLI, and returns the executable's path. Only Cargo knows that path, because the
+ * `build.target` setting changes it.
+ * @param {string[]} command
+ */
+export async function buildCli(command) {
+  let executable = "";
+  await run([...command, "--quiet", "--message-format=json-render-diagnostics"], {
+    onStdout(line) {
+      const message = JSON.parse(line);
+      if (message.target?.name === "consensus") executable = message.executable;
+    },
+  });
+  return executable;
+}
 
 /**
  * Parses a line in which Cargo only says what it is doing. Returns null for any other, such as a warning.

@@ -15,7 +15,7 @@ import { loadavg } from "node:os";
 import path from "node:path";
 import { Worker } from "node:worker_threads";
 import { buildEngines } from "./build/engine.mjs";
-import { cargoOutput } from "./cargo.mjs";
+import { buildCli } from "./cargo.mjs";
 import { listFiles } from "./files.mjs";
 import { NONE } from "./test/tally.mjs";
 import { at, locked, main, output, readText, run, say } from "./tools.mjs";
@@ -204,8 +204,7 @@ function line(cells, widths) {
 async function explored(args = []) {
   const named = args.filter((word) => !word.startsWith("--"));
   const page = args.includes("--page");
-  await run(["cargo", "build", "--release", "--quiet", ...locked, "-p", "cli"]);
-  const program = cargoOutput("release", "consensus");
+  const program = await buildCli(["cargo", "build", "--release", ...locked, "-p", "cli"]);
   if (page) await buildEngines(["engine"]);
   const search = page ? inPage : (rule, seed) => onCommandLine(program, rule, seed);
   const rules = JSON.parse(output([program, "rules", "--json"]) ?? "[]").filter(

@@ -4,8 +4,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { cargoOutput } from "../cargo.mjs";
-import { locked, output, run } from "../tools.mjs";
+import { buildCli } from "../cargo.mjs";
+import { locked, output } from "../tools.mjs";
 import { atMost, bestOf } from "./measure.mjs";
 
 const PARTS = 8;
@@ -14,8 +14,7 @@ const TURNS = 5;
 
 /** @param {import("./measure.mjs").Table} table */
 export async function measureShards(table) {
-  await run(["cargo", "build", "--release", "--quiet", ...locked, "-p", "cli"]);
-  const program = cargoOutput("release", "consensus");
+  const program = await buildCli(["cargo", "build", "--release", ...locked, "-p", "cli"]);
   const folder = mkdtempSync(path.join(tmpdir(), "shards-"));
   const part = (_, n) => {
     const file = path.join(folder, `${n + 1}.json`);

@@ -30,6 +30,9 @@ export const ENGINE_NAMES = /** @type {EngineName[]} */ (Object.keys(CRATES));
 
 const OUT = at("www", "wasm");
 
+/** The Cargo arguments for building and running xtask. */
+const XTASK = [...locked, "--quiet", "--package", "xtask", "--profile", "tools"];
+
 /** Merges identical code at the end of branches. A second round finds what the first made identical. */
 const FOLD = ["--code-folding", "--merge-blocks", "--remove-unused-brs", "--vacuum"];
 
@@ -110,7 +113,7 @@ export async function loadEngine(name = "engine") {
 }
 
 function compileXtask() {
-  return runQuietly(["cargo", "build", ...locked, "--quiet", "--package", "xtask", "--profile", "tools"]);
+  return runQuietly(["cargo", "build", ...XTASK]);
 }
 
 /**
@@ -176,7 +179,7 @@ async function install(name, profile, optimise, completion) {
   const bound = path.join(folder, "bound", `${name}_bg.wasm`);
   const optimised = path.join(folder, "bound", `${name}_opt.wasm`);
   const hash = hashOf(readFileSync(compiled), readFileSync(at("package-lock.json")), ...WASM_OPT_PASSES);
-  await make(bound, hash, [cargoOutput("tools", "xtask"), "bindgen", compiled, path.dirname(bound), name]);
+  await make(bound, hash, ["cargo", "run", ...XTASK, "--", "bindgen", compiled, path.dirname(bound), name]);
   if (optimise) {
     await make(optimised, hash, [
       ...local("binaryen", "bin", "wasm-opt"),

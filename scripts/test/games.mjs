@@ -6,8 +6,8 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
-import { cargoOutput } from "../cargo.mjs";
-import { at, main, output, run, say } from "../tools.mjs";
+import { buildCli } from "../cargo.mjs";
+import { at, main, output, say } from "../tools.mjs";
 import { CARGO_CAMPAIGN } from "./runners.mjs";
 import { formatTally, NONE } from "./tally.mjs";
 
@@ -24,8 +24,7 @@ function withoutMemory({ bytes, ...answer }) {
 export async function games() {
   say("rerunning the games' exhaustive searches");
   // The Rust campaigns build the CLI too. Sharing their build saves a release build, which takes minutes.
-  await run([...CARGO_CAMPAIGN, "--no-run", "--quiet"]);
-  const program = cargoOutput("campaign", "consensus");
+  const program = await buildCli([...CARGO_CAMPAIGN, "--no-run"]);
   const tally = { ...NONE };
   for (const game of GAMES) {
     const cwd = at("www", "playground", "games", game);
