@@ -50,9 +50,9 @@ jobs:
           cd "$RUNNER_TEMP/My Projects"
           npm test -- ${{ matrix.checks }}
 
-  # The tests run on Linux. This job shows that a default clone also builds on the other systems.
-  build:
-    name: build on ${{ matrix.os }}
+  # Shows that a default clone also builds on the other systems, and passes the everyday tests that don't need a browser.
+  other-systems:
+    name: build and test on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     strategy:
@@ -65,7 +65,7 @@ jobs:
         with:
           cache: all-engines
       - run: npm run build
-      - run: npm test -- types lint
+      - run: npm test -- types lint unit rust
       # Like `npm start`, these two replace some of the page's modules, which depends on how paths are spelled.
       - run: npm run site -- --one-file --out target
       - run: npm run package
