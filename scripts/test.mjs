@@ -17,7 +17,7 @@ import {
 } from "./test/runners.mjs";
 import { checkNames, currentName, runSteps } from "./test/steps.mjs";
 import { NONE, runTests, startTests } from "./test/tally.mjs";
-import { prepareRust } from "./toolchain.mjs";
+import { prepareCargoCommand, prepareRust } from "./toolchain.mjs";
 import { local, locked, main, once, output, say } from "./tools.mjs";
 
 /** @import { Step } from "./test/steps.mjs" */
@@ -66,9 +66,8 @@ function allChecks(needsAllEngines) {
     page: () => page().then(() => NONE),
     rust: () => runTests(CARGO_TEST),
     browser: () => page().then(everydayBrowserTests),
-    fmt: () => runTests(["cargo", "fmt", "--all", "--check"]),
-    clippy: () =>
-      runTests(["cargo", "clippy", ...locked, "--workspace", "--all-targets", "--", "-D", "warnings"]),
+    fmt: () => lintRust("fmt", ["--all", "--check"]),
+    clippy: () => lintRust("clippy", [...locked, "--workspace", "--all-targets", "--", "-D", "warnings"]),
     repository: () => runTests([...CARGO_TEST, "--package", "repository-lints"]),
     "rust-slow": () => runTests(CARGO_TEST_SLOW),
     "rust-types": () => runTests(CARGO_TEST_TYPES),
@@ -81,6 +80,15 @@ function allChecks(needsAllEngines) {
     "other-libraries": () => runTests(["cargo", "check", "--locked", "--quiet", ...OTHER_LIBRARIES]),
     fuzz: () => fuzz(10),
   };
+}
+
+/**
+ * @param {"fmt" | "clippy"} command
+ * @param {string[]} args
+ */
+async function lintRust(command, args) {
+  await prepareCargoCommand(command);
+  return runTests(["cargo", command, ...args]);
 }
 
 /** @param {string[]} projects */

@@ -1,8 +1,9 @@
 // Chooses the Rust toolchain for a script and its child processes. The one on the PATH comes first, then the pinned one,
-// then any other of rustup's that is new enough.
+// then any other of rustup's that is new enough. The pinned one is only downloaded if no installed release will do.
 
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { pathToFileURL } from "node:url";
 import { at, cargoHome, once, output, readText, runQuietly, say, UserError } from "./tools.mjs";
 
 /**
@@ -19,6 +20,15 @@ const [, MIN_VERSION] = /^rust-version = "(.+)"/m.exec(readText(at("Cargo.toml")
 
 const INSTALL_RUSTUP = "install Rust with rustup, from https://rustup.rs (then open a new shell)";
 const REACH_RUSTUP = "Check the connection, or set https_proxy or RUSTUP_DIST_SERVER, and try again.";
+
+/** rustup's component for each optional Cargo command. */
+const COMPONENTS = { fmt: "rustfmt", clippy: "clippy" };
+
+/**
+ * Stops rustup from silently installing the pinned toolchain. Versions before 1.28 don't know the first variable, so they
+ * are also given a missing folder to download from.
+ */
+const NO_DOWNLOADS = { RUSTUP_AUTO_INSTALL: "0", RUSTUP_DIST_SERVER: pathToFileURL(at("no-downloads")).href };
 
 /** Selects a Rust that is new enough, which is all that the Rust tests need. */
 export const prepareRust = once(async () => {
@@ -38,7 +48,7 @@ export const prepareWasm = once(async () => {
   const [preferred] = toolchains;
   let failure = "";
   if (!hasWasmTarget(preferred)) {
-    say(`adding Rust's ${WASM_TARGET} target`);
+    say(`downloading Rust's standard library for WebAssembly (the ${WASM_TARGET} target)`);
     failure = await download(["target", "add", "--toolchain", preferred.name, WASM_TARGET]);
   }
 
@@ -47,32 +57,55 @@ export const prepareWasm = once(async () => {
   select(capable);
 });
 
-/** Returns rustup's toolchains that are new enough, best first, after trying to install the pinned one. */
+/**
+ * Makes sure that a Cargo command exists which rustup's minimal profile leaves out.
+ * @param {keyof typeof COMPONENTS} command
+ */
+export async function prepareCargoCommand(command) {
+  await prepareRust();
+  if (query(["cargo", command, "--version"])) return;
+
+  const component = COMPONENTS[command];
+  const need = `\`cargo ${command}\` needs Rust's ${component} component`;
+  if (!hasRustup()) throw new UserError(`${need}: ${INSTALL_RUSTUP}.`);
+
+  say(`downloading Rust's ${component} component`);
+  const failure = await download(["component", "add", component]);
+  if (failure) throw downloadError(need, failure);
+}
+
+/** Returns rustup's toolchains that are new enough, best first, after trying to install the pinned one if necessary. */
 const rustupToolchains = once(async () => {
   const need = `This project needs Rust ${MIN_VERSION} or later`;
   if (!hasRustup()) throw new UserError(`${need}: ${INSTALL_RUSTUP}.`);
 
-  const requested = process.env.RUSTUP_TOOLCHAIN ?? PINNED;
-  let failure = "";
-  if (!isNewEnough(probe(requested))) {
-    say(`installing Rust ${PINNED}`);
-    failure = await download(["toolchain", "install", PINNED, "--no-self-update"]);
-  }
+  const installed = usableToolchains();
+  const [best] = installed;
+  if (best && (isRelease(best) || best.name === process.env.RUSTUP_TOOLCHAIN)) return installed;
 
-  // rustup lists the stable toolchain before beta and nightly.
-  const installed = query(["rustup", "toolchain", "list"])?.match(/^\S+/gm) ?? [];
-  const usable = [requested, PINNED, ...installed].map(probe).filter(isNewEnough);
+  say(`downloading Rust ${PINNED} (only the compiler, Cargo and the standard library)`);
+  const failure = await download(["toolchain", "install", PINNED, "--profile=minimal", "--no-self-update"]);
+  const usable = usableToolchains();
   if (usable.length === 0) throw downloadError(need, failure);
 
   if (failure) say(`rustup couldn't download Rust ${PINNED}`);
   return usable;
 });
 
+/** Returns the installed toolchains that are new enough: the user's choice, the pinned one, other releases, the rest. */
+function usableToolchains() {
+  const requested = [process.env.RUSTUP_TOOLCHAIN, PINNED].filter(Boolean).map(probe);
+  const names = query(["rustup", "toolchain", "list"])?.match(/^\S+/gm) ?? [];
+  const others = names.map(probe).sort((a, b) => Number(isRelease(b)) - Number(isRelease(a)));
+
+  return [...requested, ...others].filter(isNewEnough);
+}
+
 /**
  * Returns a command's output, without letting rustup start a download for it.
  * @param {string[]} command
  */
-const query = (command) => output(command, { env: { RUSTUP_AUTO_INSTALL: "0" } });
+const query = (command) => output(command, { env: NO_DOWNLOADS });
 
 const hasRustup = () => query(["rustup", "toolchain", "list"]) !== undefined;
 
@@ -89,6 +122,12 @@ function probe(name) {
 
 /** @param {Toolchain} toolchain */
 const isNewEnough = ({ version }) => version.localeCompare(MIN_VERSION, "en", { numeric: true }) >= 0;
+
+/**
+ * False for a beta or nightly build.
+ * @param {Toolchain} toolchain
+ */
+const isRelease = ({ version }) => !version.includes("-");
 
 /** @param {Toolchain} toolchain */
 const hasWasmTarget = ({ sysroot }) => existsSync(path.join(sysroot, "lib", "rustlib", WASM_TARGET, "lib"));

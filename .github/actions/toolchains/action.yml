@@ -12,7 +12,7 @@ runs:
         node-version: 22
         cache: npm
     # This installs what rust-toolchain.toml names. It comes first because the cache key includes the compiler's version.
-    - run: rustup toolchain install --no-self-update && rustup component add rustfmt clippy
+    - run: rustup toolchain install --no-self-update
       shell: bash
     - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
       with:
