@@ -245,7 +245,7 @@ fn a_truncated_or_edited_link_is_rejected() {
     let (_, link, _) = run(&["link", FIXTURE]);
     let link = link.trim_end();
     let edited = link.replacen(|c: char| c.is_ascii_digit(), "_", 4);
-    let long = "A".repeat(40_000);
+    let long = "A".repeat(30_000); // Windows limits a command line to 32,767 characters
     for bad in
         [&link[..link.len() / 2], &link[..link.len() - 1], &edited, "#", "#zz", &long, "#<script>", "#text=%"]
     {
