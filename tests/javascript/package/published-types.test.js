@@ -1,5 +1,6 @@
 // Code that was written against the published TypeScript declarations must still compile. This checks today's
-// declarations against the frozen copy in tests/data/frozen/types, which has the layout of the npm package.
+// declarations against the frozen copy in tests/data/frozen/types, which has the layout of the npm package. At a release,
+// `FREEZE=1` replaces that copy, provided that the check passes.
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -10,6 +11,7 @@ import { elementTypes } from "../../../scripts/package/element-types.mjs";
 import { root } from "../engines.js";
 import { complaint } from "../methods/compiler.js";
 
+const FROZEN = "tests/data/frozen/types";
 const ENTRY = "engine/types.d.ts";
 const ENGINE = "types/engine/types.d.ts";
 const ANSWERS = "types/engine/answers.d.ts";
@@ -24,7 +26,7 @@ const SOURCES = {
 const read = (file) => readFileSync(new URL(file, root), "utf8");
 const filesFrom = (contentOf) =>
   Object.fromEntries([ENTRY, ENGINE, ANSWERS, ELEMENT].map((file) => [file, contentOf(file)]));
-const published = filesFrom((file) => read(`tests/data/frozen/types/${file}`));
+const published = filesFrom((file) => read(`${FROZEN}/${file}`));
 const current = filesFrom((file) => (file === ELEMENT ? elementTypes() : read(SOURCES[file])));
 
 /**
@@ -90,6 +92,9 @@ function edited(files, file, from, to) {
 
 test("today's declarations are compatible with the published ones", () => {
   expect(incompatibilities(published, current)).toBe("");
+
+  if (process.env.FREEZE)
+    for (const [file, text] of Object.entries(current)) writeFileSync(new URL(`${FROZEN}/${file}`, root), text);
 });
 
 test("changing NodeFrame.fault from a string to an object is reported", () => {
