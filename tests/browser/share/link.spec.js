@@ -223,7 +223,7 @@ for (const link of ["build-paxos-99=2.3.2.", "text99=consensus%201"])
     expect(new URL(page.url()).hash).toBe(`#${link}`);
   });
 
-test("switching a rule in the feed starts a new history entry after a link that didn't open", async ({
+test("a rule's story from the feed starts a new history entry after a link that didn't open", async ({
   page,
 }) => {
   await open(page, "?play=free");
@@ -234,8 +234,8 @@ test("switching a rule in the feed starts a new history entry after a link that 
     .getByRole("button", { name: /^Why\? .*leader/ })
     .first()
     .click();
-  await page.getByRole("button", { name: "Turn this rule off" }).click();
-  await expect(page).not.toHaveURL(/text99/);
+  await page.getByRole("button", { name: "See a run that needs it" }).click();
+  await expect(page).toHaveURL(/#rules\/raft\/more-than-half$/);
   await page.goBack();
   await expect(page.getByRole("alert")).toContainText("made by a newer version");
 });

@@ -1,6 +1,7 @@
 // The base class of the elements that show a run's feed or headline.
 
-import { BaseElement } from "../../ui/element.js";
+import { hasStory } from "../../content/has-story.js";
+import { BaseElement, html, nothing } from "../../ui/element.js";
 import { FeedSource } from "../../views/player/feed-source.js";
 
 /** @import { Feed } from "../../engine/types" */
@@ -12,6 +13,7 @@ export class FeedElement extends BaseElement {
   static properties = {
     player: { attribute: false },
     renderKey: { attribute: false },
+    offersStories: { attribute: false },
     feed: { state: true },
   };
 
@@ -26,6 +28,17 @@ export class FeedElement extends BaseElement {
     this.renderKey = null;
     /** @type {Feed | null} */
     this.feed = null;
+    /** True if the host can show a rule's story. */
+    this.offersStories = false;
+  }
+
+  /** @param {string[]} rules the link leads to the first of these that has a story */
+  renderStoryLink(rules) {
+    const rule = rules.find((key) => hasStory(this.player?.info?.protocol.key ?? "", key));
+    if (!rule || !this.offersStories) return nothing;
+
+    const showStory = () => this.bubble("breaks", { keys: [rule] });
+    return html`<button class="plain link" @click=${showStory}>See a run that needs it</button>`;
   }
 
   /** @param {import("lit").PropertyValues} changed */

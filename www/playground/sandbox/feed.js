@@ -249,10 +249,10 @@ export class PlaygroundFeed extends FeedElement {
     this.focusList();
   }
 
-  /** @param {import("../../engine/worker-host.js").Call} change a call that replays the run */
-  replayWith(change) {
+  /** @param {NonNullable<Causes["remedy"]>} remedy */
+  replayWith({ option, value }) {
     this.focusList();
-    this.bubble("do", change);
+    this.bubble("do", ["setOption", [option, value]]);
   }
 
   /** Keeps the keyboard focus in the feed when the button that had it disappears. */
@@ -327,19 +327,18 @@ export class PlaygroundFeed extends FeedElement {
 
   /** @param {Causes} why */
   explanation({ causes, rule, isRuleOff, note, remedy }) {
-    const label = `Turn this rule ${isRuleOff ? "on" : "off"}`;
     const cited =
       rule &&
       html`<p><b>${isRuleOff ? "Rule (off):" : "Rule:"}</b> ${rule.words}</p>
         <p class="row">
           <span>${renderCitation(rule.source)}</span>
-          <button class="link" @click=${() => this.replayWith(["switchRule", [rule.key, isRuleOff]])}>${label}</button>
+          ${this.renderStoryLink([rule.key])}
         </p>`;
 
     const offer =
       remedy &&
       html`<p>
-        <button class="link" @click=${() => this.replayWith(["setOption", [remedy.option, remedy.value]])}>Replay with “${remedy.option}” ${remedy.value}</button>
+        <button class="link" @click=${() => this.replayWith(remedy)}>Replay with “${remedy.option}” ${remedy.value}</button>
       </p>`;
     const reason = html`<div class="reason">${note ? html`<p>${note}</p>` : nothing}${offer}${cited}</div>`;
 

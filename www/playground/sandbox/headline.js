@@ -2,7 +2,7 @@
 // readers. It fills a slot of a fixed height, in which a long text scrolls. If it is given a caption, such as that of
 // a paused experiment, it shows that instead. The text flows around the element's children.
 
-import { css, define, html, nothing } from "../../ui/element.js";
+import { css, define, html } from "../../ui/element.js";
 import { directionOf, sentencesOf } from "../../ui/format.js";
 import { named } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
@@ -12,7 +12,7 @@ import { FeedElement } from "./feed-element.js";
 import { plainText, sentence, sentenceStyles } from "./sentence.js";
 
 export class PlaygroundHeadline extends FeedElement {
-  static properties = { caption: { attribute: false }, hasStory: { attribute: false } };
+  static properties = { caption: { attribute: false } };
 
   static styles = [
     base,
@@ -68,8 +68,6 @@ export class PlaygroundHeadline extends FeedElement {
   constructor() {
     super();
     this.caption = "";
-    /** @type {((protocol: string, rule: string) => boolean) | null} null if the host can't show a rule's story */
-    this.hasStory = null;
   }
 
   /** Details such as a growing count of copies change too often to be read out, so they're ignored. */
@@ -113,12 +111,9 @@ export class PlaygroundHeadline extends FeedElement {
       hint = "",
       dormant = [],
     } = this.feed?.headline ?? {};
-    const rule = dormant.find((key) => this.hasStory?.(this.player?.info?.protocol.key ?? "", key));
-    const showStory = () => this.bubble("breaks", { keys: [rule] });
-    const link = html`<button class="plain" @click=${showStory}>See a run that needs it</button>`;
 
     return html`
-      ${rule ? link : nothing}
+      ${this.renderStoryLink(dormant)}
       <h2 class=${kind} part="title" ?hidden=${!title}>${sentence(titleParts, this.player?.frame)}</h2>
       <p part="body">${hint || sentence(body, this.player?.frame)}</p>`;
   }
