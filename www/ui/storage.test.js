@@ -1,27 +1,27 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { stubStorage } from "../engine/testing/fake-storage.js";
 import { storedText, storeText } from "./storage.js";
 
 afterEach(() => vi.unstubAllGlobals());
 
-test("text is stored until it is cleared", () => {
-  const texts = new Map();
-  vi.stubGlobal("sessionStorage", {
-    getItem: (key) => texts.get(key) ?? null,
-    setItem: (key, text) => texts.set(key, text),
-    removeItem: (key) => texts.delete(key),
-  });
-  expect(storedText("tab", "sessionStorage")).toBe("");
-  storeText("tab", "rules", "sessionStorage");
-  expect(storedText("tab", "sessionStorage")).toBe("rules");
-  storeText("tab", "", "sessionStorage");
-  expect(texts.size).toBe(0);
+test("without storage, each area's text stays in memory until it is cleared", () => {
+  vi.stubGlobal("localStorage", undefined);
+  expect(storeText("theme", "dark")).toBe(false);
+  expect([storedText("theme"), storedText("theme", "sessionStorage")]).toEqual(["dark", ""]);
+  storeText("theme", "");
+  expect(storedText("theme")).toBe("");
 });
 
-test("without storage, nothing is stored and nothing throws", () => {
-  const refuse = () => {
-    throw new DOMException("no storage here", "SecurityError");
-  };
-  vi.stubGlobal("localStorage", { getItem: refuse, setItem: refuse, removeItem: refuse });
-  storeText("theme", "dark");
-  expect(storedText("theme")).toBe("");
+test("a text that doesn't fit hides the stored one, until another tab replaces that", () => {
+  const storage = stubStorage();
+  expect(storeText("step", "1")).toBe(true);
+  storage.isFull = true;
+  storeText("step", "2");
+  expect(storedText("step")).toBe("2");
+
+  storage.isFull = false;
+  storage.setItem("step", "3");
+  expect(storedText("step")).toBe("3");
+  storeText("step", "");
+  expect(storage.length).toBe(0);
 });

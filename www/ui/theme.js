@@ -12,8 +12,9 @@ const sheet = new CSSStyleSheet();
 /** @type {Set<() => void>} */
 const listeners = new Set();
 
+const stored = storedText(KEY);
 /** @type {Theme | null} */
-let chosen = remembered();
+let chosen = stored === "light" || stored === "dark" ? stored : null;
 
 /** @returns {Theme} */
 export function theme() {
@@ -40,12 +41,6 @@ function apply() {
   const onPaper = `@media print{:root{color-scheme:light;${colourRules("light")}}}`;
   sheet.replaceSync(`:root{color-scheme:${theme()};${colourRules(theme())}}${onPaper}${pageSizeRules()}`);
   for (const listener of listeners) listener();
-}
-
-/** @returns {Theme | null} */
-function remembered() {
-  const stored = storedText(KEY);
-  return stored === "light" || stored === "dark" ? stored : null;
 }
 
 document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];

@@ -1,7 +1,7 @@
 // Stores the user's programs and workshop progress in the browser. Each draft has its own storage key, and a
 // draft that another tab has changed is never overwritten, so two tabs can't destroy each other's work.
 
-import { storedText, storeText } from "../../ui/storage.js";
+import { readStorage, storedText, storeText, writeStorage } from "../../ui/storage.js";
 
 /** @import { StageKey } from "../program/types" */
 
@@ -26,7 +26,7 @@ const PREFIX = "consensus-playground.program.";
 const PASSED = "consensus-playground.workshop";
 
 /**
- * The drafts that the browser refused to store, by ID. They last as long as the page.
+ * The drafts that the browser refused to store, by ID. Unlike other texts, they must outlast another tab's write.
  * @type {Map<string, Draft>}
  */
 const unsaved = new Map();
@@ -60,7 +60,7 @@ export function readDraft(id) {
 /** @param {string} id */
 function readStored(id) {
   try {
-    const stored = JSON.parse(storedText(PREFIX + id));
+    const stored = JSON.parse(readStorage(PREFIX + id));
     const isValid = [stored.name, stored.source, stored.stage].every((field) => typeof field === "string");
     return isValid ? newDraft({ ...stored, id }) : null;
   } catch {
@@ -98,12 +98,8 @@ export function saveDraft(draft) {
   const edited = { ...draft, savedAt, ...identity };
   const saved = { ...edited, storedAt: savedAt };
 
-  const text = JSON.stringify(saved);
-  storeText(PREFIX + saved.id, text);
   unsaved.delete(draft.id);
-
-  // `storeText` doesn't report a full or disabled storage, so the draft is read back.
-  if (storedText(PREFIX + saved.id) !== text) {
+  if (!writeStorage(PREFIX + saved.id, JSON.stringify(saved))) {
     unsaved.set(edited.id, edited);
     return { draft: edited, outcome: "failed" };
   }
@@ -132,7 +128,7 @@ function unusedIdentity(wanted, now) {
 /** @param {string} id */
 export function deleteDraft(id) {
   unsaved.delete(id);
-  storeText(PREFIX + id, "");
+  writeStorage(PREFIX + id, "");
 }
 
 /**

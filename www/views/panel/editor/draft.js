@@ -1,21 +1,17 @@
 // Stores the editor's draft for the browser session, so that a reload never loses it. The draft is kept until
 // the URL holds it as a run.
 
+import { storedText, storeText } from "../../../ui/storage.js";
+
 const KEY = "consensus-playground.draft";
 /** The storage key for the link at the time the draft was played. Once the link changes, it holds the run. */
 const PLAYED = `${KEY}.played`;
 
-/** The draft, if it couldn't be stored because the frame is sandboxed or the storage is full. */
-let unstored = "";
+const currentLink = () => location.hash || "#"; // an empty text can't be stored
+const playedLink = () => storedText(PLAYED, "sessionStorage") || currentLink();
 
 export function savedDraft() {
-  try {
-    const played = sessionStorage.getItem(PLAYED);
-    if (played !== null && played !== location.hash) return "";
-    return unstored || (sessionStorage.getItem(KEY) ?? "");
-  } catch {
-    return "";
-  }
+  return playedLink() === currentLink() ? storedText(KEY, "sessionStorage") : "";
 }
 
 /**
@@ -23,17 +19,10 @@ export function savedDraft() {
  * @param {boolean} [isPlayed] true once the draft has been opened as a run
  */
 export function saveDraft(text, isPlayed = false) {
-  unstored = "";
-  try {
-    if (text) sessionStorage.setItem(KEY, text);
-    else sessionStorage.removeItem(KEY);
-    if (!isPlayed) sessionStorage.removeItem(PLAYED);
-    else if (sessionStorage.getItem(PLAYED) === null) sessionStorage.setItem(PLAYED, location.hash);
-  } catch {
-    unstored = text; // kept in memory until the page closes
-  }
+  const isStored = storeText(KEY, text, "sessionStorage");
+  storeText(PLAYED, isPlayed ? playedLink() : "", "sessionStorage");
 
-  if (unstored && !isPlayed) addEventListener("beforeunload", ask);
+  if (text && !isStored && !isPlayed) addEventListener("beforeunload", ask);
   else removeEventListener("beforeunload", ask);
 }
 
