@@ -301,13 +301,14 @@ export class Diagram extends BaseElement {
   }
 
   onScroll() {
-    const { scrollTop, scrollHeight } = this.find("window");
+    const { scrollTop, scrollHeight, clientHeight } = this.find("window");
     const { window } = this;
     if (Math.abs(scrollTop - window.top) < 2) return;
 
-    const isAtEnd = scrollTop + window.height > scrollHeight - 4;
-    this.isFollowing =
-      isAtEnd && !this.marked && Number(this.player?.frame?.position) >= this.source.request.to;
+    // Scrolling up and yet arriving at the end is the browser's own adjustment to a taller window.
+    const isAtEnd = scrollTop + clientHeight > scrollHeight - 4;
+    const isAtNewest = !this.marked && Number(this.player?.frame?.position) >= this.source.request.to;
+    if (!isAtEnd || scrollTop > window.top) this.isFollowing = isAtEnd && isAtNewest;
     window.top = scrollTop;
     this.scrolledTo = scrollTop;
     this.redraw();
