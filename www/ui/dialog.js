@@ -108,9 +108,11 @@ export class Dialog extends BaseElement {
 
   heading = "";
   wasPressedOutside = false;
+  wasClicked = false;
 
   firstUpdated() {
     this.box.showModal();
+    this.box.addEventListener("click", (event) => this.onClick(event), { capture: true });
     const removeEntry = addDialogEntry(() => this.box.close());
     this.box.addEventListener("close", removeEntry);
   }
@@ -122,7 +124,7 @@ export class Dialog extends BaseElement {
   /** The heading takes the focus, so that Space scrolls the dialog instead of closing it. */
   render() {
     return html`
-      <dialog aria-labelledby="title" @close=${() => this.bubble("dismiss")} @click=${this.onClick}
+      <dialog aria-labelledby="title" @close=${() => this.bubble("dismiss")}
         @pointerdown=${this.onPress} @keydown=${keepKey}>
         <button class="close" aria-label="Close" @click=${() => this.box.close()}>
           <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M2 2l12 12m0-12L2 14"></path></svg>
@@ -148,7 +150,10 @@ export class Dialog extends BaseElement {
 
   /** @param {MouseEvent} event */
   onClick(event) {
-    if (this.wasPressedOutside && event.target === this.box) this.box.close();
+    // The second half of a double click that opened the dialog may land on the backdrop or on any button.
+    this.wasClicked ||= event.detail <= 1;
+    if (!this.wasClicked) event.stopPropagation();
+    else if (this.wasPressedOutside && event.target === this.box) this.box.close();
   }
 }
 

@@ -71,6 +71,17 @@ onSite(
   },
 );
 
+freshTest("a static page says when Share or Help can't be loaded", async ({ page }) => {
+  await page.goto("course.html");
+  await page.route("**/assets/**", (route) => route.abort());
+  for (const name of ["Share", "Help"]) {
+    await page.getByRole("button", { name }).click();
+    await expect(page.getByRole("alert")).toContainText("reload the page");
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("alert")).toHaveCount(0);
+  }
+});
+
 freshTest("a link can be reopened after the engine fails to download", async ({ page }) => {
   const site = await countingServer();
   site.refused = /\.wasm$/;

@@ -140,3 +140,20 @@ test("on a phone, the menu opens the sandbox and the header names it", async ({ 
   await expect(page.getByRole("heading", { level: 1 })).toHaveAccessibleName("Sandbox");
   await expect(page.getByRole("navigation", { name: "Menu" })).toBeHidden();
 });
+
+test("the second half of a double click doesn't close the dialog that the first half opened", async ({
+  page,
+}) => {
+  await page.goto("course.html");
+  await page.getByRole("button", { name: "Help" }).click();
+  const dialog = page.getByRole("dialog");
+  await expect(dialog).toBeVisible();
+
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await expect(dialog).toBeVisible();
+
+  await page.mouse.down();
+  await page.mouse.up();
+  await expect(dialog).toHaveCount(0);
+});

@@ -24,9 +24,19 @@ const lesson = figure?.getAttribute("link") ?? "";
  * @param {object} [properties]
  */
 function show(name, properties) {
+  if (document.querySelector(name)) return; // the button was pressed twice while its code was loading
+
   const dialog = Object.assign(document.createElement(name), properties);
   dialog.addEventListener("dismiss", () => dialog.remove());
   document.body.append(dialog);
+}
+
+/** Says that a dialog didn't load. The live page's notice would need a download of its own. */
+function reportLostPart() {
+  const notice = Object.assign(document.createElement("p"), { id: "lost", role: "alert", popover: "auto" });
+  notice.textContent = "This couldn't be loaded. Check your connection and reload the page.";
+  document.getElementById(notice.id)?.remove();
+  document.body.appendChild(notice).showPopover();
 }
 
 async function help() {
@@ -64,7 +74,7 @@ function themeFigure() {
 onTheme(themeFigure);
 themeFigure();
 
-/** @type {Record<string, () => unknown>} */
+/** @type {Record<string, () => Promise<void> | void>} */
 const ACTIONS = { help, share, theme: switchTheme, skip: () => skipToMain(document) };
 
 const menu = /** @type {HTMLElement} */ (header.querySelector("[popover]"));
@@ -74,5 +84,5 @@ menu.querySelector(".to-search")?.addEventListener("click", () => menu.hidePopov
 for (const button of header.querySelectorAll("button[data-press]"))
   button.addEventListener("click", () => {
     /** @type {HTMLElement | null} */ (header.querySelector(":popover-open"))?.hidePopover();
-    ACTIONS[button.getAttribute("data-press") ?? ""]();
+    ACTIONS[button.getAttribute("data-press") ?? ""]()?.catch(reportLostPart);
   });
