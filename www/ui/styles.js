@@ -182,4 +182,9 @@ export const controls = css`
   .switch button:focus-visible {
     outline-offset: -3px;
   }
+  @media (forced-colors: active) {
+    button:where([aria-pressed="true"], [role="menuitemradio"][aria-checked="true"]) {
+      text-decoration-line: underline;
+    }
+  }
 `;

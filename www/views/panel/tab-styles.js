@@ -392,6 +392,7 @@ export const tabStyles = css`
     border-radius: 8px;
     border: 1.5px solid currentColor;
     position: relative;
+    forced-color-adjust: none;
   }
   .knob::after {
     content: "";

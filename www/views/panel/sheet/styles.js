@@ -107,6 +107,7 @@ export const sheetStyles = css`
     padding: 1px;
     border: 1px solid var(--edge);
     border-radius: 6px;
+    forced-color-adjust: none;
   }
   .switch::after {
     content: "";
@@ -115,7 +116,6 @@ export const sheetStyles = css`
     height: 7px;
     border-radius: 50%;
     background: var(--edge);
-    forced-color-adjust: none;
   }
   [aria-checked="true"] .switch {
     border-color: var(--on);
