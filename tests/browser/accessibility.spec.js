@@ -85,8 +85,18 @@ test("the skip link passes the header, and a question takes the focus to its ans
   const answers = page.getByRole("group", { name: "Answers" });
   await playUntil(page, answers);
   await expect(answers).toBeFocused();
+  await page.keyboard.press("Enter");
+  await settled(page);
+  await expect(answers, "Enter doesn't skip the question").toBeFocused();
   await page.keyboard.press("Tab");
   await expect(answers.getByRole("button").first()).toBeFocused();
+});
+
+test("the sandbox's second skip link leads to its tabs", async ({ page }) => {
+  await open(page, "?play=free");
+  await settled(page);
+  for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  await expect(page.getByRole("region", { name: "About this run" })).toBeFocused();
 });
 
 test("a lesson's text follows the browser's font size", async ({ page }) => {

@@ -77,6 +77,7 @@ export function isTaken(key, target) {
   if (!(target instanceof Element)) return false;
   if (target.matches("input, textarea, select, [contenteditable]")) return true;
   if (key === " " && target.matches(STORY_BUTTON)) return false;
+  if (key === "Enter" && target.matches(".answers")) return true; // or it would skip the question
   return ACTIVATION_KEYS.includes(key) && target.matches(CONTROLS);
 }
 
