@@ -1,4 +1,5 @@
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./support/watch.js";
 
 test("the minimal front end elects a leader and shows a client's write", { tag: "@everyday" }, async ({
   page,

@@ -38,7 +38,11 @@ export function errorMessage(error, what = "") {
  * @param {(error: unknown) => void} report
  */
 export function watchParts(report) {
-  addEventListener("unhandledrejection", ({ reason }) => isLost(reason) && report(reason));
+  addEventListener("unhandledrejection", (event) => {
+    if (!isLost(event.reason)) return;
+    event.preventDefault(); // marks the rejection as handled
+    report(event.reason);
+  });
 }
 
 /** @param {unknown} error */

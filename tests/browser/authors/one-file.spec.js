@@ -40,7 +40,6 @@ async function openFile(browser, browserName, fragment = "") {
   const problems = [];
   page.on("request", (request) => /^(file|blob|data):/.test(request.url()) || problems.push(request.url()));
   page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
-  page.on("pageerror", ({ message }) => problems.push(message));
   await page.goto(address + fragment);
   return { page, problems };
 }

@@ -158,7 +158,6 @@ test("with JavaScript, the figure is interactive and no page violates its securi
 }) => {
   const errors = [];
   page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
-  page.on("pageerror", ({ message }) => errors.push(message));
   await page.goto(at(`lessons/${LESSON}.html`));
   const figure = page.locator("consensus-playground");
   await expect(figure.getByRole("button", { name: /^n1 .*term/ })).toBeVisible();

@@ -2,8 +2,8 @@
 // is cleared between tests, a permanently modified page is closed, and a failure starts a new worker. A
 // second page stays open so that the playground's storage can be accessed without loading the app.
 
-import { test as base } from "@playwright/test";
 import { controlledContext } from "./playback.js";
+import { test as base } from "./watch.js";
 
 /** The default viewport. */
 const SIZE = { width: 1280, height: 720 };

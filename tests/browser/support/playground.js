@@ -1,5 +1,5 @@
-// The base fixture for browser tests. It fails a test if the page logs an error, throws, violates its
-// security policy (which Chromium logs as an error) or makes a request to another origin.
+// The usual fixture for browser tests. It also fails a test if the page logs an error, violates its security policy
+// (which Chromium logs as an error) or makes a request to another origin.
 
 import { expect } from "@playwright/test";
 import { test as base, knowThePage, listen } from "./kept-page.js";
@@ -8,11 +8,6 @@ export { expect };
 
 /** Matches the WebAssembly files of all engines but the main one. */
 const OTHER_ENGINE = /\/(?!engine_)\w+_bg\b[^/]*\.wasm$/;
-
-/** Firefox reports this (NS_BINDING_ABORTED) if a page navigates away while its font is still downloading. */
-const CANCELLED_FONT = /^download failed \(font-family.*status=2152398850/;
-
-/** @typedef {{ expectError: (pattern: RegExp) => void }} Watch */
 
 export const test = base.extend({
   /** Tests run as a returning visitor by default. */
@@ -23,50 +18,31 @@ export const test = base.extend({
     if (!isFirstVisit) await knowThePage(kept);
     await use(page);
   },
-  /**
-   * Runs automatically. A test that causes an error on purpose declares it with `watch.expectError(pattern)`.
-   */
-  watch: [
-    async ({ page, baseURL, asksOthers }, use, { errors, tags }) => {
-      const { seen, stop } = watchPage(
-        page,
-        asksOthers ? null : new URL(baseURL).origin,
-        tags.includes("@everyday"),
-      );
-      const expected = [];
-      await use({ expectError: (pattern) => expected.push(pattern) });
+  watchPage: [
+    async ({ page, baseURL, asksOthers, watch: { report } }, use, { errors, tags }) => {
+      const stop = listen(page, {
+        console: (message) => message.type() === "error" && report(`console: ${message.text()}`),
+        request: (request) => {
+          const url = request.url();
+          if (!asksOthers && isForeign(url, baseURL)) report(`cross-origin request: ${url}`);
+          // `npm test` only builds the main engine.
+          if (tags.includes("@everyday") && OTHER_ENGINE.test(url))
+            report(`an everyday test can't use ${url}`);
+        },
+      });
+      await use();
       stop();
+
       // The page catches and displays most errors, so its alerts are often the only clue to why a test timed
       // out.
       if (errors.length > 0 && !page.isClosed())
-        seen.push(...(await page.getByRole("alert").allTextContents()));
-      const problems = seen.filter((text) => !expected.some((pattern) => pattern.test(text)));
-      expect(problems, "the page has no errors or cross-origin requests").toEqual([]);
+        (await page.getByRole("alert").allTextContents()).forEach(report);
     },
     { auto: true },
   ],
 });
 
-/**
- * @param {import("@playwright/test").Page} page
- * @param {string | null} origin the only allowed origin, or null to allow any
- * @param {boolean} isEveryday true if `npm test` runs the test, and so only builds the main engine for it
- */
-function watchPage(page, origin, isEveryday) {
-  const seen = [];
-  const stop = listen(page, {
-    console: (message) => message.type() === "error" && seen.push(`console: ${message.text()}`),
-    pageerror: (error) => CANCELLED_FONT.test(error.message) || seen.push(`thrown: ${error.message}`),
-    request: (request) => {
-      const url = request.url();
-      if (isForeign(url, origin)) seen.push(`cross-origin request: ${url}`);
-      if (isEveryday && OTHER_ENGINE.test(url)) seen.push(`an everyday test can't use ${url}`);
-    },
-  });
-  return { seen, stop };
-}
-
-function isForeign(address, origin) {
+function isForeign(address, baseURL) {
   const url = new URL(address);
-  return origin !== null && !["data:", "blob:"].includes(url.protocol) && url.origin !== origin;
+  return !["data:", "blob:"].includes(url.protocol) && url.origin !== new URL(baseURL).origin;
 }
