@@ -33,7 +33,22 @@ export async function startWebKit(program) {
   }
 }
 
+/**
+ * Returns the document's uncaught errors and rejections since the last call. WebDriver doesn't report them, so any
+ * before the first call are missed. Runs in the page.
+ */
+function takeUncaught() {
+  if (!globalThis.uncaught) {
+    globalThis.uncaught = [];
+    addEventListener("error", ({ error }) => error && globalThis.uncaught.push(String(error)));
+    addEventListener("unhandledrejection", ({ reason }) => globalThis.uncaught.push(String(reason)));
+  }
+  return globalThis.uncaught.splice(0);
+}
+
 class WebKit {
+  #uncaught = [];
+
   constructor(address, capabilities, stop) {
     this.address = address;
     this.version = `${capabilities.browserName} ${capabilities.browserVersion}`;
@@ -44,13 +59,24 @@ class WebKit {
     return ask(this.address, method, path, body);
   }
 
+  /** Returns the uncaught errors and rejections in all the documents that have been open since the last call. */
+  async takeUncaught() {
+    return [...this.#uncaught.splice(0), ...(await this.run(takeUncaught))];
+  }
+
+  async #changeDocument(path, body) {
+    this.#uncaught = await this.takeUncaught();
+    await this.ask("POST", path, body);
+    await this.run(takeUncaught);
+  }
+
   open(url) {
-    return this.ask("POST", "/url", { url });
+    return this.#changeDocument("/url", { url });
   }
 
   /** Sends later commands to one of the page's iframes, until another page is opened. */
   enterFrame(index) {
-    return this.ask("POST", "/frame", { id: index });
+    return this.#changeDocument("/frame", { id: index });
   }
 
   /**

@@ -2,7 +2,7 @@
 // native one. Run it with `npm test -- webkit`, which locates the driver.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
 import { preview } from "vite";
 import { generated, written } from "../../javascript/records.js";
 import { embeddings, foreignScenario, hasFigureStarted } from "../figures/snippets.js";
@@ -31,6 +31,8 @@ before(async () => {
   });
   await webkit.open(`${address}?`);
 });
+
+afterEach(async () => assert.deepEqual(await webkit.takeUncaught(), []));
 
 after(async () => {
   await webkit?.close();
