@@ -1,4 +1,4 @@
-import { beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { delay, settled, track } from "./pending.js";
 
 const HOUR_MS = 3_600_000;
@@ -7,6 +7,7 @@ beforeEach(() => {
   vi.stubGlobal("requestAnimationFrame", (draw) => setTimeout(draw));
   vi.stubGlobal("document", { fonts: { status: "loaded" } });
 });
+afterEach(() => vi.unstubAllGlobals()); // or the next file would load Lit with this `document`
 
 const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
