@@ -18,6 +18,7 @@ const SLOW = [
   "www/workshop/program/variables.test.js",
   // These replay every recording, play every lesson or search for long.
   "tests/javascript/clock.test.js",
+  "tests/javascript/sheet-page.test.js",
   "tests/javascript/cross-platform.test.js",
   "tests/javascript/diagram/sweep.test.js",
   "tests/javascript/frozen-steps.test.js",

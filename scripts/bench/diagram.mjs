@@ -64,8 +64,8 @@ async function rewind({ tab, at }) {
   app.address.writeSoon = () => {};
   page.sandbox.stepper.closeCard();
 
-  await player.seekTime(at);
-  await player.restoreVisited({ time: at, steps: player.frame.position });
+  await player.move((cursor) => cursor.seekTime(at));
+  await player.run.setVisited({ time: at, steps: player.frame.position });
   await page.sandbox.reveal(tab);
   await app.settled();
 }

@@ -109,7 +109,7 @@ function fixFrameRate(step) {
 async function open({ text, from, speed }) {
   const app = document.querySelector("consensus-app");
   await app.openText(text, false);
-  await app.player.seekTime(from);
+  await app.player.move((cursor) => cursor.seekTime(from));
   app.player.setSpeed(speed);
 }
 

@@ -151,8 +151,8 @@ test("nothing is clipped, overlapping or off screen at any screen size", async (
   await lead(page);
   await page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
-    const [{ key }] = await app.engine.do("rules");
-    await app.player.relay("jump", ["switchRule", [key, false]]); // this adds a label to the top bar
+    const [{ key }] = await app.run.do("rules");
+    await app.player.move((cursor) => cursor.jump(["switchRule", [key, false]])); // this adds a label to the top bar
   });
   for (const [width, height] of [
     [360, 740],

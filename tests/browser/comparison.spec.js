@@ -139,7 +139,9 @@ test("dragging moves the playhead that all protocols share", async ({ page }) =>
 
 test("a run without actions is compared for as long as it was watched", async ({ page }) => {
   await open(page, `#text=${encodeURIComponent("consensus 1\nprotocol raft\nservers 5\n")}`);
-  await page.evaluate(() => document.querySelector("consensus-app").player.runTo(790_000));
+  await page.evaluate(() =>
+    document.querySelector("consensus-app").player.move((cursor) => cursor.runTo(790_000)),
+  );
   await settled(page);
   await compareProtocols(page);
   await playUntil(page, playhead(page));

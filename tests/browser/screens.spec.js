@@ -37,7 +37,7 @@ const EXAMPLES = {
   comparison: [
     {
       address: "#same-failure-three-protocols-the-entry-dies",
-      controls: (page) => [goOn(page), play(page), button(page, "Stop comparing")],
+      controls: (page) => [goOn(page), play(page)],
     },
   ],
   recording: [

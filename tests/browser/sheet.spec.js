@@ -33,8 +33,8 @@ test("stepping lights the lines of the rules that the engine applied", async ({ 
   for (let n = 0; n < 12; n += 1) {
     await key(page, "Step").click();
     await settled(page);
-    const applied = await app(page).evaluate(({ engine, player }) =>
-      engine.do("appliedRules", player.frame.position),
+    const applied = await app(page).evaluate(({ run, player }) =>
+      run.do("appliedRules", player.frame.position),
     );
     const lit = await sheet(page)
       .locator("[data-verdict]")

@@ -107,7 +107,7 @@ test("a link waits for Run and leaves the user's draft alone", async ({ page }) 
   await page.goto("about:blank");
   await page.goto(`./write.html#${link}`);
   await expect(headline(page)).toHaveText("The sender says this program passed 500 schedules.");
-  expect(await page.locator("write-page").evaluate(({ engine }) => engine.host)).toBeNull();
+  expect(await page.locator("write-page").evaluate(({ cluster }) => cluster.connection.host)).toBeNull();
   await button(page, "Run").click();
   await expect(cluster(page).getByRole("button", { name: "Partition", exact: true })).toBeVisible();
   await button(page, "Repeat this attack").click();
@@ -189,7 +189,9 @@ test("the console holds a long run's output, and a line that is found leads to i
       if (tick < 100) setTimer("tick", 10);
     });`,
   );
-  await page.locator("program-cluster").evaluate(({ player }) => player.seekTime(2_000_000));
+  await page
+    .locator("program-cluster")
+    .evaluate(({ player }) => player.move((cursor) => cursor.seekTime(2_000_000)));
   await button(page, "Console").click();
   await settled(page);
 

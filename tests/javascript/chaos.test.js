@@ -23,7 +23,7 @@ async function playWith(protocol, seed) {
     moving: true,
     at: 0,
     frame: run.frame(),
-    changeRun: async ([method, args]) => run[method](...args),
+    move: (make) => make({ frame: player.frame, act: ([method, args]) => run[method](...args) }),
   };
   const chaos = new Chaos(player, seed);
   while (player.at < MINUTE) {
@@ -58,7 +58,7 @@ test("ending chaos mode while a fault is being injected clears the player's dead
     clients: [],
     cuts: [],
   };
-  const player = { setSpeed() {}, setDeadline, moving: true, at: 0, frame, changeRun: async () => {} };
+  const player = { setSpeed() {}, setDeadline, moving: true, at: 0, frame, move: async () => {} };
   const chaos = new Chaos(player, 1);
   player.at = player.deadline;
   const fault = chaos.follow();
@@ -72,16 +72,15 @@ test.each([
   ["the engine refuses an action", false, [["Random faults stopped", "too many actions"]]],
 ])("random faults switch themselves off when %s", async (_, ended, failures) => {
   const frame = { nodes: [{ name: "n1", up: true }], clients: [], cuts: [], ended };
-  const changeRun = () => Promise.reject("too many actions");
+  const act = () => Promise.reject("too many actions");
   const player = {
     setSpeed() {},
     setDeadline,
     play() {},
-    inTurn() {},
+    move: async (make) => make({ frame, act }),
     moving: true,
     at: 0,
     frame,
-    changeRun,
   };
   const page = { player, fail: vi.fn(), redraw() {} };
   const mode = new ChaosMode(page);

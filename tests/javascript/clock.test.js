@@ -2,12 +2,10 @@
 // call the engine, and an action in that interval happens at the time shown on screen.
 
 import { expect, test } from "vitest";
-import { Engine } from "../../www/engine/engine.js";
-import { MainThreadHost } from "../../www/engine/main-thread-host.js";
 import { goBack, proceed } from "../../www/views/player/controls.js";
-import { Player } from "../../www/views/player/player.js";
 import { Story } from "../../www/views/player/story/story.js";
 import { open, Run, scenarios, toScriptEnd } from "./engines.js";
+import { connectTo, openPlayer } from "./player/open-player.js";
 
 /** How many positions are sampled in each run. */
 const SAMPLES = process.env.CAMPAIGN === "full" ? 40 : 5;
@@ -41,22 +39,21 @@ test.each([
 
 /** Returns a player for a real run, with a counter of engine calls. */
 async function playerOf(text) {
-  const engine = new Engine(() => new MainThreadHost(Run));
-  await engine.open({ text });
-  const player = new Player(engine, () => {});
-  await player.begin();
+  const connection = connectTo(Run);
+  const player = await openPlayer(connection, text);
+  const { run } = player;
   const count = { asks: 0 };
-  const ask = engine.all.bind(engine);
-  engine.all = (calls) => {
+  const ask = run.all.bind(run);
+  run.all = (calls) => {
     count.asks += 1;
     return ask(calls);
   };
-  return { player, engine, count };
+  return { player, run, connection, count };
 }
 
 /** Plays until the player is between two events. */
 async function between({ player, count }) {
-  await player.seekTime(700_000);
+  await player.move((cursor) => cursor.seekTime(700_000));
   player.play();
   for (let n = 0; n < 2_000; n += 1) {
     const { asks } = count;
@@ -86,11 +83,11 @@ test("the engine isn't called while only the clock is moving", async () => {
 test("an action between two events happens at the time shown", async () => {
   const one = await playerOf("consensus 1\nprotocol raft\n");
   await between(one);
-  const { player, engine } = one;
+  const { player, run } = one;
   const { at, position } = player.frame;
-  await player.changeRun(["crash", ["n1"]]);
+  await player.move((cursor) => cursor.act(["crash", ["n1"]]));
   expect(player.frame).toMatchObject({ at, position: position + 1 });
-  const text = await engine.do("text");
+  const text = await run.do("text");
   const again = await open(text);
   again.seek(position + 1);
   expect(again.frame().at).toBe(at);
@@ -100,11 +97,11 @@ test("an action between two events happens at the time shown", async () => {
 test("between two events, a revived engine restores the time and stepping back goes to the last event", async () => {
   const one = await playerOf("consensus 1\nprotocol raft\n");
   await between(one);
-  const { player, engine } = one;
+  const { player, run } = one;
   const { at, position } = player.frame;
-  await engine.revive();
-  expect(await engine.do("frame")).toMatchObject({ at, position });
-  await player.step(false);
+  one.connection.close();
+  expect(await run.do("frame")).toMatchObject({ at, position });
+  await player.move((cursor) => cursor.step(false));
   expect(player.frame.position).toBe(position);
   expect(player.at).toBeLessThan(at);
 });
@@ -130,19 +127,21 @@ test("going back right after a press shows the prompt again, even though no time
   const story = new Story();
   story.begin(player.info);
   const asked = player.info.story.find(({ kind }) => kind === "invite");
-  await player.seekLine(asked.line);
+  await player.move((cursor) => cursor.seekLine(asked.line));
   const { at, pause } = player.frame;
-  await player.proceed();
+  await player.move((cursor) => cursor.proceed());
   expect(player.frame).toMatchObject({ at, pause: null });
   story.update(player.frame);
-  await goBack(player, story);
+  await player.move((cursor) => goBack(cursor, story));
   expect(player.frame).toMatchObject({ at, pause });
 });
 
 test("the first frame after a press shows its effect", async () => {
   const { text } = scenarios("www/content/starts").find(({ path }) => path.endsWith("/raft.scenario"));
   const { player, count } = await playerOf(text);
-  await player.seekLine(player.info.story.find(({ kind }) => kind === "invite").line);
+  await player.move((cursor) =>
+    cursor.seekLine(player.info.story.find(({ kind }) => kind === "invite").line),
+  );
   count.asks = 0;
   await proceed(player);
   expect(player.frame.nodes[0].up).toBe(false);

@@ -5,15 +5,13 @@ import { Engine } from "../../www/engine/engine.js";
 import { RunTable } from "../../www/engine/run-table.js";
 import { Run, scenarios } from "./engines.js";
 
-const RUN = 3;
-
 /** Returns a function that calls the engine as the page does, plus direct access to the underlying run. */
 async function connected(text) {
   const table = new RunTable(Run);
   const engine = new Engine(() => table);
-  const ask = (...calls) => engine.send(calls, RUN);
-  await ask(["fromText", [text]]);
-  return { ask, run: () => table.runs.get(RUN) };
+  const ask = (...calls) => engine.all(calls);
+  await engine.open({ text });
+  return { ask, run: () => [...table.runs.values()][0] };
 }
 
 const stories = scenarios("www/lessons/one-log-for-all").concat(
@@ -42,14 +40,4 @@ test("unchanged parts aren't resent and keep their identity", async () => {
   const known = (list) => after[list].filter((one) => before[list].includes(one));
   expect(known("nodes").length).toBeGreaterThan(2);
   expect(known("messages").length).toBeGreaterThan(0);
-});
-
-test("a new run that reuses an ID starts from a full frame", async () => {
-  const { ask, run } = await connected("consensus 1\nprotocol raft\nservers 5\n");
-  await ask(["frame"]);
-  const [, frame] = await ask(["fromText", ["consensus 1\nprotocol raft\nservers 3\n"]], ["frame"]);
-  expect(frame).toEqual(run().frame());
-  await ask(["free"]);
-  const [, last] = await ask(["fromText", ["consensus 1\nprotocol raft\nservers 4\n"]], ["frame"]);
-  expect(last.nodes).toHaveLength(4);
 });

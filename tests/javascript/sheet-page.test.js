@@ -7,35 +7,25 @@ import { openRoute } from "../../www/playground/app/routes.js";
 import { RulesMode } from "../../www/playground/modes/rules/mode.js";
 import { clusterSwitching } from "../../www/playground/modes/rules/sheet-page.js";
 import { Run } from "./engines.js";
+import { RoutedPage } from "./player/routed-page.js";
 
 vi.mock("../../www/ui/theme.js", () => ({})); // it needs a document
 
 const rulesOf = (protocol) => Run.fromText(openingRun(protocol)).rules();
 
-/** Returns the mode on a page that only notes which scenario it was asked to open. */
-function modeFor(protocol) {
-  const rules = rulesOf(protocol);
-  const mode = new RulesMode({
-    engine: { do: async () => rules },
-    player: { info: { protocol: { key: protocol, name: protocol } } },
-    modes: { linked: () => false, open: (_, request) => mode.open(request) },
-    firstScreen: { end() {} },
-    address: { notes: {}, note() {} },
-    runMode: {},
-    sandbox: {},
-    open: async () => true,
-    screen: () => ({ hasSheet: true }),
-    redraw() {},
-  });
+function rulesMode() {
+  const modes = { linked: () => false, enter: (to, _, request) => mode.enter(to, request) };
+  const mode = new RulesMode(Object.assign(new RoutedPage(), { modes, runMode: {}, redraw() {} }));
   return mode;
 }
 
 test.each(PROTOCOLS)(
   "$name: both addresses of each rule open its story or select it",
   async ({ key: protocol }) => {
-    const mode = modeFor(protocol);
-    const byFragment = (key) => mode.open(`rules/${protocol}/${key}/2`);
-    const byRoute = (key) => openRoute(mode.page, `rule/${protocol}/${key}`, false);
+    const mode = rulesMode();
+    const { page } = mode;
+    const byFragment = (key) => page.router.navigate((to) => mode.enter(to, `rules/${protocol}/${key}/2`));
+    const byRoute = (key) => page.router.navigate((to) => openRoute(page, `rule/${protocol}/${key}`, to));
 
     for (const open of [byFragment, byRoute]) {
       for (const { key } of rulesOf(protocol)) {
@@ -43,10 +33,12 @@ test.each(PROTOCOLS)(
         const wanted = questionOf(protocol, key)
           ? [recordedStory(protocol, key), ""]
           : [openingRun(protocol), key];
-        expect([mode.source.text, mode.sheetPage.selected]).toEqual(wanted);
+        expect([page.run.source.text, mode.sheetPage.selected]).toEqual(wanted);
       }
-      for (const key of ["nonsense", "opening"])
-        await expect(open(key)).rejects.toThrow(`has no rule “${key}”`);
+      for (const key of ["nonsense", "opening"]) {
+        await open(key);
+        expect(page.errors.pop()).toContain(`has no rule “${key}”`);
+      }
     }
   },
 );

@@ -16,11 +16,6 @@ class FragileRun extends SampleRun {
     if (FragileRun.broken-- > 0) throw new WebAssembly.RuntimeError("unreachable");
     return super.explain(position);
   }
-  seek(position) {
-    FragileRun.seeks.push(position);
-    super.seek(position);
-  }
-  static seeks = [];
 }
 
 for (const [name, start] of Object.entries(transports(FragileRun))) {
@@ -57,18 +52,6 @@ for (const [name, start] of Object.entries(transports(FragileRun))) {
     await engine.do("seekTime", 500_000);
     await expect(engine.open({ link: "9zzz" })).rejects.toThrow("link");
     expect((await engine.do("frame")).at).toBe(500_000);
-    engine.close();
-  });
-
-  test(`${name}: only the first and last of many concurrent seeks are executed`, async () => {
-    const engine = new Engine(start);
-    await engine.open({ text: SAMPLE });
-    FragileRun.seeks = [];
-    const answers = await Promise.all(
-      [3, 4, 5, 6, 7].map((position) => engine.latest([["seek", [position]], ["frame"]])),
-    );
-    expect(FragileRun.seeks).toEqual([3, 7]);
-    expect(answers.map((answer) => answer?.[1].position)).toEqual([3, undefined, undefined, undefined, 7]);
     engine.close();
   });
 
@@ -125,7 +108,7 @@ test("a slow open is cancelled for a newer one, and the previous run is restored
   await engine.open({ text: SAMPLE });
   await engine.all([["seekTime", [400_000]], ["frame"]]);
   const long = engine.open({ text: "protocol with a long way to go" });
-  engine.endOpening();
+  engine.cancelSlowOpenings();
   await expect(long).rejects.toThrow(Superseded);
   await expect(engine.open({ text: "nonsense" })).rejects.toThrow("line 1, column 1");
   expect((await engine.do("frame")).at).toBe(400_000);

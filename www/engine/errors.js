@@ -15,8 +15,16 @@ export class EngineDied extends Error {
   }
 }
 
-/** Thrown when opening a run is cancelled in favour of a newer one. */
+/** Ends the work for a run or a navigation that the user has left. It is never shown. */
 export class Superseded extends Error {}
+
+/**
+ * Handles the rejection of work whose errors nobody reports.
+ * @param {unknown} error
+ */
+export function ignoreSuperseded(error) {
+  if (!(error instanceof Superseded)) throw error;
+}
 
 /**
  * True if an error means that the whole engine has crashed, not just that one call failed.
@@ -33,4 +41,20 @@ const CRASH_MESSAGE = "it ran out of memory or hit an internal error";
 export function messageOf(error) {
   if (isFatal(error)) return CRASH_MESSAGE;
   return error instanceof Error ? error.message : String(error);
+}
+
+/**
+ * Waits for a task, but rejects as soon as the signal is aborted.
+ * @template T
+ * @param {Promise<T>} task
+ * @param {AbortSignal} signal
+ * @returns {Promise<T>}
+ */
+export function unlessAborted(task, signal) {
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(signal.reason);
+    if (signal.aborted) abort();
+    signal.addEventListener("abort", abort);
+    task.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
+  });
 }

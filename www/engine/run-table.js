@@ -31,7 +31,7 @@ export class RunTable {
   }
 
   /**
-   * Executes a page's calls in a worker. Frames are returned as deltas; see `Engine.frameOf`.
+   * Executes a page's calls in a worker. Frames are returned as deltas; see remote-run.js.
    * @param {number} number
    * @param {Call[]} calls
    */
@@ -130,6 +130,7 @@ export class RunTable {
    */
   put(number, run) {
     this.runs.get(number)?.free();
+    this.upToDate.delete(number);
     if (run) this.runs.set(number, run);
     else this.runs.delete(number);
     return null;

@@ -38,7 +38,6 @@ class SharedEngine {
     /** Why the engine was closed. */
     this.why = "";
     this.users = 0;
-    this.runs = 0;
   }
 
   /**
@@ -66,22 +65,25 @@ class SharedHost {
   constructor(engine) {
     this.engine = engine;
     engine.users += 1;
-    engine.runs += 1;
-    this.run = engine.runs;
+    /** @type {Set<number>} the runs that this figure hasn't freed */
+    this.runs = new Set();
     this.closed = false;
   }
 
   /**
-   * @param {number} _run
+   * @param {number} run
    * @param {Call[]} calls
    * @returns {Promise<unknown[]>}
    */
-  async call(_run, calls) {
+  async call(run, calls) {
     const { engine } = this;
     if (engine.dead) throw new EngineDied(engine.why);
 
+    if (calls[0]?.[0] === "free") this.runs.delete(run);
+    else this.runs.add(run);
+
     try {
-      return await engine.host.call(this.run, calls);
+      return await engine.host.call(run, calls);
     } catch (error) {
       if (!(error instanceof EngineDied)) throw error;
       engine.close(error.message); // the other figures will also move to a new engine
@@ -96,7 +98,7 @@ class SharedHost {
     const { engine } = this;
     engine.users -= 1;
     if (engine.users === 0) engine.close();
-    else if (!engine.dead) engine.host.call(this.run, [["free"]]).catch(() => {});
+    else if (!engine.dead) for (const run of this.runs) engine.host.call(run, [["free"]]).catch(() => {});
   }
 }
 

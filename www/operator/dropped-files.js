@@ -26,8 +26,9 @@ const VIEWS = ["logs", "history"];
  * Opens files in the mode that reads them. Returns false for a single file that no mode claims.
  * @param {import("../playground/modes/types").Page} page
  * @param {File[]} files
+ * @param {import("../playground/app/router.js").Navigation} to
  */
-export async function openLogsOrHistory({ modes }, files) {
+export async function openLogsOrHistory({ modes }, files, to) {
   const kinds = await Promise.all(files.map(kindOf));
   rejectMixture(files, kinds);
 
@@ -35,7 +36,7 @@ export async function openLogsOrHistory({ modes }, files) {
   const mode = files.length > 1 ? "logs" : modeOf(files[0], kinds[0], openView);
   if (!mode) return false;
 
-  await modes.open(mode, files);
+  await modes.enter(to, mode, files);
   return true;
 }
 

@@ -5,6 +5,6 @@ import { pointToEditor } from "../workshop/editor/dropped-program.js";
 
 /**
  * Dropped files are offered to each of these in turn, until one returns true.
- * @type {((page: import("../playground/modes/types").Page, files: File[]) => boolean | Promise<boolean>)[]}
+ * @type {((...drop: Parameters<typeof openLogsOrHistory>) => boolean | Promise<boolean>)[]}
  */
 export const FILE_HANDLERS = [pointToEditor, openLogsOrHistory];

@@ -422,7 +422,7 @@ test("the sandbox's forms work in an iframe that may not submit forms", async ({
   const body = `<iframe src="${source}" title="A sandbox" width="1100" height="800" sandbox="allow-scripts"></iframe>`;
   await page.goto(site.put("/article", html(body)));
   const frame = page.frameLocator("iframe");
-  const scenario = () => frame.locator("playground-figure").evaluate(({ engine }) => engine.do("text"));
+  const scenario = () => frame.locator("playground-figure").evaluate(({ run }) => run.do("text"));
   const pressEnterAfter = async (field, text) => {
     await field.fill(text);
     await field.press("Enter");
@@ -443,9 +443,9 @@ test("the Embed dialog's snippets show the same run on another page", async ({ p
   await lead(page);
   const dialog = await share(page);
   const mine = await page.evaluate(async () => {
-    const { engine } = document.querySelector("consensus-app");
-    const { position } = await engine.do("frame");
-    return `${position} ${await engine.do("fingerprint")}`;
+    const { run } = document.querySelector("consensus-app");
+    const { position } = await run.do("frame");
+    return `${position} ${await run.do("fingerprint")}`;
   });
   await dialog.getByLabel("Size").selectOption("360 × 480");
   await dialog.getByLabel("Colours").selectOption("Dark");

@@ -20,7 +20,7 @@ test("a non-linearizable response is highlighted and explained", async ({ page }
   );
   await expect(history.locator(".misfit text")).toHaveText("read 7");
   await expect(history.locator(".witness text")).toHaveText("write 8");
-  await bar(page).getByRole("button", { name: "Back to the playground" }).click();
+  await bar(page).getByRole("button", { name: "Back to your run" }).click();
   await expect(history).toHaveCount(0);
 });
 

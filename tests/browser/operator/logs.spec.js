@@ -38,7 +38,7 @@ test("dropped log files show servers, messages and the first violation", async (
   await page.keyboard.press("ArrowLeft"); // back to when a vote was in flight
   await page.keyboard.press("ArrowLeft");
   await expect(page.locator("playground-stage [data-target^='m']").first()).toBeAttached();
-  await press(page, "Back to the playground");
+  await press(page, "Back to your run");
   await expect(view).toHaveCount(0);
   await expect(page.locator("playground-stage")).toBeVisible();
 });

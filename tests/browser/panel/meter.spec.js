@@ -10,7 +10,10 @@ const EVEN = "servers 4\nnetwork latency 20ms";
 const progress = (page) => page.getByRole("tabpanel").getByRole("region", { name: "Progress" });
 const gauge = (page) => progress(page).getByRole("meter");
 const seek = (page, seconds) =>
-  page.evaluate((at) => document.querySelector("consensus-app").player.seekTime(at), seconds * 1_000_000);
+  page.evaluate(
+    (at) => document.querySelector("consensus-app").player.move((cursor) => cursor.seekTime(at)),
+    seconds * 1_000_000,
+  );
 
 test("the stall meter rises while a liveness rule is off and resets when it is back on", async ({ page }) => {
   await open(page, text(`${EVEN}\nwithout random-timeout`));

@@ -142,7 +142,7 @@ test("the Inspect tab shows durable state, volatile state and changes", async ({
   await page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
     await app.openText("consensus 1\nprotocol raft\ndisk explicit\nfire n1 election\n", false);
-    await app.player.next();
+    await app.player.move((cursor) => cursor.next());
   });
   await inspect(page, "Inspect");
   const disk = page.getByRole("region", { name: "On disk" });

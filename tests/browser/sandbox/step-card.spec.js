@@ -35,9 +35,11 @@ for (const screen of SCREENS)
     await page.setViewportSize(screen);
     await open(page, "?play=free");
     await halt(page);
-    await page.evaluate(() => document.querySelector("consensus-app").player.first());
+    await page.evaluate(() => document.querySelector("consensus-app").player.seek(0));
     await stepUntil(page, "Candidate → Leader");
-    await page.evaluate(() => document.querySelector("consensus-app").player.runTo(1_000_000));
+    await page.evaluate(() =>
+      document.querySelector("consensus-app").player.move((cursor) => cursor.runTo(1_000_000)),
+    );
     await page.keyboard.press("s");
     await stepUntil(page, "commitIndex 1 → 2");
     expect(await violations(page)).toEqual([]);
@@ -49,7 +51,10 @@ test("a truncation's card has a cell for each change, and draws entries as the l
   await page.setViewportSize(SCREENS[0]);
   await open(page, `#text=${encodeURIComponent(STALE_LEADER)}`);
   await halt(page);
-  await page.evaluate((at) => document.querySelector("consensus-app").player.runTo(at), TRUNCATED - 10_000);
+  await page.evaluate(
+    (at) => document.querySelector("consensus-app").player.move((cursor) => cursor.runTo(at)),
+    TRUNCATED - 10_000,
+  );
   await stepUntil(page, "log[3]");
 
   await expect(card(page).locator(".change")).toHaveText([

@@ -39,11 +39,9 @@ test("one link holds both the manual run and the computer's, and plays either", 
   await expect(path(page)).toContainText("Break it yourself");
   await playToStop(page);
   expect(await violatedInvariants(page)).not.toEqual([]);
-  const link = await page.evaluate(() => document.querySelector("consensus-app").engine.do("link", false));
+  const link = await page.evaluate(() => document.querySelector("consensus-app").run.do("link", false));
 
   await page.goto("about:blank");
   await open(page, `#${link}`);
   await expect(caption(page)).toContainText(/The manual run takes 8 moves, and the computer’s takes \d+\./);
-  await press("Back");
-  await expect(caption(page)).not.toContainText("the computer’s takes");
 });

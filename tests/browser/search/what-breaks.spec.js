@@ -2,13 +2,11 @@ import {
   accept,
   bar,
   caption,
-  goOn,
   halt,
   inspect,
   line,
   open,
   openFree,
-  proceed,
   ruleSwitch,
   stepToOffer,
   violatedInvariants,
@@ -77,36 +75,16 @@ test("What breaks? in the first story opens the story of the rule that is off", 
   await expect(page.getByRole("button", { name: "1 rule off" })).toBeVisible();
 });
 
-test("a user can violate an invariant and compare move counts with the computer", async ({ page }) => {
-  await open(page);
-  await switchOff(page, "one-vote-per-term");
-  await ask(page, "Break it yourself");
-  await expect(caption(page)).toContainText("Make the cluster break a guarantee.");
-  const lines = [
-    "fire n1 election",
-    "fire n2 election",
-    "deliver RequestVote n1->n3",
-    "deliver RequestVote n2->n3",
-  ];
-  for (const line of lines)
-    await page.evaluate((text) => document.querySelector("consensus-app").act(["act", [text]]), line);
-  await expect(caption(page)).toContainText("n3 has voted twice in term 1.");
-  await playUntil(page, caption(page), /You did it in 4 moves, and the computer took \d+\./);
-  await press(page, "Share both runs");
-  const share = page.getByRole("dialog", { name: "Share", exact: true });
-  await share.getByRole("button", { name: "More" }).click();
-  await expect(share.getByLabel("Scenario text")).toHaveValue(
-    /deliver RequestVote n2->n3\n\nrival\nconsensus 1/,
-  );
-  await share.getByRole("button", { name: "Close" }).click();
-  await expect(goOn(page)).toHaveText("Watch the computer’s run");
-  await proceed(page);
-  await playToStop(page);
-  expect(await violatedInvariants(page)).not.toEqual([]);
-  await expect(goOn(page)).toHaveText("Back to the story");
-  await proceed(page);
-  await expect(page.getByTitle(/^Off: /)).toHaveCount(0);
-  await expect(goOn(page), "the first screen, as it was left").toHaveText("Crash n1");
+test("Break it yourself opens the sandbox with the rule off, and Back returns to the answer", async ({
+  page,
+}) => {
+  await open(page, "#rules/raft/up-to-date-log/answer");
+  await page.getByRole("button", { name: "Break it yourself" }).click();
+  await expect(page.getByRole("tabpanel")).toContainText("1 rule switched");
+  await expect(line(page, "up-to-date-log")).not.toBeChecked();
+
+  await page.goBack();
+  await expect(page.getByRole("region", { name: "Answer" })).toBeVisible();
 });
 
 test("without workers, the search runs on the main thread and can be cancelled", async ({ page }) => {

@@ -34,9 +34,8 @@ const held = async (page) => {
   const link = new URL(page.url()).hash.slice(1);
   if (TITLES.has(link)) return `${TITLES.get(link)}, a lesson`;
   return page.evaluate(async (link) => {
-    const { engine } = document.querySelector("consensus-app");
-    const other = new engine.constructor(engine.start);
-    await other.open({ link });
+    const { run, connection } = document.querySelector("consensus-app");
+    const other = await new run.constructor().open(connection, { link });
     const { title, protocol, servers, beside } = await other.do("info");
     other.close();
     return `${title}, ${protocol.key}, ${servers} servers${beside.length ? ", side by side" : ""}`;
@@ -105,7 +104,7 @@ test("the browser's Back button returns to the previous run, and each run has it
   await pick(page, server(page, leader), /^Crash/);
   const mine = await frameText(page);
   const first = await shown(page);
-  const link = await page.evaluate(() => document.querySelector("consensus-app").engine.do("link", true));
+  const link = await page.evaluate(() => document.querySelector("consensus-app").run.do("link", true));
   await expect.poll(() => new URL(page.url()).hash).toBe(`#${link}`); // the URL includes the crash
   const isMineAgain = async (what) => expect(await frameText(page), what).toBe(mine);
   for (const [what, choose] of Object.entries(CHOICES)) {
@@ -166,9 +165,12 @@ test("a link from an engine that behaved differently shows a notice rather than 
   await openPaused(page);
   await page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
-    const asked = app.engine.do.bind(app.engine);
-    app.engine.do = (method, ...args) => (method === "differs" ? "It differs." : asked(method, ...args));
-    await app.openLink(await asked("link", false));
+    const { prototype } = app.run.constructor;
+    const original = prototype.do;
+    prototype.do = function (method, ...args) {
+      return method === "differs" ? "It differs." : original.call(this, method, ...args);
+    };
+    location.hash = await app.run.do("link", false);
   });
   await expect(page.getByRole("status").filter({ hasText: "It differs." })).toBeVisible();
   await expect(page.getByRole("alert")).toHaveCount(0);

@@ -40,7 +40,9 @@ test("a long lesson keeps its position across reload, Back and Forward", async (
   await playText(page, lesson());
   await expect.poll(() => title(page)).toBe("A long lesson");
   await halt(page);
-  await page.evaluate(() => document.querySelector("consensus-app").player.seekTime(300_000));
+  await page.evaluate(() =>
+    document.querySelector("consensus-app").player.move((cursor) => cursor.seekTime(300_000)),
+  );
   const mine = await frameText(page);
   await expect.poll(() => page.evaluate(() => location.hash.includes("open%20at%20300ms"))).toBe(true);
   await page.reload();

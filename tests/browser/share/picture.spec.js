@@ -33,10 +33,10 @@ test("Share exports the current moment as a picture with a custom caption", asyn
 test("Share still offers the link if the picture can't be drawn", async ({ page }) => {
   await open(page, LESSON);
   await page.evaluate(() => {
-    const { engine } = document.querySelector("consensus-app");
-    const { all } = engine;
-    engine.all = (calls) =>
-      calls[0]?.[0] === "diagramEvents" ? Promise.reject(new Error("no messages")) : all.call(engine, calls);
+    const { run } = document.querySelector("consensus-app");
+    const { all } = run;
+    run.all = (calls) =>
+      calls[0]?.[0] === "diagramEvents" ? Promise.reject(new Error("no messages")) : all.call(run, calls);
   });
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByLabel("Opens at this moment", { exact: true })).toHaveValue(

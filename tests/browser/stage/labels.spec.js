@@ -59,7 +59,7 @@ async function openCluster(servers) {
   const setup = `consensus 1\ntitle "${title}"\nprotocol raft\nservers ${servers}\nseed 10\noption no-op off\n`;
   const story = 'caption "An election."\nuntil leader within 2s\nrun 10ms\ncaption "A leader."\nstop\n';
   await app.openText(`${setup}\n${story}`, false);
-  await app.player.first();
+  await app.player.seek(0);
   await app.settled();
   return app.stage.layout.preset.detail;
 }
@@ -88,8 +88,8 @@ async function measure() {
   app.player.rest();
   for (let n = 0; n < 24; n += 1) {
     // An election alone produces few labels on a small stage.
-    if (n === 12) await app.player.changeRun(["submit", ["c1", null, "set x=9"]]);
-    await app.player.next();
+    if (n === 12) await app.player.move((cursor) => cursor.act(["submit", ["c1", null, "set x=9"]]));
+    await app.player.move((cursor) => cursor.next());
     await app.settled();
     // The servers glide to their positions after the cluster has changed.
     for (const glide of root.getAnimations().filter((one) => one instanceof CSSTransition)) glide.finish();

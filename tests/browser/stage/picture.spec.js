@@ -12,7 +12,10 @@ const FIGURE_8 = "#a-majority-is-not-enough-for-an-entry-of-an-older-term";
 async function show(page, text, at) {
   await page.evaluate((text) => document.querySelector("consensus-app").openText(text, false), text);
   await halt(page);
-  await page.evaluate((at) => document.querySelector("consensus-app").player.seekTime(at), at);
+  await page.evaluate(
+    (at) => document.querySelector("consensus-app").player.move((cursor) => cursor.seekTime(at)),
+    at,
+  );
   await settled(page);
 }
 

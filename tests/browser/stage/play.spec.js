@@ -116,7 +116,7 @@ test("when a leader steps down, the other servers' DOM nodes aren't moved", asyn
     const leads = () => app.player.frame.nodes[8].kind === "leading";
     for (const wanted of [true, false]) {
       while (leads() !== wanted) {
-        await app.player.next();
+        await app.player.move((cursor) => cursor.next());
         await app.settled();
       }
     }
@@ -131,7 +131,7 @@ test("a focused message keeps its focus ring wherever the mouse is", async ({ pa
   await page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
     await app.openText("consensus 1\nprotocol raft\nfire n1 election\nrun 10ms\nhold messages\n", false);
-    while (app.player.frame.messages.length === 0) await app.player.next();
+    while (app.player.frame.messages.length === 0) await app.player.move((cursor) => cursor.next());
   });
   const message = page.getByRole("button", { name: /^RequestVote from n1/ }).first();
   await page.keyboard.press("Tab"); // makes the browser show focus rings

@@ -93,7 +93,7 @@ export async function stepToOffer(scope, label) {
 export async function openHeld(page, hash = "") {
   await open(page, hash);
   await halt(page);
-  await page.evaluate(() => document.querySelector("consensus-app").player.first());
+  await page.evaluate(() => document.querySelector("consensus-app").player.seek(0));
   await settled(page);
 }
 
@@ -101,7 +101,7 @@ export async function openHeld(page, hash = "") {
 export async function goOnTo(page, shown) {
   await halt(page);
   for (let n = 0; n < MAX_MOMENTS && !(await shown.isVisible()); n += 1) {
-    await page.evaluate(() => document.querySelector("consensus-app").player.next());
+    await page.evaluate(() => document.querySelector("consensus-app").player.move((cursor) => cursor.next()));
     await settled(page);
   }
   await expect(shown).toBeVisible();
@@ -113,7 +113,7 @@ export async function lead(page) {
   await page.evaluate(async (most) => {
     const { player } = document.querySelector("consensus-app");
     const led = () => player.frame?.nodes.some(({ up, role }) => up && role === "Leader");
-    for (let n = 0; n < most && !led(); n += 1) await player.next();
+    for (let n = 0; n < most && !led(); n += 1) await player.move((cursor) => cursor.next());
   }, MAX_MOMENTS);
   await settled(page);
   await expect(leaders(page)).toBeVisible();
@@ -284,12 +284,12 @@ export async function frameText(page) {
   await settled(page);
   return page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
-    const frame = await app.engine.do("frame");
+    const frame = await app.run.do("frame");
     // The story to return to and the outcome of the user's actions belong to the visit, so links don't carry
     // them.
     const ofRun = { ...frame, storyWaits: undefined, outcome: undefined };
     const bytes = new TextEncoder().encode(JSON.stringify(ofRun));
     const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-    return `${frame.at} ${frame.position} ${await app.engine.do("fingerprint")} ${digest.join(" ")}`;
+    return `${frame.at} ${frame.position} ${await app.run.do("fingerprint")} ${digest.join(" ")}`;
   });
 }

@@ -6,7 +6,7 @@ import { changedLinks } from "../../javascript/workshop/frozen.js";
 export const isProgramRunning = () => Boolean(document.querySelector("write-page")?.workbench?.running);
 
 /** Runs in the page. The run's ID only has to differ from that of the run on the stage. */
-const callHere = (calls) => document.querySelector("write-page").cluster.engine.host.call(77, calls);
+const callHere = (calls) => document.querySelector("write-page").cluster.connection.host.call(0, calls);
 
 /**
  * Returns the names of the links that play differently in the browser.

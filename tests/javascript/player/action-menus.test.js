@@ -6,7 +6,7 @@ const LINES = ["pause n1", "fire n1 election", "wipe n1", "partition n1", "crash
 /** Returns a server's menu, given the actions that the engine offers. */
 async function menuOf(lines) {
   const actions = lines.map((line) => ({ line, label: line, enabled: true, why: "" }));
-  const menus = new ActionMenus({ engine: { do: async () => actions } });
+  const menus = new ActionMenus({ run: { do: async () => actions } });
   return menus.items("n1");
 }
 

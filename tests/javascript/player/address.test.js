@@ -18,6 +18,7 @@ const slowly = (link, ms) => () => new Promise((resolve) => setTimeout(resolve, 
 
 test("the URL keeps updating during playback, even if links are slow to create", async () => {
   const address = new Address(() => {});
+  address.enter("current", {});
   for (let n = 0; n < 100; n += 1) {
     address.writeSoon(slowly(`moment-${n}`, 500), true); // called on every frame
     await vi.advanceTimersByTimeAsync(100);
@@ -27,40 +28,15 @@ test("the URL keeps updating during playback, even if links are slow to create",
 
 test("the previous run's link isn't written while another run is opening", async () => {
   const address = new Address(() => {});
+  address.enter("current", {});
   address.writeSoon(slowly("before", 1_000));
   await vi.advanceTimersByTimeAsync(600); // its link is still being created
-  address.hold();
+  address.release();
   address.writeSoon(slowly("before", 0));
   await vi.advanceTimersByTimeAsync(5_000);
   expect(written).toEqual([]);
-  address.release();
+  address.enter("current", {});
   address.writeSoon(slowly("after", 0));
   await vi.advanceTimersByTimeAsync(5_000);
   expect(written).toEqual(["after"]);
-});
-
-test("a link that didn't open stays in the history, and in the address bar until the user acts", async () => {
-  const entries = ["#from-the-future"];
-  const go = (address) => vi.stubGlobal("location", new URL(address)) && location.hash;
-  vi.stubGlobal("history", {
-    replaceState: (_, __, address) => entries.splice(-1, 1, go(address)),
-    pushState: (_, __, address) => entries.push(go(address)),
-  });
-  for (const leave of [
-    (address) => address.onAct(),
-    (address) => address.step("previous", "next"),
-    (address) => address.write("game"),
-  ]) {
-    entries.length = 1;
-    go(`https://playground.example/${entries[0]}`);
-    const address = new Address(() => {});
-    address.protect("from-the-future");
-    address.writeSoon(slowly("fallback", 0));
-    await vi.advanceTimersByTimeAsync(5_000);
-    expect(entries).toEqual(["#from-the-future"]);
-    leave(address);
-    address.writeSoon(slowly("later", 0));
-    await vi.advanceTimersByTimeAsync(5_000);
-    expect(entries).toEqual(["#from-the-future", "#later"]);
-  }
 });

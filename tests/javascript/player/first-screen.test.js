@@ -12,6 +12,7 @@ function waiting() {
     frame: { pause: {} },
     seekLine: vi.fn(async () => {}),
     runTo: vi.fn(async () => {}),
+    move: (make) => make(player),
     playTo: async () => true,
   };
   const story = { onStory: true, line: 9, steps: [{ line: 3 }] };
@@ -24,7 +25,7 @@ function waiting() {
 
 test("the first screen loops after a pause until the user acts", async () => {
   const { firstScreen, player } = waiting();
-  await firstScreen.begin();
+  await firstScreen.begin(player);
   await vi.advanceTimersByTimeAsync(2_500);
   expect(player.seekLine.mock.calls).toEqual([[3], [3]]);
   firstScreen.end();
@@ -35,7 +36,7 @@ test("the first screen loops after a pause until the user acts", async () => {
 
 test("the first screen doesn't loop once another run has been opened", async () => {
   const { firstScreen, player } = waiting();
-  await firstScreen.begin();
+  await firstScreen.begin(player);
   firstScreen.stop();
   await vi.runAllTimersAsync();
   expect(player.seekLine).toHaveBeenCalledTimes(1);

@@ -19,7 +19,8 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
   async (protocol) => {
     const screen = await Screen.open(await firstStory(protocol));
     const { player, story } = screen;
-    await screen.wait(toFirstStep(player, true));
+    await screen.wait(player.move((cursor) => toFirstStep(cursor, true)));
+    if (!player.frame.pause) player.play();
     await screen.pass(16);
     const [{ text }, { at }] = [screen.content, player];
     expect(text).toBe(story.steps[0].text);
@@ -31,9 +32,9 @@ test("after the first story, the headline follows the user's crash to a new lead
   const screen = await Screen.open(await firstStory("raft"));
   const { player, presenter, story } = screen;
   story.endsFree = true;
-  await screen.wait(player.seekLine(player.info.story.at(-1).line));
+  await screen.wait(player.move((cursor) => cursor.seekLine(player.info.story.at(-1).line)));
   await screen.pass(16);
-  await screen.wait(presenter.actAndPlay(["crash", ["leader"]]));
+  await screen.wait(presenter.player.move((cursor) => presenter.actAndPlay(cursor, ["crash", ["leader"]])));
 
   const titles = new Set();
   await passWhile(screen, () => {

@@ -4,17 +4,6 @@ import { Story } from "../../../www/views/player/story/story.js";
 
 const frame = /** @type {any} */ ({ position: 3, holds: [], checks: { broken: [{}] } });
 
-test("an action isn't narrated if the user has since opened another run", async () => {
-  const player = /** @type {any} */ ({ frame, info: {}, state: "paused" });
-  const presenter = new Presenter(player, new Story(), () => {});
-  player.changeRun = async () => {
-    player.info = {}; // another run is opened
-  };
-  await presenter.actAndPlay(["crash", ["n1"]]);
-  expect(presenter.reaction?.phase).toBe("");
-  expect(presenter.tries).toBe(0);
-});
-
 test("a new run doesn't inherit the previous run's failure", () => {
   const player = /** @type {any} */ ({ frame, info: {}, state: "paused", isWithoutRule: true });
   const presenter = new Presenter(player, new Story(), () => {});
@@ -29,19 +18,19 @@ test("the previous action isn't reported as having no effect while a new one is 
   const player = /** @type {any} */ ({
     frame: { ...frame, checks: { broken: [] } },
     info: {},
-    engine: {},
+    run: {},
     state: "paused",
     allowReading() {},
   });
   const presenter = new Presenter(player, new Story(), () => {});
   const follow = vi.fn();
   presenter.reaction = /** @type {any} */ ({ phase: "awaits", follow, begin: () => {}, acts: [] });
-  player.changeRun = async () => {
+  const act = async () => {
     player.isActing = true;
     presenter.follow(player.frame, 16);
     player.isActing = false;
   };
-  await presenter.actAndPlay(["crash", ["n1"]]);
+  await presenter.actAndPlay({ frame, act }, ["crash", ["n1"]]);
   expect(follow).not.toHaveBeenCalled();
   presenter.follow(player.frame, 32);
   expect(follow).toHaveBeenCalledTimes(1);

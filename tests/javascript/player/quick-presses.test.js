@@ -3,6 +3,7 @@ import { nextValue } from "../../../www/engine/next-value.js";
 import { freshCluster } from "../../../www/playground/sandbox/fresh-cluster.js";
 import { move, toStep } from "../../../www/views/player/controls.js";
 import { RunElement } from "../../../www/views/run/run-element.js";
+import { openPlayer } from "./open-player.js";
 import { Screen } from "./screen.js";
 
 const CLUSTER = freshCluster("raft", 3);
@@ -20,7 +21,7 @@ test("each action is decided from the result of the one before", async () => {
   const screen = await open();
   const write = () => screen.actOn((frame) => [["submit", ["c1", null, `set x=${nextValue(frame)}`]]]);
   await screen.wait(Promise.all([write(), write(), write()]));
-  expect(screen.engine.source.text.match(/x=\d/g)).toEqual(["x=1", "x=2", "x=3"]);
+  expect((await screen.wait(screen.player.run.do("text"))).match(/x=\d/g)).toEqual(["x=1", "x=2", "x=3"]);
 });
 
 test("a refusal is only reported if the screen was up to date, and doesn't block later presses", async () => {
@@ -48,7 +49,7 @@ test("Play waits for earlier steps, and Pause for an earlier action", async () =
 test("pressing Back twice goes back two steps", async () => {
   const screen = await open(`${CLUSTER}\n${'run 10ms\ncaption "A step."\nstop\n'.repeat(4)}`);
   const { player, presenter, story } = screen;
-  await screen.wait(toStep(player, story.steps[3].line));
+  await screen.wait(player.move((cursor) => toStep(cursor, story.steps[3].line)));
   await screen.wait(Promise.all([presenter.goBack(), presenter.goBack()]));
   screen.draw();
   expect(story.now).toBe(1);
@@ -56,11 +57,28 @@ test("pressing Back twice goes back two steps", async () => {
 
 test("a press that is still waiting doesn't reach the next run", async () => {
   const screen = await open();
-  const presses = ["n1", "n2"].map((server) => screen.act(["crash", [server]]));
+  const presses = ["crash", "restart"].flatMap((method) =>
+    ["n1", "n2", "n3"].map((server) => screen.act([method, [server]])),
+  );
   await screen.pass(1);
-  await screen.wait(screen.engine.open({ text: CLUSTER }).then(() => screen.player.begin()));
-  await screen.wait(Promise.all(presses));
-  expect(await screen.wait(screen.engine.do("text"))).not.toContain("crash");
+  await screen.wait(openPlayer(screen.connection, CLUSTER, screen.player));
+  expect(await screen.wait(Promise.all(presses))).toContain(false);
+  expect(await screen.wait(screen.player.run.do("text"))).not.toMatch(/crash|restart/);
+});
+
+test("presses wait for an expected run, and are dropped if it doesn't open", async () => {
+  const screen = await open();
+  const { player, connection } = screen;
+  player.expect(openPlayer(connection, freshCluster("zab"), player).then(() => true));
+  await screen.wait(Promise.all([move(player, "step"), move(player, "step"), screen.act(["crash", ["n5"]])]));
+  expect([player.info.protocol.key, player.frame.position, player.frame.nodes[4].up]).toEqual([
+    "zab",
+    4,
+    false,
+  ]);
+
+  player.expect(Promise.resolve(false));
+  expect(await screen.wait(screen.act(["crash", ["n1"]]))).toBe(false);
 });
 
 test("the story's button only offers to heal a partition if there is one", async () => {

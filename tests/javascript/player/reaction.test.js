@@ -1,11 +1,9 @@
 // Checks that the page promptly describes the result of each user action, in real runs of every protocol.
 
 import { expect, test } from "vitest";
-import { Engine } from "../../../www/engine/engine.js";
-import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
-import { Player } from "../../../www/views/player/player.js";
 import { Reaction } from "../../../www/views/player/reaction.js";
 import { Run } from "../engines.js";
+import { connectTo, openPlayer } from "./open-player.js";
 
 /** The frame time, followed by the maximum and median waits for a result, in milliseconds. */
 const FRAME_MS = 16;
@@ -34,11 +32,8 @@ const ACTIONS = [
 ];
 
 async function begin(protocol) {
-  const engine = new Engine(() => new MainThreadHost(Run));
-  await engine.open({ text: scenario(protocol) });
-  const player = new Player(engine, () => {});
-  await player.begin();
-  for (let n = 0; n < 200 && !player.frame.scriptDone; n += 1) await player.next();
+  const player = await openPlayer(connectTo(Run), scenario(protocol));
+  for (let n = 0; n < 200 && !player.frame.scriptDone; n += 1) await player.move((cursor) => cursor.next());
   return { player, reaction: new Reaction(player) };
 }
 
@@ -55,7 +50,7 @@ function lineOf(act, { nodes }) {
 async function react({ player, reaction }, act) {
   const line = lineOf(act, player.frame);
   const before = player.frame;
-  await player.changeRun(["narrate"], ["act", [line]]);
+  await player.move((cursor) => cursor.act(["narrate"], ["act", [line]]));
   reaction.begin(before, [["act", [line]]]);
   let ms = 0;
   for (; reaction.phase === "awaits" && ms < 2 * MAX_MS; ms += FRAME_MS) {
@@ -88,7 +83,7 @@ test("skipping ahead reaches the action's result, and pausing interrupts the ski
   const crash = async () => {
     const before = player.frame;
     const line = lineOf("crash $", before);
-    await player.changeRun(["narrate"], ["act", [line]]);
+    await player.move((cursor) => cursor.act(["narrate"], ["act", [line]]));
     reaction.begin(before, [["act", [line]]]);
   };
   await crash();

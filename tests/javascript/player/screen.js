@@ -2,13 +2,14 @@
 // button.
 
 import { vi } from "vitest";
-import { Engine } from "../../../www/engine/engine.js";
+import { Connection } from "../../../www/engine/connection.js";
 import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
 import { Player } from "../../../www/views/player/player.js";
 import { Presenter } from "../../../www/views/player/presenter.js";
 import { Story } from "../../../www/views/player/story/story.js";
 import { RunElement } from "../../../www/views/run/run-element.js";
 import { Run } from "../engines.js";
+import { openPlayer } from "./open-player.js";
 
 /** The frame time and the engine's response time, in milliseconds. */
 const FRAME_MS = 16;
@@ -21,8 +22,7 @@ export class Screen {
   static async open(text) {
     vi.useFakeTimers();
     const screen = new Screen(Run);
-    await screen.wait(screen.engine.open({ text }));
-    await screen.wait(screen.player.begin());
+    await screen.wait(openPlayer(screen.connection, text, screen.player));
     screen.presenter.reset();
     screen.story.begin(screen.player.info);
     screen.draw();
@@ -32,8 +32,8 @@ export class Screen {
   constructor(Run) {
     const host = new MainThreadHost(Run);
     const slow = { call: (...args) => after(RESPONSE_MS).then(() => host.call(...args)), close() {} };
-    this.engine = new Engine(() => slow);
-    this.player = new Player(this.engine, () => {});
+    this.connection = new Connection(() => slow);
+    this.player = new Player(() => {});
     this.story = new Story();
     this.faults = [];
     this.presenter = new Presenter(this.player, this.story, (doing) =>

@@ -12,12 +12,9 @@ async function openedAt(step) {
   });
   const story = { now: 0, onStory: true, steps: [{ line: 0 }, { line: 1 }, { line: 2 }], isOver: false };
   const goTo = (line) => Object.assign(story, { now: line, isOver: line === 2 });
-  const player = { seekLine: async (line) => goTo(line) };
-  const lesson = new ShownLesson(/** @type {any} */ ({ modes: { replacingMode: null }, story, player }));
-  const source = { text: "", step };
-  lesson.keys.set(source, "a");
-  lesson.onRunOpened(source);
-  await lesson.toFirstStep(source);
+  const run = { source: { text: "", lesson: "a", step } };
+  const lesson = new ShownLesson({ story, run, player: {} });
+  await lesson.toFirstStep({ run, info: { story: [] }, seekLine: async (line) => goTo(line) });
   lesson.noteStep();
   return { lesson, goTo };
 }

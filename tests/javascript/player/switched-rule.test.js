@@ -16,11 +16,15 @@ async function withoutRule(text, toBegin) {
   story.endsFree = true;
   await screen.wait(toBegin(player));
   for (const act of ACTIONS) {
-    await screen.wait(presenter.actAndPlay(act));
+    await screen.wait(presenter.player.move((cursor) => presenter.actAndPlay(cursor, act)));
     await screen.pass(5_000);
   }
   const { position } = player.frame;
-  await screen.wait(presenter.actAndPlay(["switchRule", ["up-to-date-log", false]]));
+  await screen.wait(
+    presenter.player.move((cursor) =>
+      presenter.actAndPlay(cursor, ["switchRule", ["up-to-date-log", false]]),
+    ),
+  );
   await screen.pass(50);
   expect(player.moving).toBe(true);
   expect(screen.content).toMatchObject({
@@ -34,7 +38,7 @@ async function withoutRule(text, toBegin) {
 }
 
 test("switching off a rule after the story shows the failure, and stepping back switches it on again", async () => {
-  const toEnd = (player) => player.seekLine(player.info.story.at(-1).line);
+  const toEnd = (player) => player.move((cursor) => cursor.seekLine(player.info.story.at(-1).line));
   const { screen, position } = await withoutRule(start(), toEnd);
   const { presenter, player } = screen;
   expect(player.frame.checks.broken.length).toBeGreaterThan(0);

@@ -3,12 +3,10 @@
 // sampled, or all of them with CAMPAIGN=full.
 
 import { expect, test } from "vitest";
-import { Engine } from "../../../www/engine/engine.js";
-import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
-import { Player } from "../../../www/views/player/player.js";
 import { Presenter } from "../../../www/views/player/presenter.js";
 import { Story } from "../../../www/views/player/story/story.js";
 import { Run, scenarios } from "../engines.js";
+import { connectTo, openPlayer } from "./open-player.js";
 
 const LESSONS = scenarios("www/lessons").filter(({ text }) => !/^beside /m.test(text));
 /**
@@ -31,12 +29,9 @@ const ACTIONS = [
 ];
 
 async function open(text) {
-  const engine = new Engine(() => new MainThreadHost(Run));
-  await engine.open({ text });
-  const player = new Player(engine, () => {});
+  const player = await openPlayer(connectTo(Run), text);
   const story = new Story();
   const presenter = new Presenter(player, story, (doing) => doing);
-  await player.begin();
   story.begin(player.info);
   player.setSpeed(SPEED);
   return presenter;
@@ -76,7 +71,9 @@ async function tryStop(presenter, act) {
   const leader = (up.find(({ kind }) => kind === "leading") ?? up[0]).name;
   const follower = up.at(-1).name;
   const others = nodes.flatMap(({ name }) => (name === leader ? [] : [name]));
-  await presenter.actAndPlay(ACTIONS[act % ACTIONS.length]({ leader, follower, others, clients }));
+  await presenter.player.move((cursor) =>
+    presenter.actAndPlay(cursor, ACTIONS[act % ACTIONS.length]({ leader, follower, others, clients })),
+  );
   const lit = await watch(presenter, ({ offer }) => offer.lit);
   if (!lit) return `${here}: no button is highlighted`;
   const { kind, words } = lit.offer;
@@ -97,7 +94,7 @@ test(
       const presenter = await open(text);
       for (const { line, kind } of presenter.player.info.story) {
         if (kind === "caption") continue;
-        await presenter.player.seekLine(line);
+        await presenter.player.move((cursor) => cursor.seekLine(line));
         presenter.followStory(presenter.player.frame);
         // This stop is passed together with the previous one.
         if (presenter.player.frame.pause?.line !== line) continue;

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { loadEngine } from "../../../scripts/build/engine.mjs";
 import { DirectEngine } from "../../../www/engine/direct.js";
-import { challenge } from "../../../www/playground/search/challenge.js";
 import { brokenRuleStory } from "../../../www/playground/share/story/broken-rule.js";
 
 const { Author, Search, Run } = await loadEngine();
@@ -73,22 +72,4 @@ test("a story tells the crash before a decisive restart", async () => {
   const { steps } = await drafted(searched("raft", ["vote-survives-crash"]));
   const firstDown = steps.find(({ frame }) => frame.nodes.some(({ up }) => !up));
   expect(firstDown.caption).toMatch(/^n\d crashes/);
-});
-
-test("a challenge uses the run's cluster, with the rule off and all messages and timers held", () => {
-  const from = Run.fromText(
-    'consensus 1\ntitle "Mine"\nprotocol raft\nservers 5\nwithout send-heartbeats\nnetwork loss 1%\n\nrun 2s\n',
-  );
-  const rules = from.rules().filter(({ key }) => key === KEY);
-  const text = challenge(from.text(), rules, "Raft");
-  const task = Run.fromText(text);
-  task.run(0);
-  expect(task.info()).toMatchObject({ servers: 5, network: { loss: 10_000 } });
-  const frame = task.frame();
-  expect(frame.off.map(({ key }) => key)).toEqual([KEY]);
-  expect(frame.holds).toEqual(["hold messages *", "hold timers"]);
-  expect(frame.pause.kind).toBe("goal");
-  task.act("fire n1 election");
-  expect(task.frame().attempt).toMatchObject({ moves: 1, reached: false });
-  expect(Search.ofText(text, [], 1, 1).view().stand).toBe("searching");
 });

@@ -16,7 +16,9 @@ const FIGURE_8 = LESSON.split(INVITATION)[0] + READ_OF_B + INVITATION;
 /** Opens Figure 8 at the first line of its story that matches. */
 async function figure8(isThere) {
   const screen = await Screen.open(FIGURE_8);
-  await screen.wait(screen.player.seekLine(screen.player.info.story.find(isThere).line));
+  await screen.wait(
+    screen.player.move((cursor) => cursor.seekLine(screen.player.info.story.find(isThere).line)),
+  );
   screen.draw();
   return screen;
 }
@@ -40,7 +42,7 @@ test("a caption is dimmed while the next step plays", async () => {
   screen.press();
   while (screen.player.frame.position === position) await screen.pass(50);
   expect(screen.content).toMatchObject({ text: first, isPast: true });
-  await screen.wait(screen.player.reload());
+  await screen.wait(screen.player.move((cursor) => cursor.go()));
   expect(screen.content.text, "stopping between steps describes the event").not.toBe(first);
   expect((await headlines(screen)).at(-1)).toBe(second);
 });
@@ -52,7 +54,7 @@ test("Figure 8 without its rule gets one headline, about the write that a client
   expect(screen.content.text).toBe("c2 was told it was saved, but c1 was told that there is no b.");
 
   // Some of the chain's moments are pauses of this run, which playback would otherwise pass by itself.
-  const { steps } = await screen.wait(screen.engine.do("why", "violation"));
+  const { steps } = await screen.wait(screen.player.run.do("why", "violation"));
   for (const { position } of steps) {
     await screen.wait(screen.player.seek(position));
     await screen.pass(200);

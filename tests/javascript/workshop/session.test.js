@@ -1,7 +1,7 @@
 // Runs programs with the real engine and interpreter, in worker threads.
 
 import { readFileSync } from "node:fs";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { Engine } from "../../../www/engine/engine.js";
 import { loadPrograms } from "../../../www/package/cli/engines.js";
 import { THREADS } from "../../../www/workshop/cli/threads.js";
@@ -47,9 +47,9 @@ test("failed opens and notes don't disturb the run", async () => {
   await expect(engine.open({ program: RIVALS, text: `${FRESH}fire n1 election` })).rejects.toThrow(
     "election",
   );
-  const { source: before } = engine;
+  const requests = vi.spyOn(engine.host, "call");
   for (let n = 0; n < 10; n += 1) await engine.all([["step"], ["notes"], ["hints"]]);
-  expect(engine.source).toBe(before);
+  expect(requests.mock.calls.flat(3), "reading doesn't save the scenario").not.toContain("text");
   expect(await fingerprintAt(120)).toBe(expected);
 });
 

@@ -24,7 +24,7 @@ const VERDICTS = {
   "not linearizable": ["Not linearizable.", ""],
   unknown: ["Inconclusive.", "The search for an order gave up, but no key shows a contradiction."],
 };
-const BACK = { kind: "cancel", words: "Back to the playground" };
+const BACK = { kind: "return", words: "Back to your run" };
 
 /** Runs the checker on the main thread, for pages that can't start a worker. */
 const checkOnMainThread = async () => (await track(import("./session.js"))).openSession();
@@ -62,7 +62,6 @@ export class HistoryMode {
       example: () => this.read(new File([example], "an example")),
       others: () => this.set({ history: null }),
       first: () => this.judge("judge", this.history?.first),
-      cancel: () => this.dismiss(),
       step: () => this.go(1),
       back: () => this.go(-1),
     };
@@ -72,17 +71,20 @@ export class HistoryMode {
     return this.session !== null;
   }
 
-  /** @param {File[]} [files] omitted if the user still has to choose a file */
-  async open([file] = []) {
-    const { modes, sandbox, redraw } = this.page;
-    if (!this.session) {
-      await modes.revealRun();
-      this.session = new Remote(startHistoryWorker, checkOnMainThread);
-      sandbox.close();
-      redraw();
-    }
+  /**
+   * @param {import("../../playground/app/router.js").Navigation} to
+   * @param {File[]} [files] omitted if the user still has to choose a file
+   */
+  async enter(to, [file] = []) {
+    const { modes, reportErrors } = this.page;
+    const enter = () => this.set({ session: new Remote(startHistoryWorker, checkOnMainThread) });
+    if (!file || !this.isOpen) await to.show(null, { enter, returnTo: file && modes.usersRun });
+    if (file) reportErrors(this.read(file));
+  }
 
-    if (file) await this.read(file);
+  /** @type {Remote["call"]} */
+  call(method, ...args) {
+    return this.page.router.whileHere(Promise.resolve(this.session?.call(method, ...args)));
   }
 
   /** @param {Partial<HistoryMode>} changes */
@@ -105,7 +107,7 @@ export class HistoryMode {
   async judge(method, input) {
     this.page.notify("");
     /** @type {HistoryView} */
-    const history = await this.session?.call(method, input);
+    const history = await this.call(method, input);
     await this.showKey(history.keys[0].number);
     this.set({ history });
   }
@@ -116,7 +118,7 @@ export class HistoryMode {
    * @param {number} [from]
    */
   async showKey(key, from) {
-    this.set({ key, shown: await this.session?.call("picture", key, from), step: null });
+    this.set({ key, shown: await this.call("picture", key, from), step: null });
   }
 
   /**
@@ -136,6 +138,7 @@ export class HistoryMode {
    */
   words(_run) {
     const { history, shown, step, name } = this;
+    const back = this.page.router.returnTo ? [BACK] : [];
     if (!history)
       return {
         ...ALONE,
@@ -144,10 +147,10 @@ export class HistoryMode {
           "Drop a history here: a record of clients' requests to a key-value store and the responses they got, " +
           "like the ones Jepsen writes. Nothing leaves your browser.",
         offer: { kind: "choose", words: "Choose a file", lit: true },
-        links: [{ kind: "example", words: "Show an example" }, BACK],
+        links: [{ kind: "example", words: "Show an example" }, ...back],
       };
 
-    const links = [{ kind: "others", words: "Check another history" }, BACK];
+    const links = [{ kind: "others", words: "Check another history" }, ...back];
     const offer = { kind: "step", words: step === null ? "Show the order" : "Next", lit: true };
     if (shown && step !== null)
       return {
@@ -191,10 +194,5 @@ export class HistoryMode {
   leave() {
     this.session?.close();
     this.set({ session: null, history: null });
-  }
-
-  /** Returns to the run, which is unchanged. */
-  dismiss() {
-    this.leave();
   }
 }

@@ -2,7 +2,6 @@
 // current event next to the picture, and the log lines that support it underneath.
 
 import "./lines.js";
-import { VisitingMode } from "../../playground/modes/visiting-mode.js";
 import { html } from "../../ui/element.js";
 import { formatPosition } from "../../ui/format.js";
 import { hasMouse } from "../../ui/media-queries.js";
@@ -11,6 +10,8 @@ import { readSample } from "./sample.js";
 import { answer, event, question } from "./words.js";
 
 /** @import { Explanation, Frame, Moment, ObservedView } from "../../engine/types" */
+/** @import { Navigation } from "../../playground/app/router.js" */
+/** @import { Page } from "../../playground/modes/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 
 /** How many events are listed on each side of the cursor. */
@@ -19,7 +20,7 @@ const AROUND = 300;
 /** Placeholder servers, shown until there are logs. */
 const WAITING = html`<span class="waiting" aria-hidden="true"><i>n1</i><i>n2</i><i>n3</i></span>`;
 
-export class LogsMode extends VisitingMode {
+export class LogsMode {
   title = "A recorded cluster";
   styles = dropStyles;
 
@@ -42,20 +43,24 @@ export class LogsMode extends VisitingMode {
   /** True while the details are shown. */
   showsAll = false;
   acts = {
-    choose: () => chooseFiles((files) => this.page.reportErrors(this.read(files)), true),
-    example: () => this.showExample(true),
+    choose: () => chooseFiles((files) => this.page.modes.open("logs", files), true),
+    example: () => this.page.navigate((to) => this.showExample(to)),
     watch: () => this.watch(),
     verdict: () => this.showAnswer(),
     lines: () => {
       this.showsAll = !this.showsAll;
       this.page.redraw();
     },
-    others: () => this.question(),
-    cancel: () => this.dismiss(),
-    back: () => this.page.player.previous(),
+    others: () => this.page.modes.open("logs"),
+    back: () => this.page.player.move((cursor) => cursor.previous()),
     ask: ({ target = "" }) =>
-      this.page.player.seeAs(/^n\d+$/.test(target) && target !== this.page.player.seenAs ? target : ""),
+      this.page.run.seeAs(/^n\d+$/.test(target) && target !== this.page.run.seenAs ? target : ""),
   };
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+  }
 
   get isOpen() {
     return this.isAsking || this.observed !== null;
@@ -65,48 +70,41 @@ export class LogsMode extends VisitingMode {
     return this.isAsking;
   }
 
-  /** @param {File[]} [files] omitted if the user has yet to choose */
-  async open(files = []) {
-    if (files.length) await this.read(files);
-    else if (this.page.address.notes.isExample) await this.showExample(false);
-    else if (!this.isOpen) await this.question();
+  /**
+   * @param {Navigation} to
+   * @param {File[]} [files] omitted if the user has yet to choose
+   */
+  async enter(to, files = []) {
+    if (files.length) return this.read(to, files);
+    if (to.notes.isExample) return this.showExample(to);
+
+    const returnTo = to.entry === "new" ? this.page.router.returnTo : null;
+    await to.show(null, { returnTo, enter: () => Object.assign(this, { isAsking: true }) });
   }
 
-  /** @param {boolean} addsHistory */
-  async showExample(addsHistory) {
-    await this.read(await readSample(), addsHistory);
-    this.page.address.note({ isExample: true });
-  }
-
-  /** Asks for logs. */
-  async question() {
-    const { modes, sandbox, redraw } = this.page;
-    await modes.replacingMode?.dismiss?.();
-    this.isAsking = true;
-    sandbox.close();
-    redraw();
+  /** @param {Navigation} to */
+  async showExample(to) {
+    to.notes.isExample = true;
+    await this.read(to, await readSample());
   }
 
   /**
    * Analyses log files and shows the answer.
+   * @param {Navigation} to
    * @param {File[]} files
    */
-  async read(files, addsHistory = true) {
-    const { engine, player } = this.page;
-    if (!(await this.visit({ files }, addsHistory))) return;
-
+  async read(to, files) {
+    const run = await to.load({ files });
     /** @type {ObservedView} */
-    const observed = JSON.parse(await engine.do("text"));
-    const { lines } = observed;
-    const [, last] = await engine.all([["seek", [lines]], ["frame"]]);
-    const { at: end } = /** @type {Frame} */ (last);
+    const observed = JSON.parse(await run.do("text"));
+    const decided = observed.broken[0]?.position ?? observed.decided;
+    const [, last] = await run.all([["seek", [observed.lines]], ["frame"]]);
+    await run.request(["seek", [decided]]);
+    run.showRecording(this, { time: /** @type {Frame} */ (last).at, steps: observed.lines }, observed.labels);
 
-    player.showRecording(this, { time: end, steps: lines }, observed.labels);
-    this.decided = observed.broken[0]?.position ?? observed.decided;
-
-    await this.showAnswer();
-    Object.assign(this, { observed, isAsking: false, showsAll: false });
-    this.page.redraw();
+    const returnTo = to.entry === "new" ? this.page.modes.usersRun : null;
+    await to.show(run, { returnTo, enter: () => Object.assign(this, { observed, decided }) });
+    await run.refresh();
   }
 
   /** True while the cursor is away from the answer. */
@@ -147,8 +145,7 @@ export class LogsMode extends VisitingMode {
    */
   take(_calls, [moments, explanation]) {
     this.moments = /** @type {Moment[]} */ (moments);
-    const explained = /** @type {Explanation | undefined} */ (explanation); // undefined if another run was opened
-    if (explained) this.line = explained.line;
+    this.line = /** @type {Explanation} */ (explanation).line;
   }
 
   /**
@@ -165,9 +162,15 @@ export class LogsMode extends VisitingMode {
   };
 
   words() {
+    const { content, page } = this;
+    const back = page.router.returnTo ? [{ kind: "return", words: "Back to your run" }] : [];
+    return { ...content, links: [...content.links, ...back] };
+  }
+
+  get content() {
     const { observed, page } = this;
     const { frame } = page.player;
-    if (!observed || this.isAsking) return question();
+    if (!observed) return question();
     if (!this.hasMoved || !frame) return answer(observed);
 
     const { told, position, at } = frame;
@@ -187,7 +190,7 @@ export class LogsMode extends VisitingMode {
   renderDrop() {
     const read = () => {
       const text = this.page.root.querySelector("textarea")?.value ?? "";
-      if (text.trim()) this.page.reportErrors(this.read([new File([text], "pasted lines")]));
+      if (text.trim()) this.page.modes.open("logs", [new File([text], "pasted lines")]);
     };
 
     return renderDrop(
@@ -203,8 +206,8 @@ export class LogsMode extends VisitingMode {
     return html`<playground-observed slot="under" .mode=${this} .renderKey=${renderKey}></playground-observed>`;
   }
 
-  close() {
-    Object.assign(this, { observed: null, isAsking: false });
+  leave() {
+    Object.assign(this, { observed: null, isAsking: false, showsAll: false, moments: [], line: "" });
   }
 }
 

@@ -7,7 +7,6 @@ import { ALONE } from "../../views/player/story/content.js";
 
 const DETAILS = { kind: "lines", words: "Show details" };
 const OTHER_LOGS = { kind: "others", words: "Open other logs" };
-const BACK = { kind: "cancel", words: "Back to the playground" };
 
 /**
  * Returns the text that asks for logs.
@@ -19,7 +18,7 @@ export function question() {
     headline: "Why doesn't my cluster have a leader?",
     detail: "Drop the logs of all its servers on this page, just as they are. Nothing leaves your browser.",
     offer: { kind: "choose", words: "Choose files", lit: true },
-    links: [{ kind: "example", words: "Show an example" }, BACK],
+    links: [{ kind: "example", words: "Show an example" }],
   };
 }
 
@@ -38,7 +37,7 @@ export function answer({ files, headline, details, advice, steps, broken }) {
     text: details[0] ?? "",
     detail: advice?.text.replaceAll("`", "") ?? "",
     offer: { kind: "watch", words: steps.length ? "Watch it happen" : "Next", lit: true },
-    links: [DETAILS, OTHER_LOGS, BACK],
+    links: [DETAILS, OTHER_LOGS],
   };
 }
 
@@ -57,6 +56,6 @@ export function event(caption, when, isLast) {
     text: caption?.text ?? "Nothing has happened yet.",
     tone: caption?.rule ? "failure" : "standalone",
     offer: isLast ? { ...toAnswer, lit: true } : { kind: "watch", words: "Next", lit: true },
-    links: [...(isLast ? [] : [toAnswer]), DETAILS, OTHER_LOGS, BACK],
+    links: [...(isLast ? [] : [toAnswer]), DETAILS, OTHER_LOGS],
   };
 }

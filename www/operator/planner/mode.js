@@ -3,7 +3,6 @@
 
 import "./view.js";
 import { Remote } from "../../engine/worker/remote.js";
-import { LinkedMode } from "../../playground/modes/linked-mode.js";
 import { copyText } from "../../ui/copy.js";
 import { html, nothing } from "../../ui/element.js";
 import { chosen } from "../../ui/lists.js";
@@ -18,12 +17,15 @@ import { barStyles } from "./styles.js";
 /** @import { Progress } from "./session.js" */
 
 const LINK_PREFIX = "plan";
-const LEAVE = { kind: "cancel", words: "Leave the plan", lit: false };
 
 /** Simulates on the main thread, for pages that can't start a worker. */
 const openLocalSession = async () => (await track(import("./session.js"))).openSession();
 
-export class PlanMode extends LinkedMode {
+export class PlanMode {
+  replacesRun = true;
+  title = "Plan a cluster";
+  styles = barStyles;
+  barStyles = barStyles;
   /**
    * The simulation, while the mode is open.
    * @type {Remote | null}
@@ -45,14 +47,14 @@ export class PlanMode extends LinkedMode {
   /** Identifies the latest request, so that results of earlier ones are ignored. */
   requestId = 0;
   acts = {
-    worst: async () => this.openRun(await this.session?.call("worst")),
+    worst: () =>
+      this.page.navigate(async (to) => to.open({ text: await this.session?.call("worst") }, { plays: true })),
     copy: () => this.copy(this.summary),
-    cancel: () => this.dismiss(),
   };
 
   /** @param {Page} page */
   constructor(page) {
-    super(page, "Plan a cluster", barStyles);
+    this.page = page;
   }
 
   get isOpen() {
@@ -65,13 +67,16 @@ export class PlanMode extends LinkedMode {
     return `${this.answer?.paragraph}\nSimulation: ${link}`;
   }
 
-  /** @param {string} [link] empty to start with the default plan */
-  async open(link = "") {
-    if (!this.session) await this.replaceScreen();
-    // A second call may have created the session while this one was waiting.
-    this.session ??= new Remote(startPlanWorker, openLocalSession);
-    this.setDocumentTitle();
-    this.load(link.split("/").slice(1).join("/"));
+  /**
+   * @param {import("../../playground/app/router.js").Navigation} to
+   * @param {string} link
+   */
+  enter(to, link) {
+    const enter = () => {
+      this.session = new Remote(startPlanWorker, openLocalSession);
+      this.load(link.split("/").slice(1).join("/"));
+    };
+    return to.show(null, { enter });
   }
 
   /**
@@ -134,8 +139,7 @@ export class PlanMode extends LinkedMode {
    */
   words(base) {
     const { answer } = this;
-    if (!answer)
-      return { ...base, headline: "How long do writes stop when the leader crashes?", offer: LEAVE };
+    if (!answer) return { ...base, headline: "How long do writes stop when the leader crashes?" };
 
     const choose = (/** @type {Event} */ event) => this.edit(withSystem(answer.words, chosen(event)));
     const [knownSystems] = this.choices;
@@ -152,7 +156,7 @@ export class PlanMode extends LinkedMode {
       heading: html`<select class="system" aria-label="System" @change=${choose}>${systems}</select>`,
       headline: answer.heading || "Simulating crashes…",
       more: this.renderVerdict(answer),
-      offer: answer.hasWorst ? worst : LEAVE,
+      offer: answer.hasWorst ? worst : base.offer,
       links: answer.verdict ? [copy] : [],
     };
   }
@@ -213,6 +217,5 @@ export class PlanMode extends LinkedMode {
     this.session?.close();
     this.session = null;
     this.answer = null;
-    this.page.redraw();
   }
 }

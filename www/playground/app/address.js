@@ -1,4 +1,4 @@
-// Reads and writes the link in the address bar, which always describes the run on screen. Opening another run
+// Reads and writes the link in the address bar, which always describes the run on screen. Each navigation
 // adds an entry to the browser's history; changes within a run replace the current entry. The exception
 // is a link that couldn't be opened, perhaps because a newer version made it: its entry is never replaced.
 
@@ -35,18 +35,18 @@ export class Address {
     this.timer = undefined;
     /** Incremented to invalidate a link that is still being generated. */
     this.generation = 0;
-    /** True while another run is opening, so that the outgoing run's link isn't written. */
-    this.isHeld = false;
     /**
-     * A link that is still opening or has failed to open, or null.
-     * @type {string | null}
+     * Whether the current history entry is the screen's `own`, or names something that is `opening` or has `failed`.
+     * @type {"own" | "opening" | "failed"}
      */
-    this.protectedLink = null;
-    onNavigate(() => {
-      this.cancelWrite();
-      this.protectedLink = null;
-      onlink();
-    });
+    this.entry = "opening";
+    /**
+     * What the screen remembers besides its link, such as the open tab. Notes are copied to the history entry, so they
+     * come back after Back, Forward or a reload, but they aren't shared.
+     * @type {Record<string, any>}
+     */
+    this.notes = {};
+    onNavigate(onlink);
   }
 
   /** The part of the URL after the #, or an empty string. */
@@ -89,6 +89,8 @@ export class Address {
    * @param {boolean} isOn
    */
   setOption(name, isOn) {
+    if (this.entry === "opening") return;
+
     const url = addressWithout(name);
     if (isOn) url.search += `${url.search && "&"}${name}`;
     this.change("replaceState", this.fragment, url);
@@ -100,7 +102,7 @@ export class Address {
    * @param {boolean} [moving]
    */
   writeSoon(make, moving = false) {
-    if (this.isHeld || this.isProtected || (moving && this.timer)) return;
+    if (this.entry !== "own" || (moving && this.timer)) return;
     this.cancelWrite();
 
     const { generation } = this;
@@ -116,22 +118,46 @@ export class Address {
     );
   }
 
+  /** @param {Promise<string | null>} link replaces the link in the screen's own entry, if it has one */
+  async update(link) {
+    const here = await link;
+    if (here !== null && this.entry === "own") this.change("replaceState", here);
+  }
+
   /** @param {string} link */
   write(link) {
-    if (this.isProtected) this.step(null, link);
-    else this.change("replaceState", link);
+    this.onAct();
+    if (this.entry === "own") this.change("replaceState", link);
   }
 
   /**
-   * Adds an entry to the browser's history.
-   * @param {string | null} previous the link of the run being left, if known
-   * @param {string} [link] the new entry's link until another is written; defaults to the current one
+   * Gives a new screen its entry. A new entry keeps the old link until another is written, because the scenario editor
+   * discards its draft when the link changes.
+   * @param {import("./router.js").Entry} entry
+   * @param {Address["notes"]} notes
    */
-  step(previous, link) {
+  enter(entry, notes) {
     this.cancelWrite();
-    if (previous !== null && !this.isProtected) this.write(previous);
-    this.protectedLink = null;
-    this.change("pushState", link ?? this.fragment);
+    if (entry === "new") this.change("pushState", this.fragment);
+    if (entry !== "none") this.entry = "own";
+    this.notes = notes;
+    this.note({});
+  }
+
+  /** Stops writing, because the browser has moved to an entry that the screen doesn't show yet. */
+  release() {
+    this.cancelWrite();
+    this.entry = "opening";
+  }
+
+  /** Called when no navigation is left that could open the entry. */
+  settle() {
+    if (this.entry === "opening") this.entry = "failed";
+  }
+
+  /** Called when the user changes what is on screen, which needs an entry of its own if this one has failed. */
+  onAct() {
+    if (this.entry === "failed") this.enter("new", this.notes);
   }
 
   /**
@@ -145,57 +171,17 @@ export class Address {
     writeEntry(how, how === "replaceState" ? history.state : null, url.href);
   }
 
-  /**
-   * What this history entry knows about the screen besides its link, such as the open tab. Notes come back after
-   * Back, Forward or a reload, but aren't shared. A new entry has none.
-   * @returns {Record<string, any>}
-   */
-  get notes() {
-    return history.state ?? {};
+  /** @returns {Address["notes"]} a copy of the notes in the current history entry */
+  get storedNotes() {
+    return structuredClone(history.state ?? {});
   }
 
   /** @param {Record<string, unknown>} changes */
   note(changes) {
-    const notes = { ...this.notes, ...changes };
+    const notes = Object.assign(this.notes, changes);
     // Browsers limit how often the history may change.
-    if (JSON.stringify(notes) !== JSON.stringify(this.notes)) writeEntry("replaceState", notes);
-  }
-
-  /**
-   * Keeps a link in the address bar until it has opened or the user goes on to something else.
-   * @param {string} link
-   */
-  protect(link) {
-    this.cancelWrite();
-    this.protectedLink = link;
-  }
-
-  /**
-   * Called when a link has opened.
-   * @param {string} link
-   */
-  unprotect(link) {
-    if (this.protectedLink === link) this.protectedLink = null;
-  }
-
-  /** True if the address bar holds a link that hasn't opened. */
-  get isProtected() {
-    return this.protectedLink === this.fragment;
-  }
-
-  /** Called when the user changes the run, which needs its own history entry if this one is protected. */
-  onAct() {
-    if (this.isProtected) this.step(null);
-  }
-
-  /** Suspends automatic writes until `release` is called, when the new run has opened. */
-  hold() {
-    this.cancelWrite();
-    this.isHeld = true;
-  }
-
-  release() {
-    this.isHeld = false;
+    const isNew = JSON.stringify(notes) !== JSON.stringify(history.state ?? {});
+    if (isNew && this.entry === "own") writeEntry("replaceState", notes);
   }
 
   /** Cancels any pending write. */

@@ -1,5 +1,4 @@
-// Keeps what an author has entered in the Share dialog, and warns before a replay drops their captions. The edits are
-// stored in the run's entry in the browser's history, so they come back with it after a reload or Back.
+// Warns before a replay drops an author's captions.
 
 import { isBuiltIn } from "../../content/scenarios.js";
 import { html } from "../../ui/element.js";
@@ -9,33 +8,9 @@ import { isExperiment } from "../sandbox/experiment-story.js";
 /** @import { Info } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Page } from "../modes/types" */
-/** @import { Edits } from "../share/sharing.js" */
 
 /** The calls that replay the whole run. A replay keeps the actions, but not the captions. */
 const REPLAYS = ["switchRule", "setOption"];
-
-/**
- * The edits that were saved last, and their run. An embedding page may block the History API.
- * @type {{ info: Info | null, edits: Edits }}
- */
-export const latest = { info: null, edits: {} };
-
-/**
- * Returns the current run's edits.
- * @param {Pick<Page, "player">} page
- * @returns {Edits}
- */
-export const editsOf = ({ player }) =>
-  latest.info === player.info ? latest.edits : (history.state?.edits ?? {});
-
-/**
- * @param {Pick<Page, "player" | "address">} page
- * @param {Edits} edits
- */
-export function saveEdits({ player: { info }, address }, edits) {
-  Object.assign(latest, { info, edits });
-  address.note({ edits });
-}
 
 /** @param {Pick<Info, "story">} info */
 const captionsOf = ({ story }) => story.filter(({ kind }) => kind === "caption").map(({ text }) => text);
@@ -45,26 +20,27 @@ export const isReplay = (calls) => calls.some(([method]) => REPLAYS.includes(met
 
 /**
  * True if the run was opened with somebody's own captions, and the current branch still has some of them.
- * @param {Pick<Page, "player" | "engine">} page
+ * @param {Pick<Page, "run">} page
  */
-export async function hasAuthoredCaptions({ player: { info }, engine }) {
+export async function hasAuthoredCaptions({ run }) {
+  const { info } = run;
   const opened = info && !isBuiltIn(info.title) && !isExperiment(info) ? captionsOf(info) : [];
   if (opened.length === 0) return false;
 
   // A replay that ends in a violation gets a caption from the engine, which doesn't count.
-  return captionsOf(await engine.do("info")).some((caption) => opened.includes(caption));
+  return captionsOf(await run.do("info")).some((caption) => opened.includes(caption));
 }
 
 /**
  * True if the author has edited a draft of the current run in the Share dialog.
- * @param {Pick<Page, "player" | "engine">} page
+ * @param {Pick<Page, "run">} page
  */
-async function hasEditedDraft({ player, engine }) {
-  const { draft } = editsOf({ player });
+async function hasEditedDraft({ run }) {
+  const { draft } = run.notes.edits ?? {};
   if (!draft) return false;
 
   const { settingsOf } = await track(import("../share/story/script.js"));
-  return settingsOf(draft.run) === settingsOf(await engine.do("text"));
+  return settingsOf(draft.run) === settingsOf(await run.do("text"));
 }
 
 /**

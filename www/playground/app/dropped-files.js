@@ -1,17 +1,28 @@
 // Opens files that are dropped on the page. A file that no side product claims is opened as a scenario.
 
+import { FIRST } from "../../content/protocols.js";
 import { FILE_HANDLERS } from "../../side-products/files.js";
 import { readScenario } from "../../views/panel/editor/read-file.js";
+import { freshCluster } from "../sandbox/fresh-cluster.js";
 
 /**
  * @param {import("../modes/types").Page} page
  * @param {File[]} files
+ * @param {import("./router.js").Navigation} to
  */
-export async function openDropped(page, files) {
-  for (const handle of FILE_HANDLERS) if (await handle(page, files)) return;
+export async function openDropped(page, files, to) {
+  for (const handle of FILE_HANDLERS) if (await handle(page, files, to)) return;
 
-  const text = await readScenario(files[0]);
-  await page.modes.revealRun();
-  page.scenarioText.dropped = { text };
-  await page.sandbox.reveal("text");
+  const { sandbox, router, scenarioText } = page;
+  const [text] = await Promise.all([readScenario(files[0]), sandbox.load()]);
+  const enter = () => sandbox.takeRun();
+
+  // The editor is one of the sandbox's tabs, so it needs a run that the sandbox can show.
+  if (!page.run.frame || page.run.isFixed)
+    await to.show(router.returnTo ?? (await to.load({ text: freshCluster(FIRST) })), { enter });
+  else if (page.screen().name !== "sandbox") await to.keepRun(enter);
+
+  to.signal.throwIfAborted();
+  scenarioText.dropped = { text };
+  await sandbox.reveal("text");
 }

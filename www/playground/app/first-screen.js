@@ -28,8 +28,6 @@ export class FirstScreen {
     this.round = 0;
     /** @type {ReturnType<typeof setTimeout> | undefined} */
     this.timer = undefined;
-    /** @type {Promise<unknown>} */
-    this.ended = Promise.resolve();
   }
 
   /** The invitation shown on the first screen's button, or null once the user has moved on. */
@@ -71,16 +69,18 @@ export class FirstScreen {
 
   /**
    * Plays from the first caption until the value is saved, waits briefly and starts again.
+   * @param {import("../../views/player/cursor.js").Cursor} cursor
    * @param {boolean} [skips] true to go straight to that moment, for a user who has come back
    */
-  async begin(skips = false) {
+  async begin(cursor, skips = false) {
     const { player, story, reportErrors } = this.page;
-    this.round += 1;
-    if (skips || prefersReducedMotion()) return this.end();
+    if (skips || prefersReducedMotion()) {
+await cursor.runTo(LATER);
+return;
+}
 
-    const [first] = story.steps;
-    if (!first) return; // another run was opened in the meantime
-    await player.seekLine(first.line);
+    this.round += 1;
+    await cursor.seekLine(story.steps[0].line);
     if (!this.round) return; // the user interacted in the meantime
 
     player
@@ -88,7 +88,7 @@ export class FirstScreen {
       .then((isThere) => {
         if (!isThere || !this.round) return;
         if (this.round >= ROUNDS) return this.stop();
-        this.timer = setTimeout(() => reportErrors(this.begin()), REST_MS);
+        this.timer = setTimeout(() => reportErrors(player.move((next) => this.begin(next))), REST_MS);
       });
   }
 
@@ -97,7 +97,7 @@ export class FirstScreen {
     if (!this.round) return;
     const { player, reportErrors } = this.page;
     this.stop();
-    if (this.invitation) this.ended = reportErrors(player.runTo(LATER));
+    if (this.invitation) reportErrors(player.move((cursor) => cursor.runTo(LATER)));
   }
 
   /** Cancels any further rounds of the replay. */

@@ -33,9 +33,8 @@ export class FirstVisit {
    * @param {Frame} frame
    */
   hasMovedOn({ off, storyWaits }) {
-    const { runMode, lesson, story, modes, sandbox } = this.page;
-    if (runMode.returnPoint || modes.replacingMode || sandbox.isOpen || !lesson.isFirst || story.isOver)
-      return true;
+    const { router, lesson, story, sandbox } = this.page;
+    if (router.returnTo || sandbox.isOpen || !lesson.isFirst || story.isOver) return true;
     // A run with a rule off is part of the story, so it doesn't count.
     return !story.onStory && !(off.length > 0 && storyWaits);
   }

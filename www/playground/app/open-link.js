@@ -1,11 +1,12 @@
 // Opens whatever a link leads to: a mode, a lesson, a run or a program. A link that was altered on its way
 // here is first repaired by the engine, whose parser the CLI uses too.
 
-import { lessonNamed } from "../../content/scenarios.js";
+import { lessonNamed, start } from "../../content/scenarios.js";
 import { pageOfLink } from "../../side-products/links.js";
 import { RULE_OFF } from "./shown-lesson.js";
 
 /** @import { Page } from "../modes/types" */
+/** @import { Navigation } from "./router.js" */
 
 /**
  * Links that don't have to wait for the engine to repair them, so that their content can load alongside it.
@@ -21,41 +22,38 @@ const READY = [
 
 /**
  * Returns a link in the form in which the page writes it. Throws if it's from a newer edition of a game.
- * @param {Pick<Page["engine"], "send">} engine
+ * @param {Page["connection"]} connection
  * @param {string} pasted
  */
-export async function repaired(engine, pasted) {
+export async function repaired(connection, pasted) {
   if (READY.some((form) => form.test(pasted))) return pasted;
-  const [link] = await engine.send([["repairLink", [pasted]]]);
+  const [link] = await connection.connect().call(0, [["repairLink", [pasted]]]);
   return String(link);
 }
 
+/** @param {Navigation} to */
+export const openFrontPage = (to) => to.open({ text: start() }, { plays: true });
+
 /**
- * Opens a link. If that fails, the page shows why, and the link stays in the address bar.
- * @param {Pick<Page, "address" | "engine" | "modes" | "lesson" | "open" | "fail" | "reportErrors">} page
+ * @param {Pick<Page, "connection" | "modes" | "lesson">} page
  * @param {string} pasted the part of the URL after the #
+ * @param {Navigation} to
  */
-export async function openLink(page, pasted) {
-  const { address, modes, lesson } = page;
-  address.protect(pasted);
+export async function openLink({ connection, modes, lesson }, pasted, to) {
   const elsewhere = pageOfLink(pasted);
-  // Replace the history entry, or Back would redirect again.
-  if (elsewhere) return location.replace(elsewhere);
-  const link = await repaired(page.engine, pasted).catch((error) => {
-    page.fail("Couldn't open this link", error);
-    return null;
-  });
-  const named = link !== null && (await lessonNamed(link.replace(RULE_OFF, "")));
-  if (link === null || address.protectedLink !== pasted) return; // the user may have moved on in the meantime
+  // An entry that already holds the link is replaced, or Back would redirect again.
+  if (elsewhere) return to.entry === "new" ? location.assign(elsewhere) : location.replace(elsewhere);
+
+  to.failure = "Couldn't open this link";
+  const link = await repaired(connection, pasted);
+  to.failure = "";
+
   const mode = modes.linked(link);
-  if (mode) {
-    address.unprotect(pasted);
-    await modes.open(mode, link);
-  } else if (named) {
-    const opening = lesson.open(named.key, named.step, false).then(async (isOpen) => {
-      if (isOpen && link.endsWith(RULE_OFF)) await lesson.switchRuleOff();
-      if (isOpen) address.unprotect(pasted);
-    });
-    await page.reportErrors(opening);
-  } else if (await page.open({ link }, false)) address.unprotect(pasted);
+  if (mode) return modes.enter(to, mode, link);
+
+  const named = await lessonNamed(link.replace(RULE_OFF, ""));
+  if (!named) return to.open({ link });
+
+  await lesson.open(to, named.key, named.step);
+  if (link.endsWith(RULE_OFF)) await lesson.switchRuleOff();
 }

@@ -5,7 +5,7 @@ import { RunTable } from "../../engine/run-table.js";
 import { challengeLinkOf, linkOf } from "../games/link.js";
 import { repaired } from "./open-link.js";
 
-const engine = { send: (calls) => new RunTable(Run).call(0, calls) };
+const connection = { connect: () => new RunTable(Run) };
 const run = Run.fromText('consensus 1\ntitle "Plan B"\nprotocol raft\n').link(false);
 
 test("the links that the page writes are the same with or without repair", async () => {
@@ -13,7 +13,7 @@ test("the links that the page writes are the same with or without repair", async
   const games = ["build-raft", challengeLinkOf("build-raft"), linkOf("build-paxos", ["2", "13", ""])];
   for (const link of [...lessons, ...games, run, "plan", "plan/etcd/paris=3/timeout=1.5s", "text2=a%20b"]) {
     expect(Run.repairLink(link)).toBe(link);
-    expect(await repaired(engine, link)).toBe(link);
+    expect(await repaired(connection, link)).toBe(link);
   }
 });
 
@@ -24,10 +24,10 @@ test.each([
   ["plan%2Fetcd%2Fparis%3D3", "plan/etcd/paris=3"],
   [`${run}?fbclid=a`, run],
 ])("%s is repaired", async (pasted, link) => {
-  expect(await repaired(engine, pasted)).toBe(link);
+  expect(await repaired(connection, pasted)).toBe(link);
 });
 
 test("a game from the next edition is rejected", async () => {
   const next = linkOf("build-paxos", ["2", ""]).replace(/\d+(?==)/, (edition) => Number(edition) + 1);
-  await expect(repaired(engine, next)).rejects.toThrow("made by a newer version");
+  await expect(repaired(connection, next)).rejects.toThrow("made by a newer version");
 });

@@ -22,7 +22,6 @@ export class PageSandbox extends Sandbox {
       isWanted: () => app.screen.picture === "sandbox",
       renderStory: () =>
         app.hasStoryBar ? renderStory(app) : (app.screen.hasSheet && app.page.modes.wants.head?.()) || null,
-      open: () => app.screen.name === "sandbox" || this.choose(true),
       exit: () => (this.canClose ? () => this.choose(false) : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
@@ -74,19 +73,29 @@ export class PageSandbox extends Sandbox {
    * @param {boolean} isChosen
    */
   choose(isChosen) {
-    const { address, page } = this.app;
-    const { notes } = address;
-    address.step(page.lesson.shortLink);
-    address.note(notes);
-    this.setChosen(isChosen);
+    return this.app.navigate(async (to) => {
+      await this.load();
+      await to.keepRun(() => this.setChosen(isChosen));
+    });
+  }
+
+  /** @type {Sandbox["reveal"]} */
+  async reveal(tab, choice) {
+    if (this.app.screen.name === "sandbox" || (await this.choose(true))) await super.reveal(tab, choice);
   }
 
   /** @param {boolean} isChosen */
   setChosen(isChosen) {
-    if (isChosen === this.isChosen) return;
+    const { address } = this.app;
     this.isChosen = isChosen;
-    this.app.address.setOption(OPTION, isChosen);
+    if (address.has(OPTION) !== isChosen) address.setOption(OPTION, isChosen);
+    address.note({ isInSandbox: isChosen });
     this.app.redraw();
+  }
+
+  /** Shows a run that is arriving in the sandbox, even if it has a story. */
+  takeRun() {
+    if (this.app.screen.name !== "sandbox") this.setChosen(true);
   }
 
   /** Returns to the story or mode, if there is one. */
@@ -95,20 +104,23 @@ export class PageSandbox extends Sandbox {
   }
 
   /**
-   * Called when another run has opened. The sandbox stays open for a scenario that the user is editing.
-   * @param {boolean} addsHistory false if the run comes from the address, or from the browser's Back button
+   * Decides whether an arriving story is shown in the sandbox. It stays there while the user is editing its scenario.
+   * @param {import("./router.js").Entry} entry
+   * @param {boolean} isBack true if the user is returning to the run
    */
-  async enter(addsHistory) {
-    const { tab } = this.app.address.notes;
-    if (!addsHistory) this.isChosen = this.app.address.has(OPTION);
-    else {
-      const { story, page } = this.app;
-      const hasOwnPage = page.lesson.key !== "" || page.modes.screens.includes("rules");
-      const isEditingStory = this.tab === "text" && this.wasOpen && story.steps.length > 0 && !hasOwnPage;
-      this.setChosen(isEditingStory);
-    }
+  enter(entry, isBack) {
+    const { address, story, run } = this.app;
+    const hasOwnPage = run.source.lesson || run.notes.isOnRulesPage || run.isFixed;
+    const isEditingStory = this.tab === "text" && this.wasOpen && story.steps.length > 0 && !hasOwnPage;
 
-    await this.onRunOpened();
+    if (isBack) this.setChosen(run.notes.isInSandbox);
+    else this.setChosen(entry === "new" ? isEditingStory : address.has(OPTION) && run.frame !== null);
+  }
+
+  /** @type {Sandbox["onRunOpened"]} */
+  async onRunOpened(cursor) {
+    const { tab } = cursor.run.notes;
+    await super.onRunOpened(cursor);
     if (tab && this.isOpen) this.openTab(tab);
   }
 }

@@ -13,9 +13,9 @@ import { TextOfRun } from "./text-of-run.js";
 
 /** The app's methods that the page exposes. */
 const APP_METHODS = /** @type {const} */ ([
-  "open",
+  "navigate",
+  "returnToRun",
   "openText",
-  "openLink",
   "enter",
   "act",
   "actOn",
@@ -32,8 +32,19 @@ const APP_METHODS = /** @type {const} */ ([
  * @returns {Page}
  */
 export function pageOf(app) {
-  const { renderRoot: root, engine, player, story, presenter, address } = app;
-  const page = /** @type {Page} */ ({ root, engine, player, story, presenter, address });
+  const { renderRoot: root, connection, router, player, story, presenter, address } = app;
+  const page = /** @type {Page} */ ({
+    root,
+    connection,
+    router,
+    player,
+    story,
+    presenter,
+    address,
+    get run() {
+      return player.run;
+    },
+  });
 
   for (const name of APP_METHODS) Object.assign(page, { [name]: app[name].bind(app) });
   page.drawSoon = () => app.onChange();

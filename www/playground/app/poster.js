@@ -37,7 +37,7 @@ export async function replacePoster(poster, app) {
   const { firstScreen, runMode } = app.page;
   if (!pressed || !firstScreen.invitation) return;
   app.activity.record();
-  await firstScreen.ended;
+  await app.player.caughtUp();
   const button = app.renderRoot.querySelector(`header > [data-press="${pressed}"]`);
   if (pressed === "go") await runMode.do("proceed");
   else if (button instanceof HTMLElement) button.click();

@@ -21,7 +21,7 @@ export function renderRelatedQuestions(app) {
   const rules = rulesTaughtBy(protocol, lesson.key).filter((rule) => hasStory(protocol, rule));
   if (rules.length === 0) return nothing;
 
-  const open = (/** @type {string} */ rule) => app.reportErrors(modes.open("rules", { protocol, rule }));
+  const open = (/** @type {string} */ rule) => modes.open("rules", { protocol, rule });
 
   /** @param {Event} press */
   const offer = (press) => {

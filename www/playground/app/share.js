@@ -1,4 +1,4 @@
-// Opens the Share dialog, and tells it what can be shared of the current run. A view without a run to share,
+// Creates the Share dialog, and tells it what can be shared of the current run. A view without a run to share,
 // such as a game or the planner, shares its address.
 
 import { isBuiltIn, START_TITLE } from "../../content/scenarios.js";
@@ -20,7 +20,7 @@ import { Draft } from "../share/story/draft.js";
 import { isPlainStory, renamed, withoutMarks } from "../share/story/script.js";
 import { titleOf } from "../share/story/title.js";
 import { FORMS, transcript } from "../share/transcript/transcript.js";
-import { editsOf, hasAuthoredCaptions, latest, saveEdits } from "./authored-story.js";
+import { hasAuthoredCaptions } from "./authored-story.js";
 import { linkTo, phoneLink, SAME } from "./phone-link.js";
 
 /** @import { Frame, Headline, Info } from "../../engine/types" */
@@ -35,14 +35,13 @@ import { linkTo, phoneLink, SAME } from "./phone-link.js";
 const TITLE_EVENTS = 200;
 
 /** @param {Page} page */
-export async function share(page) {
-  await /** @type {App} */ (page.root.host).opened; // otherwise we'd capture the previous run
+export async function shareDialog(page) {
   const uses = teachingUses(page);
 
   const address = viewAddress(page);
   if (address) {
     await track(import("../share/page-dialog.js"));
-    return page.show(html`<playground-share-page .address=${address} .uses=${uses}></playground-share-page>`);
+    return html`<playground-share-page .address=${address} .uses=${uses}></playground-share-page>`;
   }
 
   const [{ ShareDialog }, shareable] = await Promise.all([
@@ -50,7 +49,7 @@ export async function share(page) {
     shareableOf(page),
     track(import("../embed/element.js")),
   ]);
-  page.show(html`${new ShareDialog(shareable, uses)}`);
+  return html`${new ShareDialog(shareable, uses)}`;
 }
 
 /**
@@ -63,7 +62,9 @@ async function shareableOf(page) {
 
   const title = await defaultTitle(page, info, frame);
   const { labels = [] } = info;
-  const edits = editsOf(page);
+  page.run.notes.edits ??= {};
+  /** @type {Shareable["edits"]} */
+  const edits = page.run.notes.edits;
   const naming = edits.naming ?? { typed: labels.join(", "), names: labels };
   // A moment's title and caption may not be true of another moment.
   const { position } = frame;
@@ -81,7 +82,7 @@ async function shareableOf(page) {
   return {
     words: words.title === START_TITLE ? { ...words, title: "" } : words,
     edits,
-    save: () => page.player.info === info && Object.keys(edits).length > 0 && saveEdits(page, edits),
+    save: () => page.address.note({}),
     moment,
     reword: info.comparison ? null : reword,
     servers: info.servers,
@@ -107,11 +108,11 @@ function isOnStory({ story, lesson }) {
  * @param {Frame} frame
  */
 async function defaultTitle(page, info, { at }) {
-  const { lesson, engine, player } = page;
+  const { lesson, run, player } = page;
   if (player.isFixed || isOnStory(page) || !["", FREE].includes(lesson.title)) return lesson.title;
 
-  const { events } = await engine.do("feed", 0, TITLE_EVENTS);
-  const window = await engine.do("window", 0, at, 1, "time");
+  const { events } = await run.do("feed", 0, TITLE_EVENTS);
+  const window = await run.do("window", 0, at, 1, "time");
   return titleOf(info, storyOf(withActions(events.toReversed(), window.actions)), window);
 }
 
@@ -125,9 +126,9 @@ async function defaultTitle(page, info, { at }) {
  */
 async function sharedStoryOf(page, info, { at, position }) {
   if (page.player.isFixed || info.rival) return null;
-  const text = await page.engine.do("text");
+  const text = await page.run.do("text");
 
-  const edited = revived(editsOf(page).draft);
+  const edited = revived(page.run.notes.edits.draft);
   if (isOnStory(page)) {
     if (isBuiltIn(info.title)) return { text, preset: STORY };
     if (!isPlainStory(info.story, text)) return { text, preset: SANDBOX };
@@ -137,7 +138,7 @@ async function sharedStoryOf(page, info, { at, position }) {
   const now = { at, position };
   const hasCaptions = await hasAuthoredCaptions(page);
   // A run that was reopened from the Scenario tab may still begin like the one that was edited.
-  const earlier = edited ?? revived(latest.edits.draft);
+  const earlier = edited ?? revived(page.run.notes.earlierDraft);
   return {
     hasCaptions,
     // Edits that were made to this run since it was opened are newer than the captions in its scenario.
@@ -176,10 +177,10 @@ function reopened(text, edited) {
  * files are never part of a link.
  * @param {Page} page
  */
-function viewAddress({ modes, address, engine: { source }, player }) {
+function viewAddress({ modes, address, run: { source }, player }) {
   const { activity } = modes;
   if (!activity) return player.frame ? "" : location.href;
-  if (!modes.wants.picture && !(source && "files" in source)) return "";
+  if (!modes.wants.picture && !("files" in source)) return "";
   if (modes.linked(address.fragment) === activity) return address.withLink(address.fragment);
   return new URL(playgroundAt(`?play=${activity}`), address.withLink("")).href;
 }
@@ -243,9 +244,8 @@ async function singleRun(page, address, whole, title, sentence = "", labels = pa
     /** @param {Appearance} appearance */
     picture: (appearance) => pictureOf(page, labels, caption, headline, appearance).catch(() => ""),
     /** @param {Appearance} appearance */
-    diagram: (appearance) =>
-      wholeDiagram(page.engine, { frame, info: { ...info, title, labels } }, appearance),
-    write: (/** @type {string} */ form) => transcript((calls) => page.engine.all(calls), form, words),
+    diagram: (appearance) => wholeDiagram(page.run, { frame, info: { ...info, title, labels } }, appearance),
+    write: (/** @type {string} */ form) => transcript((calls) => page.run.all(calls), form, words),
     forms: Object.keys(FORMS),
   };
 }
@@ -254,9 +254,9 @@ async function singleRun(page, address, whole, title, sentence = "", labels = pa
  * Returns the sandbox's headline, unless a story or a violation is being described instead.
  * @param {Page} page
  */
-async function headlineOnScreen({ root, engine, player: { frame } }) {
+async function headlineOnScreen({ root, run, player: { frame } }) {
   if (!frame || frame.harm || /** @type {App} */ (root.host).hasStoryBar) return null;
-  return (await engine.do("feed", frame.position, 0)).headline;
+  return (await run.do("feed", frame.position, 0)).headline;
 }
 
 /**
@@ -267,14 +267,14 @@ async function headlineOnScreen({ root, engine, player: { frame } }) {
  * @param {Headline | null} headline replaces the caption
  * @param {Appearance} appearance
  */
-async function pictureOf({ player, engine, stage }, labels, sentence, headline, appearance) {
+async function pictureOf({ player, run, stage }, labels, sentence, headline, appearance) {
   const { frame, info } = player;
   if (!frame || !info) return "";
 
-  const losses = player.losses.recent(frame, player.window?.actions);
+  const losses = player.run.losses.recent(frame, player.window?.actions);
   const moment = { frame, info: { ...info, labels }, headline, losses };
 
-  const complete = await withDiagram({ ...appearance, preset: stage()?.preset }, engine, [{ moment }]);
+  const complete = await withDiagram({ ...appearance, preset: stage()?.preset }, run, [{ moment }]);
   return pictureFile(momentPicture(moment, complete, sentence));
 }
 
@@ -291,7 +291,7 @@ async function reworded(page, title, sentence, names) {
   const isNew = isRenamed || sentence.trim() || title.trim() !== page.lesson.title;
   if (!isNew) return sharedRun(page);
 
-  const shared = await page.engine.do("shared", title, sentence);
+  const shared = await page.run.do("shared", title, sentence);
   const { here, whole, text } = isRenamed ? await renamedAside(shared, names) : shared;
 
   const link = page.address.withLink(here);

@@ -10,7 +10,6 @@ import { courseAt } from "../../ui/urls.js";
 import { proceed, toNamedStep } from "../../views/player/controls.js";
 import { lessonPage, questionPage } from "../share/site-address.js";
 
-/** @import { Source } from "../../engine/engine.js" */
 /** @import { Page } from "../modes/types" */
 
 /** The first story's name in a link. Its first screen is the front page, which has no link. */
@@ -20,29 +19,35 @@ export const RULE_OFF = "/off";
 
 export class ShownLesson {
   /**
-   * @param {Pick<Page, "modes" | "story" | "player" | "engine" | "address" | "open" | "notify" | "presenter"
+   * @param {Pick<Page, "modes" | "story" | "player" | "run" | "address" | "navigate" | "screen" | "notify" | "presenter"
    *   | "firstScreen" | "sandbox">} page
    */
   constructor(page) {
     this.page = page;
-    /** The lesson's key if the current run was opened as a lesson, or an empty string. */
-    this.key = "";
-    /** True if the current run is the page's first scenario. */
-    this.isFirst = false;
-    /** If the user's own run has been reopened from the browser's history, the link to the step that they left. */
-    this.origin = "";
     /**
      * The position that a link opened the lesson at, if the user hadn't got that far. Jumping there doesn't
      * count as progress.
      */
     this.jumpedTo = "";
-    /**
-     * The lesson key for each source that was opened.
-     * @type {WeakMap<Source, string>}
-     */
-    this.keys = new WeakMap();
     // in case the user leaves right after the last caption
     addEventListener("pagehide", () => this.noteStep());
+  }
+
+  /** The lesson's key if the current run was opened as a lesson, or an empty string. */
+  get key() {
+    return this.page.run.source.lesson ?? "";
+  }
+
+  /** If the user's own run has been reopened from the browser's history, the link to the step that they left. */
+  get origin() {
+    const { source, notes } = this.page.run;
+    return String(("link" in source && notes.origin) || "");
+  }
+
+  /** True if the current run is the page's first scenario. */
+  get isFirst() {
+    const { source } = this.page.run;
+    return "text" in source ? source.text === start() : this.origin.startsWith(FIRST_STORY);
   }
 
   /**
@@ -50,8 +55,8 @@ export class ShownLesson {
    * story.
    */
   get isOwn() {
-    const { modes, story, player } = this.page;
-    return !modes.replacingMode && !player.frame?.attempt && (!story.onStory || story.isContinued);
+    const { story, player } = this.page;
+    return !player.frame?.attempt && (!story.onStory || story.isContinued);
   }
 
   /** The link to the current step of a built-in story, or to the step at which the user left it. */
@@ -63,11 +68,11 @@ export class ShownLesson {
 
   /** The short link to what is on screen, or null if it takes a whole run to describe it. */
   get shortLink() {
-    const { modes, address, story, player, presenter, firstScreen, sandbox } = this.page;
+    const { modes, story, player, presenter, firstScreen, sandbox } = this.page;
     const { activity, wants } = modes;
     if (wants.link) return wants.link.here;
     if (activity && !modes.registry[activity].link) return `?play=${activity}`;
-    if (modes.replacingMode) return address.fragment; // such a mode writes its own link
+    if (modes.replacingMode) return null; // such a mode writes its own link
 
     if (!this.stepLink || this.origin) return null;
     if (firstScreen.invitation && !sandbox.isChosen) return "";
@@ -104,13 +109,13 @@ export class ShownLesson {
    * in.
    */
   get shortAddress() {
-    return this.key || (this.isFirst && !this.page.modes.replacingMode ? "" : null);
+    return this.key || (this.isFirst ? "" : null);
   }
 
   /** True if the user hasn't changed the built-in run. */
   get isUnchanged() {
-    const { modes, story, player } = this.page;
-    return modes.replacingMode ? this.key !== "" : story.onStory && !this.isOwn && !player.frame?.off.length;
+    const { story, player } = this.page;
+    return story.onStory && !this.isOwn && !player.frame?.off.length;
   }
 
   /**
@@ -126,10 +131,10 @@ export class ShownLesson {
    * @returns {Promise<string[]>}
    */
   async links() {
-    const { player, engine } = this.page;
+    const { player, run } = this.page;
     if (this.title === (player.info?.title ?? ""))
-      return (await engine.all([["link", [true]], ["link", [false]], ["text"]])).map(String);
-    const { here, whole, text } = await engine.do("shared", this.title, "");
+      return (await run.all([["link", [true]], ["link", [false]], ["text"]])).map(String);
+    const { here, whole, text } = await run.do("shared", this.title, "");
     return [here, whole, text];
   }
 
@@ -138,17 +143,16 @@ export class ShownLesson {
    * @returns {Promise<string | null>}
    */
   async linkHere() {
-    const { player, engine, address, sandbox } = this.page;
+    const { player, run, address, sandbox } = this.page;
     try {
       this.noteStep();
       const { shortLink } = this;
       if (shortLink !== null || !player.frame) return shortLink;
 
-      if (!address.isProtected) address.note({ origin: this.stepLink });
-      const { isFreePlay } = sandbox;
+      address.note({ origin: this.stepLink });
       // During playback the link will soon be replaced, so use the faster call.
-      const link = player.isPlaying ? await engine.do("link", true) : (await this.links())[0];
-      if (isFreePlay) sandbox.lastRun = link;
+      const link = player.isPlaying ? await run.do("link", true) : (await this.links())[0];
+      if (this.page.screen().name === "sandbox") sandbox.lastRun = link;
       return link;
     } catch {
       return null; // links are unavailable while the quiz is hiding its answer
@@ -177,25 +181,13 @@ export class ShownLesson {
   }
 
   /**
-   * Returns the source that opens a lesson at a step.
-   * @param {string} key
-   * @param {number} [step]
-   */
-  async sourceOf(key, step = 1) {
-    const source = { text: await lesson(key), step };
-    this.keys.set(source, key);
-    return source;
-  }
-
-  /**
    * Opens a lesson or the first story at a step.
+   * @param {import("./router.js").Navigation} to
    * @param {string} key
-   * @param {number} [step]
-   * @param {boolean} [addsHistory] true to add a history entry, so that Back returns to the previous run
    */
-  async open(key, step = 1, addsHistory = true) {
-    if (key === FIRST_STORY) return this.page.open({ text: start(), step }, addsHistory, !(step > 1));
-    return this.page.open(await this.sourceOf(key, step), addsHistory, true);
+  async open(to, key, step = 1) {
+    if (key === FIRST_STORY) return to.open({ text: start(), step }, { plays: !(step > 1) });
+    return to.open({ text: await lesson(key), lesson: key, step }, { plays: true });
   }
 
   /** Accepts the current step's offer to switch off a rule, and skips to the result. */
@@ -214,29 +206,22 @@ export class ShownLesson {
    * @param {string} key
    */
   async pick(key) {
-    this.page.notify("");
     if (key === COURSE_PAGE.key) return location.assign(courseAt());
-    await (key === RULES_PAGE.key ? this.page.modes.open("rules", { protocol: FIRST }) : this.open(key));
-  }
-
-  /**
-   * Called when another run has opened.
-   * @param {Source} source
-   */
-  onRunOpened(source) {
-    this.key = this.keys.get(source) ?? "";
-    this.origin = ("link" in source && this.page.address.notes.origin) || "";
-    this.isFirst = "text" in source ? source.text === start() : this.origin.startsWith(FIRST_STORY);
-    this.jumpedTo = "";
+    await (key === RULES_PAGE.key
+      ? this.page.modes.open("rules", { protocol: FIRST })
+      : this.page.navigate((to) => this.open(to, key)));
   }
 
   /**
    * Seeks to the step that the lesson was opened at.
-   * @param {Source} source
+   * @param {import("../../views/player/cursor.js").Cursor} cursor
    */
-  async toFirstStep({ step = 1 }) {
-    await toNamedStep(this.page.player, this.page.story, step);
-    if (step > Math.max(1, courseProgress().lessons[this.key]?.step ?? 0)) this.jumpedTo = this.position;
+  async toFirstStep(cursor) {
+    const { step = 1 } = cursor.run.source;
+    await toNamedStep(cursor, this.page.story, step);
+
+    const isAhead = step > Math.max(1, courseProgress().lessons[this.key]?.step ?? 0);
+    this.jumpedTo = isAhead ? this.position : "";
     const error = this.key && progressError();
     if (error) this.page.notify(error);
   }

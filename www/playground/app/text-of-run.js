@@ -2,18 +2,15 @@
 // user writes.
 
 import { track } from "../../ui/pending.js";
-import { saveEdits } from "./authored-story.js";
+import { openLink } from "./open-link.js";
 import { figureIn } from "./pasted-snippet.js";
 
-/** @import { Source } from "../../engine/engine.js" */
 /** @import { Page } from "../modes/types" */
 
 export class TextOfRun {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    /** The text that was opened. Empty if the run came from a link. */
-    this.openedText = "";
     /**
      * A scenario that was dropped on the page.
      * @type {{ text: string } | null}
@@ -21,23 +18,23 @@ export class TextOfRun {
     this.dropped = null;
   }
 
-  /**
-   * Called when another run has opened.
-   * @param {Source} source
-   */
-  onRunOpened(source) {
-    this.openedText = "text" in source ? source.text : "";
+  /** The text that was opened. Empty if the run came from a link. */
+  get openedText() {
+    const { source } = this.page.run;
+    return "text" in source ? source.text : "";
   }
 
   /**
    * Plays the user's text from the start, or from the given line.
    * @param {{ text: string, line: number | null }} written
    */
-  async play({ text, line }) {
-    const { page } = this;
-    page.notify("");
-    const isOpen = await page.openText(text, line === null);
-    if (isOpen && line !== null) await page.player.playFrom(() => page.player.seekLine(line));
+  play({ text, line }) {
+    const { navigate, player, run } = this.page;
+    const notes = { earlierDraft: run.notes.edits?.draft ?? run.notes.earlierDraft };
+    return navigate(async (to) => {
+      await to.open({ text }, { plays: line === null, notes });
+      if (line !== null) await player.playFrom((cursor) => cursor.seekLine(line));
+    });
   }
 
   /** Lets the user drop files and paste embed code anywhere on the page. */
@@ -55,20 +52,12 @@ export class TextOfRun {
 
     event.preventDefault();
     event.stopPropagation();
-    this.page.reportErrors(track(this.openFigure(figure)));
+    const { run, attributes } = figure;
+    this.page.navigate((to) => {
+      to.notes.edits = { pasted: attributes };
+      return "link" in run ? openLink(this.page, run.link, to) : to.open(run);
+    });
   };
-
-  /**
-   * Opens a pasted figure in a history entry of its own, so that Back returns to the previous run and its edits.
-   * @param {NonNullable<ReturnType<typeof figureIn>>} figure
-   */
-  async openFigure({ run, attributes }) {
-    const { page } = this;
-    const { info } = page.player;
-    if ("link" in run) page.address.step(await page.lesson.linkHere(), run.link);
-    await ("link" in run ? page.openLink(run.link) : page.openText(run.text, false));
-    if (page.player.info !== info) saveEdits(page, { pasted: attributes });
-  }
 
   /** @param {DragEvent} event */
   onDrop = (event) => {
@@ -77,9 +66,7 @@ export class TextOfRun {
     event.preventDefault();
     event.stopPropagation();
     const { page } = this;
-    page.reportErrors(
-      track(import("./dropped-files.js")).then(({ openDropped }) => openDropped(page, files)),
-    );
+    page.navigate(async (to) => (await track(import("./dropped-files.js"))).openDropped(page, files, to));
   };
 }
 

@@ -6,7 +6,7 @@ import { track } from "../../ui/pending.js";
 import { freshCluster } from "../sandbox/fresh-cluster.js";
 import { dedent, fragmentOf, inlineSource } from "./inline.js";
 
-/** @import { Source } from "../../engine/engine.js" */
+/** @import { Source } from "../../engine/remote-run.js" */
 
 /** The scenario for an empty element: a cluster without a story. */
 const PLAIN = `consensus 1\nprotocol ${FIRST}\n`;

@@ -10,16 +10,17 @@ import { visit } from "../../views/player/story/preview.js";
  * Returns the function that draws a figure's diagram on paper. Printing can't wait for the engine, so this fetches the
  * events of all steps now.
  * @param {import("./figure.js").Figure} figure
+ * @param {import("../../views/player/cursor.js").Cursor} cursor
  * @returns {Promise<import("../../views/pictures/story.js").Appearance["diagram"]>}
  */
-export async function printedDiagram({ engine, survey, player, renderRoot, isHeld: isOpening }) {
-  const { info, frame } = player;
-  if (!info || !frame || info.comparison) return undefined;
+export async function printedDiagram({ survey, renderRoot, isHeld }, cursor) {
+  const { info, frame, run } = cursor;
+  if (info.comparison) return undefined;
 
-  const visitor = { all: (/** @type {Call[]} */ calls) => visit(player, calls) };
+  const visitor = { all: (/** @type {Call[]} */ calls) => visit(cursor, calls) };
   const steps = survey?.steps.map((step) => ({ moment: { frame: step.frame, info } })) ?? [];
-  const canVisit = steps.length > 0 && frame.onStory && (!info.struck || isOpening || frame.pause !== null);
-  const { diagram } = await withDiagram({ messages: canVisit }, info.struck ? visitor : engine, steps);
+  const canVisit = steps.length > 0 && frame.onStory && (!info.struck || isHeld || frame.pause !== null);
+  const { diagram } = await withDiagram({ messages: canVisit }, info.struck ? visitor : run, steps);
 
   return (moment, box) => {
     if (moment.frame.onStory && steps.length > 0) return diagram?.(moment, box) ?? null;

@@ -192,7 +192,7 @@ export class ConsensusPlayground extends Base {
   }
 
   async play() {
-    await this.#withRun(({ player }) => player.play());
+    await this.#withRun(({ player }) => player.move(() => player.play()));
   }
 
   async halt() {
@@ -217,7 +217,7 @@ export class ConsensusPlayground extends Base {
    * @param {string | null} target
    */
   async highlight(target) {
-    await this.#withRun(({ picture }) => picture.highlight(target));
+    await this.#withRun(({ player, picture }) => player.move(() => picture.highlight(target)));
   }
 }
 

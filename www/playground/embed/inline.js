@@ -2,7 +2,7 @@
 // altered the text on its way to the page. For example, a blank line ends an HTML block in Markdown, and what
 // follows becomes a paragraph or a code block.
 
-/** @import { Source } from "../../engine/engine.js" */
+/** @import { Source } from "../../engine/remote-run.js" */
 
 /** The elements that can hold a scenario separately from other text. */
 const HOLDERS = "script, template, textarea, pre";

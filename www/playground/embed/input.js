@@ -72,9 +72,9 @@ export class FigureInput {
   /** Goes back one step. */
   back() {
     this.figure.story.autoplay = false;
-    const { player, steps, presenter, sandbox } = this.figure;
+    const { steps, presenter, sandbox } = this.figure;
     const isAtEvents = steps.followsEvents && !steps.isAway && !sandbox?.isOpen;
-    return this.figure.reportErrors(isAtEvents ? player.inTurn(() => steps.back()) : presenter.goBack());
+    return this.figure.reportErrors(isAtEvents ? steps.back() : presenter.goBack());
   }
 
   /** Pauses or starts playback. Starting also makes a story advance automatically. */
@@ -91,7 +91,8 @@ export class FigureInput {
   toStep(line) {
     const { player, steps } = this.figure;
     this.figure.story.autoplay = false;
-    const jump = () => (steps.hasStory ? toStep(player, line) : steps.goTo(line));
-    return this.figure.reportErrors(player.inTurn(jump));
+    return this.figure.reportErrors(
+      steps.hasStory ? player.move((cursor) => toStep(cursor, line)) : steps.goTo(line),
+    );
   }
 }

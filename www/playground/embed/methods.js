@@ -1,7 +1,7 @@
 // Adds the engine's methods to the element, with the same names and arguments. Each returns a promise.
 
 import { ALIASES } from "../../engine/bindings/aliases.js";
-import { CURSOR_MOVES, QUERIES } from "../../engine/engine.js";
+import { CURSOR_MOVES, QUERIES } from "../../engine/remote-run.js";
 import { ATTRIBUTES } from "./properties.js";
 
 /** @import { Run } from "../../engine/types" */

@@ -1,18 +1,19 @@
 // Opens a figure's scenarios one at a time, each in the engine that it needs.
 
 import { checkCall } from "../../engine/bindings/arguments.js";
-import { Superseded } from "../../engine/errors.js";
+import { ignoreSuperseded, Superseded } from "../../engine/errors.js";
 import { isProgramLink, loadFigureProgram } from "../../side-products/links.js";
 import { track } from "../../ui/pending.js";
 import { surveyStory } from "../../views/log-grid/survey.js";
 import { toFirstStep, toNamedStep } from "../../views/player/controls.js";
+import { OpenRun } from "../../views/player/open-run.js";
 import { runOf, sourceOf, unknownText } from "./attributes.js";
 import { EventReporter } from "./events.js";
 import { fragmentOf, inlineSource } from "./inline.js";
 import { preparePrint } from "./printing.js";
 import { samplesOf } from "./samples.js";
 
-/** @import { Source } from "../../engine/engine.js" */
+/** @import { Source } from "../../engine/remote-run.js" */
 /** @import { FigureProgram } from "../../side-products/links.js" */
 /** @import { Figure } from "./figure.js" */
 /** @typedef {() => Source | Promise<Source>} FindSource */
@@ -72,13 +73,13 @@ export class FigureOpener {
    * @param {{ line: number, answer: number }} answer
    */
   async showWhatIf({ line, answer }) {
-    const { engine, player } = this.figure;
+    const { run, player } = this.figure;
     const source = this.#source;
-    const text = await engine.do("asTold", line, answer);
+    const text = await run.do("asTold", line, answer);
     await this.openNext(() => ({ text }));
 
     this.figure.cameFrom = { source, line };
-    player.markAsWhatIf();
+    player.run.isWhatIf = true;
     player.play();
   }
 
@@ -113,7 +114,7 @@ export class FigureOpener {
     if (this.figure.isGone) return Promise.reject(new Error(GONE));
 
     const before = this.opening ?? Promise.resolve();
-    this.figure.engine.endOpening();
+    this.figure.connection.cancelSlowOpenings();
     this.figure.program?.withdraw();
     this.#queued += 1;
     this.opening = before.catch(() => {}).then(() => this.#open(find));
@@ -128,29 +129,31 @@ export class FigureOpener {
     const wasOpen = this.isOpen;
     this.isOpen = false; // a run's events are only dispatched after its `open` event
 
+    const run = new OpenRun();
     try {
       const source = await find();
-      const wasRun = await this.#openInEngine(source);
+      const wasRun = await this.#openInEngine(run, source);
+      await run.load();
+      await this.#finishCalls();
 
-      figure.menus?.close(); // its actions belong to the previous run
       this.#source = find;
       figure.cameFrom = null;
       figure.notify(unknownText(figure.shown.unknown));
       figure.reporter = new EventReporter(figure);
 
-      await figure.beginRun(async () => {
-        await this.#surveyRun();
-        await figure.loadSandbox();
-        await toFirstStep(player);
+      await figure.beginRun(run, async (cursor) => {
+        await this.#surveyRun(cursor);
+        await figure.loadSandbox(cursor);
+        await toFirstStep(cursor);
+        await toNamedStep(cursor, figure.story, source.step);
       });
-      await toNamedStep(player, figure.story, source.step);
 
       figure.program?.setState("running");
       figure.dispatch("open", player.info);
       this.isOpen = true;
       figure.onChange();
 
-      const differs = await figure.engine.do("differs");
+      const differs = await run.do("differs");
       if (differs) figure.notify(differs, true);
       if (figure.host.hasAttribute("autoplay")) figure.followAutoplay();
       // The user has pressed Run, so don't make them press Play too if there's nothing to see yet.
@@ -167,16 +170,18 @@ export class FigureOpener {
     }
   }
 
-  /** Makes the choices that hold for the whole of an opening run, and loads the views that it needs. */
-  async #surveyRun() {
-    const { player } = this.figure;
-    if (player.info?.comparison) await track(import("../compare/lanes.js"));
-    const survey = await surveyStory(player);
+  /**
+   * Makes the choices that hold for the whole of an opening run, and loads the views that it needs.
+   * @param {import("../../views/player/cursor.js").Cursor} cursor
+   */
+  async #surveyRun(cursor) {
+    if (cursor.info.comparison) await track(import("../compare/lanes.js"));
+    const survey = await surveyStory(cursor);
     if (survey?.needsIntervals) await track(import("../../views/timeline/intervals.js"));
 
     this.figure.survey = survey;
-    this.figure.samples = player.info ? samplesOf(player.info, survey) : [];
-    await this.figure.picture.onRunOpened();
+    this.figure.samples = samplesOf(cursor.info, survey);
+    await this.figure.picture.onRunOpened(cursor);
     await this.figure.steps.onRunOpened();
   }
 
@@ -185,28 +190,30 @@ export class FigureOpener {
     const { program } = this.figure;
     if (program?.state === "starting") return program.fail(error);
     // A program that never ran has no run to fall back on.
-    if (program && program.state !== "running") this.#switchEngine(null, null);
+    if (program && program.state !== "running") this.#switchEngine(null);
     this.figure.fail("This run can't be opened", error);
   }
 
   /**
    * Opens a scenario in the right engine: the shared one, or the one that belongs to the figure's program.
+   * @param {OpenRun} run
    * @param {Source} source
    * @returns {Promise<boolean>} true if the user had to press Run
    */
-  async #openInEngine(source) {
-    if ("link" in source && isProgramLink(source.link)) return this.#openProgram(source.link);
+  async #openInEngine(run, source) {
+    if ("link" in source && isProgramLink(source.link)) return this.#openProgram(run, source.link);
 
-    const { engine, program } = this.figure;
+    const { connection, program } = this.figure;
     const own = program?.adopt(source);
-    if (own || !program) await engine.open(own ?? source);
+    if (own || !program) await run.open(connection, own ?? source);
     else {
       await this.#finishCalls();
-      const before = engine.source;
-      this.#switchEngine(null, null);
-      await engine.open(source).catch((error) => {
+      this.figure.run.suspend();
+      this.#switchEngine(null);
+      await run.open(connection, source).catch((error) => {
         // The next call restores the program's run, as it would after a crash.
-        if (program.state === "running") this.#switchEngine(program, before);
+        if (program.state === "running") this.#switchEngine(program);
+        this.figure.run.resume();
         throw error;
       });
     }
@@ -215,15 +222,16 @@ export class FigureOpener {
 
   /**
    * Opens a program link once the user has pressed Run. Another run of the same code opens at once.
+   * @param {OpenRun} run
    * @param {string} link
    * @returns {Promise<boolean>} true if the user had to press Run
    */
-  async #openProgram(link) {
+  async #openProgram(run, link) {
     const { figure } = this;
     const FigureProgram = await loadFigureProgram();
     const next = new FigureProgram(figure, link);
     if (figure.program?.state === "running" && figure.program.contents.source === next.contents.source) {
-      await figure.engine.open(next.source);
+      await run.open(figure.connection, next.source);
       figure.program = Object.assign(next, { state: "running" });
       return false;
     }
@@ -232,30 +240,28 @@ export class FigureOpener {
     const permission = next.permission();
     if (this.#queued > 1 || figure.isGone) next.withdraw();
     else {
-      figure.player.reset();
+      figure.player.show();
       figure.notify("");
-      this.#switchEngine(next, null);
+      this.#switchEngine(next);
       preparePrint(figure).catch(() => {}); // the page's other figures mustn't wait for this one
     }
 
     await permission;
-    await figure.engine.open(next.source);
+    await run.open(figure.connection, next.source);
     return true;
   }
 
-  /** Waits for the calls in flight, which would otherwise be retried in an engine without their run. */
-  async #finishCalls() {
-    if (this.figure.player.frame) await this.figure.player.refresh().catch(() => {});
+  /** Waits for the host page's earlier calls, which would reject if their run was replaced. */
+  #finishCalls() {
+    return this.figure.player.move(() => {}).catch(ignoreSuperseded);
   }
 
   /**
    * Closes the engine, so that the next call starts one of the right kind.
    * @param {FigureProgram | null} program
-   * @param {Source | null} source the run that the new engine should restore
    */
-  #switchEngine(program, source) {
-    this.figure.engine.close();
-    this.figure.engine.source = source;
+  #switchEngine(program) {
+    this.figure.connection.close();
     this.figure.program = program;
     this.figure.updateStyles();
   }

@@ -49,10 +49,10 @@ export class PlaygroundLink {
 
   /** Makes the link open at the moment on screen. A run that is too long for a link has none. */
   async refresh() {
-    const { engine, player, program } = this.figure;
+    const { run, player, program } = this.figure;
     if (!this.isPossible) return;
 
-    const link = program ? null : engine.all([["link", player.isFixed ? [] : [true]]]);
+    const link = program ? null : run.all([["link", player.isFixed ? [] : [true]]]);
     this.fragment = (await link?.then(String, () => "")) ?? "";
     this.figure.requestUpdate();
   }

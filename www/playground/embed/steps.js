@@ -24,15 +24,9 @@ export class FigureSteps {
   events = [];
   /** True if the run that was opened has actions of its own. */
   isScripted = false;
-  /**
-   * The engine's source when the run was opened. The engine replaces it when somebody acts.
-   * @type {unknown}
-   */
-  opened = null;
-  /**
-   * The engine's source and the position at which the next key event was found not to exist.
-   * @type {{ run: unknown, position: number } | null}
-   */
+  /** The run's revision when it was opened. */
+  opened = 0;
+  /** @type {{ revision: number, position: number } | null} where the next key event was found not to exist */
   end = null;
 
   /** @param {Figure} figure */
@@ -42,9 +36,9 @@ export class FigureSteps {
 
   /** Finds the steps of a run that is opening. */
   async onRunOpened() {
-    const { engine } = this.figure;
+    const { run } = this.figure;
     Object.assign(this, new FigureSteps(this.figure));
-    this.opened = engine.source;
+    this.opened = run.revision;
     if (this.hasStory || !this.canFindEvents) return;
 
     const { events, actions } = await this.lookAhead();
@@ -67,8 +61,8 @@ export class FigureSteps {
 
   /** True if the user has acted, so that the steps no longer describe the run. */
   get isAway() {
-    const { story, engine } = this.figure;
-    return this.hasStory ? !story.onStory : this.opened !== engine.source;
+    const { story, run } = this.figure;
+    return this.hasStory ? !story.onStory : this.opened !== run.revision;
   }
 
   /** True if Next leads to a key event, rather than to a step of the story. */
@@ -100,11 +94,11 @@ export class FigureSteps {
 
   /** True if there is no further step. */
   get isAtEnd() {
-    const { story, player, engine } = this.figure;
+    const { story, player, run } = this.figure;
     if (this.hasStory && !this.isAway) return story.isOver;
     if (!this.canFindEvents) return false;
     if (!this.isAway) return this.now === this.events.length - 1;
-    return this.end?.run === engine.source && (player.frame?.position ?? 0) >= (this.end?.position ?? 0);
+    return this.end?.revision === run.revision && (player.frame?.position ?? 0) >= (this.end?.position ?? 0);
   }
 
   /**
@@ -113,9 +107,11 @@ export class FigureSteps {
    */
   async goTo(index) {
     const { player, story } = this.figure;
-    if (this.hasStory) await toStep(player, story.steps[index].line);
-    else await player.seekMoment(this.events[index]);
-    if (player.frame) story.update(player.frame); // the caller may ask for the next step before this one is drawn
+    await player.move(async (cursor) => {
+      if (this.hasStory) await toStep(cursor, story.steps[index].line);
+      else await cursor.seekMoment(this.events[index]);
+      story.update(cursor.frame); // the caller may ask for the next step before this one is drawn
+    });
   }
 
   /** @param {number} step the host page's number for a step, starting at 1 */
@@ -138,7 +134,7 @@ export class FigureSteps {
     story.autoplay = false;
     if (player.frame) story.update(player.frame);
     if (this.followsEvents) return this.toNextEvent();
-    if (!this.hasStory) return Boolean(await player.next());
+    if (!this.hasStory) return Boolean(await player.move((cursor) => cursor.next()));
     if (this.isAtEnd) return false;
 
     const index = Math.min(story.now + 1, story.steps.length - 1);
@@ -175,35 +171,35 @@ export class FigureSteps {
   }
 
   async toNextEvent() {
-    const { player, engine } = this.figure;
+    const { player, run } = this.figure;
     const jumps = this.skipsPlayback;
     const position = player.frame?.position ?? 0;
     const events = this.isAway ? (await this.lookAhead()).events : this.events;
     const event = events.find((one) => one.position > position);
     if (!event || !player.frame) {
-      this.end = { run: engine.source, position };
+      this.end = { revision: run.revision, position };
       this.figure.stopTime();
       player.changed();
       return false;
     }
 
-    if (jumps || (await player.playToMoment(event))) await player.seekMoment(event);
+    if (jumps || (await player.playToMoment(event))) await player.move((cursor) => cursor.seekMoment(event));
     return true;
   }
 
   /** Returns to the previous key event, or to the start. */
-  async back() {
-    const { player } = this.figure;
-    const position = player.frame?.position ?? 0;
-    const event = this.events.findLast((one) => one.position < position);
-    await (event ? player.seekMoment(event) : player.first());
+  back() {
+    return this.figure.player.move(async (cursor) => {
+      const event = this.events.findLast((one) => one.position < cursor.frame.position);
+      await (event ? cursor.seekMoment(event) : cursor.seek(0));
+    });
   }
 
   /** Returns the run's actions and its key events, oldest first, including those that are still to come. */
   async lookAhead() {
-    const { player, engine } = this.figure;
+    const { player, run } = this.figure;
     const until = player.at + HORIZON;
-    const [, window, feed] = await engine.all([
+    const [, window, feed] = await run.all([
       ["ahead", [until]],
       ["window", [0, until, 1, "time"]],
       ["feed", [(player.frame?.position ?? 0) + ALL_AHEAD, MAX_EVENTS]],

@@ -2,11 +2,9 @@
 // rules one at a time. The game replaces the run.
 
 import "./table.js";
-import { freePlay } from "../../content/scenarios.js";
 import { html } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
 import { isTaken, moveOf } from "../../views/player/keys.js";
-import { LinkedMode } from "../modes/linked-mode.js";
 import { isChallengeLink, linkOf, triedIn } from "./link.js";
 import { Play } from "./play.js";
 import { hasNewerGame, isOwnGame, migrateGame, savedGame } from "./saved-game.js";
@@ -21,32 +19,38 @@ const NEWER_GAME =
   "Your saved game is from a newer version of this site. Reload the page to continue it. " +
   "It hasn't been changed, and anything you play here won't be saved.";
 
-export class BuildMode extends LinkedMode {
+export class BuildMode {
+  replacesRun = true;
+  title = "";
+  styles = wordStyles;
+  barStyles = wordStyles;
   /** @type {Play | null} */
   play = null;
 
   /** @param {Page} page */
   constructor(page) {
-    super(page, "", wordStyles);
+    this.page = page;
   }
 
   get isOpen() {
     return this.play !== null;
   }
 
+  /**
+   * @param {import("../app/router.js").Navigation} to
+   * @param {string} link
+   */
+  enter(to, link) {
+    return to.show(null, { enter: () => this.begin(link) });
+  }
+
   /** @param {string} link */
-  async open(link) {
+  begin(link) {
     const { page } = this;
     const subject = subjectOf(link);
     this.title = `Build ${subject.name} yourself`;
+    this.play = new Play(subject, page, () => page.modes.open("quiz", subject.name.toLowerCase()));
 
-    if (!this.play) await this.replaceScreen();
-    if (this.play?.session.subject !== subject) {
-      this.play?.session.close();
-      this.play = new Play(subject, page, () => this.openQuiz(subject.name));
-    }
-
-    this.setDocumentTitle();
     migrateGame(subject.link, (old) => linkOf(subject.link, triedIn(old, subject.rounds) ?? [""]));
     const given = triedIn(link, subject.rounds);
     const isNewer = hasNewerGame(subject.link);
@@ -61,20 +65,9 @@ export class BuildMode extends LinkedMode {
     if (isNewer) page.notify(NEWER_GAME);
   }
 
-  /**
-   * Opens the “Spot the rule” quiz, which starts with the rules that the player has found.
-   * @param {string} protocol
-   */
-  async openQuiz(protocol) {
-    await this.openRun(await freePlay(protocol.toLowerCase()));
-    this.page.modes.open("quiz");
-  }
-
-  /** Called when another run opens. */
   leave() {
     this.play?.session.close();
     this.play = null;
-    this.page.redraw();
   }
 
   /** @returns {import("../modes/types").Wants} */
@@ -88,7 +81,7 @@ export class BuildMode extends LinkedMode {
       belowButton: () => renderUnder(play),
       isFailure: play.isFailure,
       menu: [
-        menuItem("Open this run in the playground", () => this.openRun(play.session.run)),
+        menuItem("Open this run in the playground", () => this.page.openText(play.session.run, true)),
         menuItem("Restart the game", () => play.begin([""], { isOwn: play.isOwn, isRestart: true })),
       ],
     };

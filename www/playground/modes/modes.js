@@ -1,11 +1,12 @@
 // Tracks which modes are open, collects what they want on screen, and forwards the page's events to them.
 
+import { unlessAborted } from "../../engine/errors.js";
 import { addStyles } from "../../ui/element.js";
 import { isTaken } from "../../views/player/keys.js";
 import { ALONE } from "../../views/player/story/content.js";
 import { MODES } from "./registry.js";
 
-/** @import { Frame, Info } from "../../engine/types" */
+/** @import { Frame } from "../../engine/types" */
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Entry, Mode, Page, Wants } from "./types" */
 
@@ -22,8 +23,6 @@ export class Modes {
      * @type {Map<string, Mode>}
      */
     this.loaded = new Map();
-    /** True between opening a plain cluster and the mode that it was opened for. */
-    this.isExpecting = false;
   }
 
   /** The modes that are open, in the registry's order. */
@@ -45,8 +44,7 @@ export class Modes {
 
   /** The screens that the modes ask for. */
   get screens() {
-    const screens = this.on.flatMap(({ wants }) => wants?.screen ?? []);
-    return this.isExpecting ? screens.concat("commentary") : screens;
+    return this.on.flatMap(({ wants }) => wants?.screen ?? []);
   }
 
   /** The open mode that replaces the run, or null. */
@@ -73,40 +71,62 @@ export class Modes {
     const mode = this.loaded.get(name) ?? new Kind(this.page);
     this.loaded.set(name, mode);
     if (mode.styles) addStyles(this.page.root, mode.styles);
-    if (!mode.stays) this.page.player.rest();
     return mode;
   }
 
   /**
+   * Opens a mode at the user's request. A tool adds to the screen, and any other mode is a navigation.
    * @param {string} name
    * @param {unknown} [request]
    */
   open(name, request) {
-    return this.page.reportErrors(this.load(name).then((mode) => mode.open(request)));
+    const { navigate, reportErrors } = this.page;
+    if (this.registry[name].isTool) return reportErrors(this.#openTool(name, request));
+    return navigate((to) => this.enter(to, name, request));
   }
 
   /**
-   * Keeps the sandbox from flashing up between a plain cluster and the mode that is about to open on top of it.
-   * @param {() => Promise<unknown>} opening
+   * @param {string} name
+   * @param {unknown} request
    */
-  async expect(opening) {
-    this.isExpecting = true;
-    try {
-      await opening();
-    } finally {
-      this.isExpecting = false;
-      this.page.redraw();
+  async #openTool(name, request) {
+    const { router, player } = this.page;
+    const { signal } = router;
+    const mode = await this.load(name);
+    if (!mode.stays) {
+      await unlessAborted(router.idle, signal);
+      player.rest();
     }
+    await mode.open?.(request);
   }
 
   /**
-   * Opens any mode that the run was made for, such as a comparison.
-   * @param {Info} info
+   * Continues a navigation in a mode.
+   * @param {import("../app/router.js").Navigation} to
+   * @param {string} name
+   * @param {unknown} [request]
    */
-  async receive(info) {
-    for (const [name, { suits }] of Object.entries(this.registry))
-      if (suits?.(info, this.page))
-        await this.page.reportErrors(this.load(name).then((mode) => mode.receive?.()));
+  async enter(to, name, request) {
+    const mode = await this.load(name);
+    to.signal.throwIfAborted();
+    await mode.enter?.(to, request);
+  }
+
+  /**
+   * Loads the modes that a run was made for, such as a comparison.
+   * @param {Page["run"]} run
+   */
+  loadFor({ info, notes }) {
+    const names = Object.keys(this.registry).filter(
+      (name) => info && this.registry[name].suits?.(info, notes),
+    );
+    return Promise.all(names.map((name) => this.load(name)));
+  }
+
+  /** The run that a mode should lead back to, if any. A run that belongs to the quiz or to logs doesn't count. */
+  get usersRun() {
+    const { router, run } = this.page;
+    return router.returnTo ?? (run.frame && ["", "rules"].includes(this.activity) ? run : null);
   }
 
   /** Opens the modes named in the URL's query, and ends those that it no longer names. */
@@ -127,15 +147,9 @@ export class Modes {
     return Object.keys(this.registry).find((name) => this.registry[name].link?.test(fragment));
   }
 
-  /** Called when another run opens. Ends every mode that doesn't persist across runs. */
+  /** Called when the screen changes. Ends every mode that doesn't persist across runs. */
   leave() {
     for (const mode of this.on) if (!mode.stays) mode.leave();
-  }
-
-  /** Dismisses the modes that hide the interactive run. */
-  async revealRun() {
-    const { isFixed } = this.page.player;
-    for (const mode of this.on) if (mode.replacesRun || (isFixed && !mode.stays)) await mode.dismiss?.();
   }
 
   /**
@@ -154,9 +168,12 @@ export class Modes {
     });
   }
 
-  /** Dismisses the last open mode that is shown alongside the run. */
+  /** Closes the last tool that can be dismissed, or else returns to the user's run. */
   dismiss() {
-    return this.on.findLast(({ replacesRun, dismiss }) => dismiss && !replacesRun)?.dismiss?.();
+    const { router } = this.page;
+    const tool = this.on.findLast(({ isDismissible }) => isDismissible);
+    if (tool) tool.leave();
+    else if (router.returnTo && !this.replacingMode) this.page.returnToRun();
   }
 
   /** @param {Frame} frame */

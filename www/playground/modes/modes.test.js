@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Router } from "../app/router.js";
 import { Modes } from "./modes.js";
 
 /** A mode that records the calls it receives. */
@@ -33,8 +34,8 @@ class Layer extends Game {
 
 const load = async () => Game;
 const registry = {
-  game: { load, offeredIn: "menu", name: "A game" },
-  layer: { load: async () => Layer, offeredIn: "menu", name: "A layer", end: "End the layer" },
+  game: { load, isTool: true, offeredIn: "menu", name: "A game" },
+  layer: { load: async () => Layer, isTool: true, offeredIn: "menu", name: "A layer", end: "End the layer" },
   suited: { load, suits: ({ rival }) => rival !== null },
 };
 
@@ -42,7 +43,7 @@ function modes() {
   const player = { rest() {} };
   const page = {
     player,
-
+    router: new Router({}),
     reportErrors: (doing) => doing,
     runMode: { onKey: () => false },
   };

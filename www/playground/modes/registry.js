@@ -11,13 +11,17 @@ export const MODES = {
     load: async () => (await track(import("./rules/mode.js"))).RulesMode,
     section: "rules",
     link: /^rules(\/[a-z-]+){0,2}(\/\d+|\/answer)?$/,
-    suits: ({ struck }, { address }) => Boolean(struck?.lines.length || address.notes.isOnRulesPage),
+    suits: ({ struck }, notes) => Boolean(struck?.lines.length || notes.isOnRulesPage),
   },
   counterexample: {
     load: async () => (await track(import("./counterexample/mode.js"))).Counterexample,
+    isTool: true,
+  },
+  rival: {
+    load: async () => (await track(import("./rival/mode.js"))).RivalMode,
     suits: ({ rival }) => rival !== null,
   },
-  late: { load: async () => (await track(import("./late/mode.js"))).TooLate, option: true },
+  late: { load: async () => (await track(import("./late/mode.js"))).TooLate, isTool: true, option: true },
   drop: {
     load: async () => (await track(import("./drop/mode.js"))).DropMode,
     section: "learn",
@@ -26,7 +30,7 @@ export const MODES = {
   quiz: { load: async () => (await track(import("./quiz/mode.js"))).RuleQuiz, section: "play" },
   comparison: {
     load: async () => (await track(import("./comparison/mode.js"))).ComparisonMode,
-    suits: ({ beside }) => beside.length > 0,
+    suits: ({ comparison }) => comparison !== undefined,
   },
   ...OPERATOR_MODES,
   build: {
@@ -36,6 +40,7 @@ export const MODES = {
   },
   present: {
     load: async () => (await track(import("./present/mode.js"))).Presentation,
+    isTool: true,
     offeredIn: "menu",
     name: "Present",
     end: "Stop presenting",
@@ -44,6 +49,7 @@ export const MODES = {
   },
   chaos: {
     load: async () => (await track(import("./chaos/mode.js"))).ChaosMode,
+    isTool: true,
     offeredIn: "faults",
     name: "Random faults",
     end: "Stop random faults",

@@ -1,6 +1,5 @@
 // The interface that every mode implements, and the interface that the page offers to its components.
 
-import type { Engine } from "../../engine/engine.js";
 import type { Frame, Info } from "../../engine/types";
 import type { Player } from "../../views/player/player.js";
 import type { Offer } from "../../views/player/story/offer.js";
@@ -21,16 +20,18 @@ import type { RunMode } from "./run/mode.js";
 export interface Mode {
   /** True while the mode is open. */
   readonly isOpen: boolean;
-  /** Opens the mode. The request is mode-specific, such as the rules to switch off. */
-  open(request?: any): unknown;
-  /** Ends the mode immediately. Called whenever another run opens, even if this mode opened it. */
-  leave(): void;
-  /** Ends the mode at the user's request and restores the previous run. */
-  dismiss?(): unknown;
-  /** Opens the mode for a run that was made for it (see `suits`). */
+  /** Carries out a navigation to the mode. It mustn't change the mode's state before the screen changes. */
+  enter?(to: import("../app/router.js").Navigation, request?: any): unknown;
+  /** Opens a tool on the current screen. */
+  open?(request?: any): unknown;
+  /** Opens the mode for an arriving run that was made for it (see `suits`). */
   receive?(): unknown;
+  /** Ends the mode. Called at every change of screen, even if this mode asked for it. */
+  leave(): void;
 
-  /** True if the mode replaces the run instead of adding to it. `words` then receives empty content. */
+  /** True if Escape ends the mode. */
+  isDismissible?: boolean;
+  /** True if the mode has no run. `words` then receives empty content. */
   replacesRun?: boolean;
   /** True if the mode stays open when another run opens. */
   stays?: boolean;
@@ -38,6 +39,8 @@ export interface Mode {
   title?: string;
   /** Styles for the mode's own templates. */
   styles?: import("lit").CSSResult;
+  /** Styles for what a mode without a run adds to the story bar. */
+  barStyles?: import("lit").CSSResult;
 
   /** What the mode wants on screen now. */
   readonly wants?: Wants;
@@ -91,10 +94,9 @@ export interface Wants {
 /** An entry in the mode registry. */
 export interface Entry {
   load(): Promise<new (page: Page) => Mode>;
-  /**
-   * The section of the site that lists the mode, if it's an activity of its own. The other modes are tools that
-   * work on whichever run is open.
-   */
+  /** True if the mode works on whichever run is on screen, so that opening it isn't a navigation. */
+  isTool?: boolean;
+  /** The section of the site that lists the mode, if it's an activity of its own. */
   section?: import("../../ui/sections.js").SectionKey;
   /** Where the mode is offered: in the Share dialog or in the “Break it” menu. */
   offeredIn?: "menu" | "faults";
@@ -108,13 +110,15 @@ export interface Entry {
   /** True if the mode's name opens it as a query parameter, as in `?present`. */
   option?: boolean;
   /** Returns true for runs that should open in this mode. */
-  suits?(info: Info, page: Page): boolean;
+  suits?(info: Info, notes: Address["notes"]): boolean;
 }
 
 /** The page as its components see it. Each one declares what it uses: `Pick<Page, "player" | "redraw">`. */
 export interface Page {
   root: ShadowRoot;
-  engine: Engine;
+  connection: App["connection"];
+  router: App["router"];
+  readonly run: Player["run"];
   player: Player;
   story: Story;
   presenter: Presenter;
@@ -125,9 +129,9 @@ export interface Page {
   firstScreen: FirstScreen;
   sandbox: PageSandbox;
   scenarioText: TextOfRun;
-  open: App["open"];
+  returnToRun: App["returnToRun"];
+  navigate: App["navigate"];
   openText: App["openText"];
-  openLink: App["openLink"];
   enter: App["enter"];
   act: App["act"];
   actOn: App["actOn"];

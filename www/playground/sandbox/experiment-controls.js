@@ -43,16 +43,14 @@ export const experimentStyles = css`
  * @param {Experiment} experiment
  */
 function start(sandbox, { text }) {
-  const { owner, host } = sandbox;
-  owner.notify("");
-
+  const { owner } = sandbox;
   const focusNext = async () => {
     await owner.updateComplete;
     /** @type {HTMLElement | null} */ (owner.renderRoot.querySelector(".experiment button"))?.focus({
       preventScroll: true,
     });
   };
-  owner.reportErrors(host.start(text).then(focusNext));
+  sandbox.start(text, focusNext);
 }
 
 /**

@@ -3,6 +3,7 @@
 
 import { repeat } from "lit/directives/repeat.js";
 import { renderCitation } from "../../content/citations.js";
+import { ignoreSuperseded } from "../../engine/errors.js";
 import { css, define, html, nothing } from "../../ui/element.js";
 import { formatPosition, formatSeconds } from "../../ui/format.js";
 import { named } from "../../ui/names.js";
@@ -176,7 +177,7 @@ export class PlaygroundFeed extends FeedElement {
     super();
     /**
      * The event whose *Why?* is open, and the run that it belongs to.
-     * @type {{ id: number, run: unknown, why: Causes } | null}
+     * @type {{ id: number, revision: number, why: Causes } | null}
      */
     this.explained = null;
     /**
@@ -206,12 +207,17 @@ export class PlaygroundFeed extends FeedElement {
    */
   async toKeyEvent(direction) {
     if (!this.player?.frame || this.player.isFixed) return false;
-    return (await this.player.inTurn(() => this.player?.toKeyEvent(direction > 0))) === true;
+    return (await this.move((cursor) => cursor.go(["toKeyEvent", [direction > 0]]))) === true;
   }
 
   /** @param {{ position: number }} moment */
   seek({ position }) {
-    return this.player?.inTurn(() => this.player?.seek(position));
+    return this.move((cursor) => cursor.seek(position));
+  }
+
+  /** @param {(cursor: import("../../views/player/cursor.js").Cursor) => Promise<unknown>} make */
+  move(make) {
+    return this.player?.move(make).catch(ignoreSuperseded);
   }
 
   /**
@@ -227,16 +233,17 @@ export class PlaygroundFeed extends FeedElement {
       return;
     }
 
-    const run = player.engine.source;
-    const [why] = await Promise.all([player.engine.do("causes", id), player.reload()]);
-    this.explained = { id, run, why };
+    await this.move(async (cursor) => {
+      const [why] = await Promise.all([cursor.run.do("causes", id), cursor.go()]);
+      this.explained = { id, revision: cursor.run.revision, why };
+    });
     await this.updateComplete;
     this.renderRoot.querySelector(".why")?.parentElement?.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {number} id */
   isExplained(id) {
-    return this.explained?.id === id && this.explained.run === this.player?.engine.source;
+    return this.explained?.id === id && this.explained.revision === this.player?.run.revision;
   }
 
   /**
@@ -245,7 +252,7 @@ export class PlaygroundFeed extends FeedElement {
    */
   async undo({ position }) {
     this.bubble("rewrite");
-    await this.player?.inTurn(() => this.player?.undo({ position: position - 1 }));
+    await this.move((cursor) => cursor.undo({ position: position - 1 }));
     this.focusList();
   }
 

@@ -64,13 +64,13 @@ export class PanelData {
   openedOptions = new WeakMap();
 
   /**
-   * @param {Pick<RunElement, "engine" | "player" | "onChange" | "fail">} owner
+   * @param {Pick<RunElement, "run" | "player" | "onChange" | "fail">} owner
    * @param {Pick<Sandbox, "isOpen" | "tab" | "server">} sandbox
    */
   constructor(owner, sandbox) {
     this.owner = owner;
     this.sandbox = sandbox;
-    owner.player.setCompanion(this);
+    owner.player.companion = this;
   }
 
   /** Requests the data again with the next frame. */
@@ -104,7 +104,7 @@ export class PanelData {
     this.isLoading = true;
     try {
       const calls = this.calls();
-      this.take(calls, await owner.engine.all(calls));
+      this.take(calls, await owner.run.all(calls));
       owner.onChange();
     } catch (error) {
       owner.fail("Couldn't update this tab", error);

@@ -26,12 +26,11 @@ import { Stepper } from "./stepper.js";
 /**
  * What the sandbox needs from the element that shows it.
  * @typedef {object} Host
- * @property {(text: string) => Promise<unknown>} start opens another scenario
+ * @property {(text: string) => Promise<unknown>} start opens another scenario, or else rejects or resolves to false
  * @property {() => boolean} isWanted true if the sandbox should be showing
  * @property {() => unknown} renderStory renders the story bar if a story or mode has something to say, or
  *   returns null
  * @property {(servers: number) => string} [fresh] returns the scenario for a program's fresh cluster
- * @property {() => void} [open] makes the sandbox show
  * @property {() => (() => void) | null} [exit] returns the way back to the story, if there is one
  * @property {() => Promise<Item[]>} [tools] returns the items of the Tools menu
  * @property {() => Item[]} [options] returns more items for the time bar's menu
@@ -94,7 +93,7 @@ export class Sandbox {
   branchNotice = "";
   /** How many violations the previous frame had. */
   violations = 0;
-  /** How many servers it had, not counting a lying server's twin. There is no frame to ask while a run opens. */
+  /** How many servers it had, not counting a lying server's twin. */
   servers = 0;
 
   /**
@@ -184,21 +183,37 @@ export class Sandbox {
     this.screen.adoptStyles(this.owner.renderRoot);
   }
 
-  /** Called when another run has opened, before it is drawn. */
-  async onRunOpened() {
-    const { player } = this.owner;
-    const { frame, info } = player;
+  /**
+   * Opens another scenario. The controls stay on screen, so any presses in the meantime are meant for it.
+   * @param {string} text
+   * @param {() => unknown} onOpen
+   */
+  start(text, onOpen) {
+    const { owner, host } = this;
+    const opening = host.start(text).then((result) => {
+      if (result !== false) onOpen();
+      return result !== false;
+    });
+
+    owner.notify("");
+    owner.player.expect(opening.catch(() => false));
+    owner.reportErrors(opening);
+  }
+
+  /** @param {import("../../views/player/cursor.js").Cursor} cursor in a run that hasn't been drawn yet */
+  async onRunOpened(cursor) {
+    const { frame, info } = cursor;
     this.stepper.closeCard();
     this.noteBranch(false);
-    this.violations = frame?.checks.broken.length ?? 0;
+    this.violations = frame.checks.broken.length;
 
     const firstTab = this.host.renderTask ? "task" : "logs";
-    if (this.tab !== "text") this.select({ tab: frame && isManual(frame) ? "hand" : firstTab });
+    if (this.tab !== "text") this.select({ tab: isManual(frame) ? "hand" : firstTab });
     this.select({ server: "n1", selectedLink: "", rule: "" });
 
-    const story = info && this.hasExperiment ? info.story : [];
+    const story = this.hasExperiment ? info.story : [];
     const pauses = story.filter(({ kind }) => kind !== "caption").map(({ line }) => line);
-    this.experimentStops = stopsOf(story, await player.locateLines(pauses));
+    this.experimentStops = stopsOf(story, await cursor.locateLines(pauses));
 
     if (this.host.isWanted()) await this.load();
   }
@@ -262,8 +277,6 @@ export class Sandbox {
    * @param {Choice} [choice]
    */
   async reveal(tab = this.chosenTab, choice = {}) {
-    await this.load();
-    this.host.open?.();
     this.data.refreshSoon();
     this.select({ focusRequest: null, ...choice, tab });
     await new Promise(requestAnimationFrame);

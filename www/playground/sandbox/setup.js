@@ -141,8 +141,6 @@ function clusterItems(sandbox, info, isRoomy) {
  * @param {number} servers
  */
 function startFresh(sandbox, protocol, servers) {
-  const { owner, host } = sandbox;
-  const text = host.fresh?.(servers) ?? freshCluster(protocol, servers);
-  owner.notify("");
-  owner.reportErrors(host.start(text).then(() => sandbox.autoplay()));
+  const text = sandbox.host.fresh?.(servers) ?? freshCluster(protocol, servers);
+  sandbox.start(text, () => sandbox.autoplay());
 }

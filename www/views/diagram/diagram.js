@@ -2,6 +2,7 @@
 // near its window. A list lies over the drawing, for the pointer, the keyboard and screen readers.
 
 import { repeat } from "lit/directives/repeat.js";
+import { ignoreSuperseded } from "../../engine/errors.js";
 import { BaseElement, css, define, html, nothing, unsafeCSS } from "../../ui/element.js";
 import { radioItem, submenu } from "../../ui/menu-item.js";
 import { nameOf } from "../../ui/names.js";
@@ -156,7 +157,7 @@ export class Diagram extends BaseElement {
     if (isStale && !this.isLoading) this.load(player);
 
     // The old picture stays until the new events arrive, unless the user is scrolling or resizing it.
-    const moment = [player?.frame, player?.moving, player?.seenAs, this.subject, this.passive];
+    const moment = [player?.frame, player?.moving, player?.run.seenAs, this.subject, this.passive];
     const isNew = !isStale && moment.some((part, n) => part !== this.moment[n]);
     if (!isNew && !this.isDirty) return false;
 
@@ -282,7 +283,7 @@ export class Diagram extends BaseElement {
 
   updated() {
     const { layout, player, source, window, marked, restedAt } = this;
-    const { frame, info, seenAs, isFixed } = player ?? {};
+    const { frame, info, seenAs, isFixed } = player?.run ?? {};
     if (!layout || !frame || !info || !source.history) return;
 
     const spare = this.isFollowing ? MARGIN : OVERSCAN;
@@ -354,7 +355,9 @@ export class Diagram extends BaseElement {
     if (!player || !frame || !info) return [];
 
     const pointsOfView = ["", ...[...frame.nodes, ...frame.clients].map(({ name }) => name)].map((place) =>
-      radioItem(nameOf(place, info) || "Everyone", place === player.seenAs, () => player.seeAs(place)),
+      radioItem(nameOf(place, info) || "Everyone", place === player.run.seenAs, () =>
+        player.run.seeAs(place).catch(ignoreSuperseded),
+      ),
     );
     return [submenu("See as", pointsOfView)];
   }

@@ -28,10 +28,10 @@ export class DiagramSource {
   /** @type {DiagramEvents | null} */
   history = null;
   /**
-   * What `history` was fetched for. The engine replaces its `source` whenever the run changes.
-   * @type {{ run: unknown, info: Info | null, isEnding: boolean, to: number }}
+   * What `history` was fetched for.
+   * @type {{ revision: number, info: Info | null, isEnding: boolean, to: number }}
    */
-  request = { run: null, info: null, isEnding: false, to: 0 };
+  request = { revision: 0, info: null, isEnding: false, to: 0 };
   /** With more events than this, the oldest are dropped. */
   capacity = 0;
   /** The position up to which a story is drawn in advance, or 0. */
@@ -57,10 +57,10 @@ export class DiagramSource {
   }
 
   /** @param {Player} player */
-  isStale({ frame, info, engine, visited }) {
+  isStale({ frame, info, run, visited }) {
     const { history, request } = this;
-    if (!frame || !info || info.comparison || engine.isOpening) return false;
-    if (!history || !this.isFrom(frame, info) || request.run !== engine.source) return true;
+    if (!frame || !info || info.comparison) return false;
+    if (!history || !this.isFrom(frame, info) || request.revision !== run.revision) return true;
 
     const end = this.endFor(frame, visited);
     const next = Math.min(frame.position + (this.storyEnd ? STORY_EVENTS / 2 : 1), end);
@@ -71,7 +71,7 @@ export class DiagramSource {
    * @param {Player} player
    * @param {boolean} isReadingBack true if the user has scrolled back, so that old rows should stay for longer
    */
-  async fetch({ frame, info, engine, visited }, isReadingBack) {
+  async fetch({ frame, info, run, visited }, isReadingBack) {
     if (!frame || !info) return;
 
     const { events = [], token = "" } = this.history ?? {};
@@ -82,8 +82,8 @@ export class DiagramSource {
       frame.position + (this.storyEnd ? STORY_EVENTS : LATER_EVENTS),
     );
     const limit = RECENT_EVENTS + (this.storyEnd ? to - frame.position : 0);
-    const request = { run: engine.source, info, isEnding: isRestored(info, frame), to };
-    const result = await engine.do("diagramEvents", to, limit, continues ? token : "");
+    const request = { revision: run.revision, info, isEnding: isRestored(info, frame), to };
+    const result = await run.do("diagramEvents", to, limit, continues ? token : "");
 
     this.request = request;
     this.history = result.isContinuation ? { ...result, events: events.concat(result.events) } : result;

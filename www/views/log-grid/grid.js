@@ -243,7 +243,7 @@ export class LogGrid extends BaseElement {
    */
   inputOf(frame, info) {
     const { player, survey, width, fontSize: size, scroller, queries, showsProgress } = this;
-    const seenAs = player?.seenAs ?? "";
+    const seenAs = player?.run.seenAs ?? "";
     const { space, reserve } = this.reserveFor(info);
     const leader = this.needsLeader ? leadersOf(frame)[0]?.name : undefined;
     /** @param {{ name: string }} server */
@@ -277,8 +277,8 @@ export class LogGrid extends BaseElement {
    */
   lossesAt(frame) {
     const { source, player, survey } = this;
-    if (survey && frame.onStory) return lossesInStep(survey, frame, player?.losses);
-    return source?.losses ?? player?.losses.recent(frame, player.window?.actions) ?? new Map();
+    if (survey && frame.onStory) return lossesInStep(survey, frame, player?.run.losses);
+    return source?.losses ?? player?.run.losses.recent(frame, player.window?.actions) ?? new Map();
   }
 
   /**

@@ -26,7 +26,7 @@ export class LogQueries {
    * @type {Player["info"]}
    */
   info = null;
-  /** @type {{ player: Player, calls: Call[] } | null} */
+  /** @type {{ player: Player, run: Player["run"], calls: Call[] } | null} */
   next = null;
   isBusy = false;
   /** The calls that were last requested, and the version of the run at that time. */
@@ -57,7 +57,7 @@ export class LogQueries {
     if (player.isFixed || (asked.calls === this.asked.calls && asked.version === this.asked.version)) return;
 
     this.asked = asked;
-    this.next = calls.length ? { player, calls } : null;
+    this.next = calls.length ? { player, run: player.run, calls } : null;
     if (!calls.length) Object.assign(this, { logs: [], insides: [] });
     if (!this.isBusy) this.send();
   }
@@ -65,14 +65,13 @@ export class LogQueries {
   async send() {
     this.isBusy = true;
     while (this.next) {
-      const { player, calls } = this.next;
-      const { info } = this;
+      const { player, run, calls } = this.next;
       this.next = null;
 
       const began = performance.now();
-      // The run may be replaced while we wait. The player reports any real failure of the engine.
-      const results = await player.engine.all(calls).catch(() => null);
-      if (results && info === this.info) {
+      // The player reports the engine's failures.
+      const results = await run.all(calls).catch(() => null);
+      if (results) {
         const of = (/** @type {string} */ method) => results.filter((_, n) => calls[n][0] === method);
         this.logs = /** @type {ServerLog[]} */ (of("logs").flat());
         this.insides = /** @type {Inside[]} */ (of("inside"));

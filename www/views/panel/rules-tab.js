@@ -52,16 +52,13 @@ function renderSwitched({ frame, info, rules, options, openedOptions, hasTools }
   const recorded = all.filter((key) => hasStory(info.protocol.key, key));
   const keys = [...new Set([...recorded, ...all])];
   const hasOwnSettings = options.some(({ value }, n) => value !== openedOptions[n]?.value);
-  const hasKind = (/** @type {RuleView["kind"]} */ wanted) => switched.some(({ kind }) => kind === wanted);
-  const challenge = html`
-    <button class="plain" @click=${send("breaks", { keys, own: true })}>Break it yourself</button>`;
-  const links = html`
-    <button class="plain" @click=${send("breaks", { keys, hasOwnSettings })}>Show what breaks</button>
-    ${hasKind("safety") ? challenge : nothing}`;
+  const affectsLiveness = switched.some(({ kind }) => kind === "liveness");
+  const link = html`
+    <button class="plain" @click=${send("breaks", { keys, hasOwnSettings })}>Show what breaks</button>`;
 
   return html`
     <div class="switched-rules">
-      ${hasKind("liveness") ? meterTemplate(frame, info.byHand, send) : nothing}
-      <p><b>${counted(keys.length, "rule")} switched</b> ${hasTools && recorded.length > 0 ? links : nothing}</p>
+      ${affectsLiveness ? meterTemplate(frame, info.byHand, send) : nothing}
+      <p><b>${counted(keys.length, "rule")} switched</b> ${hasTools && recorded.length > 0 ? link : nothing}</p>
     </div>`;
 }

@@ -72,7 +72,7 @@ function pictureOf({ player, stage, cover, appearance }) {
   if (cover || !frame || !info) return null;
 
   const headline = hasHeadline({ frame, info }) ? FeedSource.of(player).headline : null;
-  const losses = player.losses.recent(frame, window?.actions);
+  const losses = player.run.losses.recent(frame, window?.actions);
   const moment = { frame, info, headline, losses };
 
   try {

@@ -5,19 +5,20 @@ import { track } from "../../ui/pending.js";
 import { lineOfStep, stepsOf } from "./story/story.js";
 import { nextStoryStep } from "./time/story-pace.js";
 
+/** @import { Cursor } from "./cursor.js" */
 /** @import { Move } from "./keys.js" */
 /** @import { Offer } from "./story/offer.js" */
 /** @import { Player } from "./player.js" */
 /** @import { Story } from "./story/story.js" */
 
-/** @type {Partial<Record<Move, (player: Player) => Promise<unknown>>>} */
+/** @type {Partial<Record<Move, (cursor: Cursor) => Promise<unknown>>>} */
 const MOVES = {
-  nextTurn: (player) => player.next(true),
-  backTurn: (player) => player.previous(true),
-  step: (player) => player.step(),
-  stepBack: (player) => player.step(false),
-  first: (player) => player.first(),
-  last: (player) => player.last(),
+  nextTurn: (cursor) => cursor.next(true),
+  backTurn: (cursor) => cursor.previous(true),
+  step: (cursor) => cursor.step(),
+  stepBack: (cursor) => cursor.step(false),
+  first: (cursor) => cursor.seek(0),
+  last: (cursor) => cursor.last(),
 };
 
 /**
@@ -27,7 +28,7 @@ const MOVES = {
 export async function move(player, move) {
   if (move === "play") return play(player);
   player.pause(); // stepping through a run stops playback
-  await player.inTurn(() => MOVES[move]?.(player));
+  await player.press((cursor) => MOVES[move]?.(cursor));
 }
 
 /**
@@ -51,13 +52,13 @@ async function play(player) {
 export async function goOn(player, kind) {
   if (kind === "proceed") await proceed(player);
   else if (kind === "skip") await skip(player);
-  else if (kind === "return") await player.inTurn(() => player.toStory());
+  else if (kind === "return") await player.move((cursor) => cursor.toStory());
   else if (kind === "halt") player.pause();
-  else if (kind === "moment") await player.inTurn(() => next(player));
+  else if (kind === "moment") await player.move(toNextMoment);
   else if (kind === "play" && player.frame?.pause?.kind === "goal") await leave(player);
   else if (kind === "play" && player.frame?.pause?.kind === "stop") await proceed(player);
   else {
-    await player.inTurn(() => kind === "again" && player.first());
+    await player.move((cursor) => kind === "again" && cursor.seek(0));
     if (!player.frame?.pause) player.play();
   }
 }
@@ -67,7 +68,7 @@ export async function goOn(player, kind) {
  * @param {Player} player
  */
 async function leave(player) {
-  await player.inTurn(({ pause }) => pause && player.leaveStory());
+  await player.move((cursor) => cursor.frame.pause && cursor.jump(["leave"], ["proceed"]));
   player.play();
 }
 
@@ -83,22 +84,22 @@ export function proceed(player) {
   // If the story's next action is due right now, the next frame should show it.
   const runsDue = player.scale === "time" && !["back", "without", "restore"].includes(does ?? "");
 
-  return player.playFrom(() => (isHere() ? player.proceed({ runsDue }) : player.reload()));
+  return player.playFrom((cursor) => (isHere() ? cursor.proceed({ runsDue }) : cursor.go()));
 }
 
 /**
  * Moves to the next moment. In manual mode there may be none, so the next due event is triggered instead,
  * unless the user's moves are being counted.
- * @param {Player} player
+ * @param {Cursor} cursor
  */
-async function next(player) {
-  const hasMoved = await player.next();
-  const { frame } = player;
-  if (hasMoved || !frame || frame.attempt || !isManual(frame)) return;
+export async function toNextMoment(cursor) {
+  const hasMoved = await cursor.next();
+  const { frame } = cursor;
+  if (hasMoved || frame.attempt || !isManual(frame)) return;
 
   const { dueCall } = await track(import("../../engine/due-next.js"));
   const call = dueCall(frame);
-  if (call) await player.changeRun(call);
+  if (call) await cursor.act(call);
 }
 
 /**
@@ -106,70 +107,70 @@ async function next(player) {
  * @param {Player} player
  */
 function skip(player) {
-  return player.playFrom(() => {
+  return player.playFrom((cursor) => {
     const next = player.frame?.pause ? null : nextStoryStep(player);
-    return next ? player.seekLine(next.line) : player.reload();
+    return next ? cursor.seekLine(next.line) : cursor.go();
   });
 }
 
 /**
  * Jumps to the story's first step if the run is still at the start.
- * @param {Player} player
- * @param {boolean} [isPlaying] true to start playback from there
+ * @param {Cursor} cursor
+ * @param {boolean} [isPlaying] true if playback starts from there, and so shouldn't begin at the step's pause
  */
-export async function toFirstStep(player, isPlaying = false) {
-  const { frame, info } = player;
-  const [first] = info ? stepsOf(info) : [];
-  if (!first || info?.openAt || !frame?.onStory || frame.pause || frame.position > 1) return;
+export async function toFirstStep(cursor, isPlaying = false) {
+  const { frame, info } = cursor;
+  const [first] = stepsOf(info);
+  if (!first || info.openAt || !frame.onStory || frame.pause || frame.position > 1) return;
 
-  await (isPlaying ? player.playFrom(() => player.seekLine(first.line)) : toStep(player, first.line));
+  await (isPlaying ? cursor.seekLine(first.line) : toStep(cursor, first.line));
 }
 
 /**
  * Jumps to a story step.
- * @param {Player} player
+ * @param {Cursor} cursor
  * @param {number} line
  */
-export function toStep(player, line) {
-  return player.seekLine(lineOfStep(player.info?.story ?? [], line));
+export function toStep(cursor, line) {
+  return cursor.seekLine(lineOfStep(cursor.info.story, line));
 }
 
 /**
  * Goes back one story step, or one moment if the user has left the story.
- * @param {Player} player
+ * @param {Cursor} cursor
  * @param {Story} story
  */
-export async function goBack(player, { steps, now, onStory }) {
+export async function goBack(cursor, { steps, now, onStory }) {
   if (!onStory || now < 0) {
-    await player.previous();
+    await cursor.previous();
     return;
   }
 
-  const from = positionKey(player);
+  const from = positionKey(cursor);
   for (let n = now; n >= 0; n -= 1) {
-    await toStep(player, steps[n].line);
-    if (positionKey(player) !== from) return;
+    await toStep(cursor, steps[n].line);
+    if (positionKey(cursor) !== from) return;
   }
 
-  await player.first();
+  await cursor.seek(0);
 }
 
 /**
  * Returns a key for the run's position. Time alone isn't enough, because passing a pause takes no time.
- * @param {Player} player
+ * @param {Cursor} cursor
  */
 function positionKey({ frame }) {
-  return `${frame?.at} ${frame?.position} ${frame?.line} ${frame?.pause !== null}`;
+  return `${frame.at} ${frame.position} ${frame.line} ${frame.pause !== null}`;
 }
 
 /**
  * Jumps to the step named in a URL, or to the last one if the story has since become shorter.
- * @param {Player} player
+ * @param {Cursor} cursor
  * @param {Story} story
  * @param {number} [step] the step number, starting at 1
  */
-export async function toNamedStep(player, { steps }, step = 1) {
+export async function toNamedStep(cursor, { steps }, step = 1) {
   // Visit the previous step first, so that entries lost since then are shown struck out.
   const route = step > 1 ? steps.slice(0, step).slice(-2) : [];
-  for (const { line } of route) await toStep(player, line);
+  for (const { line } of route) await toStep(cursor, line);
 }

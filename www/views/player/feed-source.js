@@ -28,10 +28,10 @@ export class FeedSource {
     this.feed = null;
     this.limit = PAGE_SIZE;
     /**
-     * What `feed` was fetched for. The engine replaces its `source` whenever the run changes.
-     * @type {{ run: unknown, limit: number, visited: number }}
+     * What `feed` was fetched for.
+     * @type {{ revision: number, limit: number, visited: number }}
      */
-    this.request = { run: null, limit: 0, visited: 0 };
+    this.request = { revision: 0, limit: 0, visited: 0 };
     /** @type {Promise<void> | null} */
     this.pending = null;
   }
@@ -39,8 +39,8 @@ export class FeedSource {
   /** True unless `feed` describes the moment on screen. */
   get isStale() {
     const { feed, request, player } = this;
-    if (!player.frame || player.isFixed || player.engine.isOpening) return false;
-    if (!feed || request.run !== player.engine.source || request.limit !== this.limit) return true;
+    if (!player.frame || player.isFixed) return false;
+    if (!feed || request.revision !== player.run.revision || request.limit !== this.limit) return true;
 
     const { position } = player.frame;
     // Later events depend on how far the user has been, which only matters beyond the valid range.
@@ -56,7 +56,7 @@ export class FeedSource {
 
   /** The last feed that has arrived, unless the run has been changed since. It may be a few events behind. */
   get latest() {
-    return this.request.run === this.player.engine.source ? this.feed : null;
+    return this.request.revision === this.player.run.revision ? this.feed : null;
   }
 
   /** Brings `feed` up to date. Concurrent callers share one request. */
@@ -67,10 +67,10 @@ export class FeedSource {
   }
 
   async fetch() {
-    const { engine, visited } = this.player;
-    const request = { run: engine.source, limit: this.limit, visited: visited.steps };
+    const { run, visited } = this.player;
+    const request = { revision: run.revision, limit: this.limit, visited: visited.steps };
     try {
-      this.feed = await engine.do("feed", request.visited, request.limit);
+      this.feed = await run.do("feed", request.visited, request.limit);
       this.request = request;
     } finally {
       this.pending = null;

@@ -1,15 +1,9 @@
 import { expect, test, vi } from "vitest";
-import { Engine } from "../../engine/engine.js";
-import { transports } from "../../engine/testing/hosts.js";
+import { connectTo, openPlayer } from "../../../tests/javascript/player/open-player.js";
 import { SAMPLE, SampleRun } from "../../engine/testing/sample-run.js";
-import { Player } from "./player.js";
 
-async function player(run = SampleRun, text = SAMPLE) {
-  const engine = new Engine(transports(run)["in the page"]);
-  await engine.open({ text });
-  const one = new Player(engine, () => {});
-  await one.begin();
-  return one;
+function player(run = SampleRun, text = SAMPLE) {
+  return openPlayer(connectTo(run), text);
 }
 
 async function ticks(one, count, ms = 16) {
@@ -18,8 +12,8 @@ async function ticks(one, count, ms = 16) {
 
 /** Returns the ranges of the run's history that the player requests. */
 async function rangesOf(one) {
-  const requests = vi.spyOn(one.engine, "all");
-  await one.refresh();
+  const requests = vi.spyOn(one.run, "all");
+  await one.run.refresh();
   return requests.mock.lastCall[0].map(([, args]) => args.slice(0, 2));
 }
 
@@ -44,7 +38,7 @@ test("the speed setting scales playback", async () => {
   const fast = await player();
   fast.setSpeed(4);
   for (const one of [slow, fast]) {
-    await one.seekTime(140_000);
+    await one.move((cursor) => cursor.seekTime(140_000));
     one.play();
     await ticks(one, 10);
   }
@@ -54,18 +48,18 @@ test("the speed setting scales playback", async () => {
 test("next and previous move between moments and stop playback", async () => {
   const one = await player();
   one.play();
-  await one.next();
+  await one.move((cursor) => cursor.next());
   expect(one.isPlaying).toBe(false);
   const first = one.at;
   expect(first).toBeGreaterThan(0);
-  await one.next();
+  await one.move((cursor) => cursor.next());
   const furthest = one.at;
   expect(furthest).toBeGreaterThan(first);
-  await one.previous();
+  await one.move((cursor) => cursor.previous());
   expect(one.at).toBe(first);
-  await one.first();
+  await one.seek(0);
   expect(one.at).toBe(0);
-  await one.last();
+  await one.move((cursor) => cursor.last());
   expect(one.at).toBe(furthest);
 });
 
@@ -80,11 +74,11 @@ test("playback stops where the run stops", async () => {
 
 test("an action keeps playback running and discards the visited future", async () => {
   const one = await player();
-  await one.seekTime(900_000);
-  await one.seekTime(300_000);
+  await one.move((cursor) => cursor.seekTime(900_000));
+  await one.move((cursor) => cursor.seekTime(300_000));
   expect(one.visited.time).toBe(900_000);
   one.play();
-  await one.changeRun(["crash", ["n1"]]);
+  await one.move((cursor) => cursor.act(["crash", ["n1"]]));
   expect(one.isPlaying).toBe(true);
   expect(one.visited.time).toBe(300_000);
 });
@@ -93,7 +87,7 @@ test("pausing during a navigation leaves the run paused at the destination", asy
   for (const halts of [false, true]) {
     const one = await player();
     if (one.info) one.info.story = []; // otherwise this run would already be at its end
-    const led = one.playFrom(() => one.seekTime(300_000));
+    const led = one.playFrom((cursor) => cursor.seekTime(300_000));
     if (halts) one.pause();
     await led;
     expect(one.isPlaying).toBe(!halts);
@@ -140,7 +134,7 @@ test("the story's pending action stays hidden on the timeline", async () => {
     [514_000, false, 514_000],
   ]) {
     pause = isPaused ? {} : null;
-    await one.seekTime(at);
+    await one.move((cursor) => cursor.seekTime(at));
     expect(await rangesOf(one)).toEqual([[0, shown]]);
   }
 });
@@ -156,12 +150,12 @@ test("End goes to the end of a manual-mode run, and otherwise to the last visite
     }
   }
   const byHand = await player(Scripted);
-  await byHand.last();
+  await byHand.move((cursor) => cursor.last());
   expect(byHand.frame?.position).toBe(12);
   const timed = await player();
-  await timed.seekTime(300_000);
-  await timed.first();
-  await timed.last();
+  await timed.move((cursor) => cursor.seekTime(300_000));
+  await timed.seek(0);
+  await timed.move((cursor) => cursor.last());
   expect(timed.at).toBe(300_000);
 });
 
@@ -178,4 +172,11 @@ test("leaving a branch of a run without a story offers no story to return to", a
   }
   expect((await player(Free)).frame?.storyWaits).toBe(false);
   expect((await player(Narrated)).frame?.storyWaits).toBe(true);
+});
+
+test("dragging the playhead skips the positions that a later one has overtaken", async () => {
+  const one = await player();
+  const requests = vi.spyOn(one.run, "request");
+  await Promise.all([3_000, 4_000, 5_000].map((at) => one.scrub(at)));
+  expect(requests.mock.calls).toEqual([[["seekTime", [5_000]]]]);
 });

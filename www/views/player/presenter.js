@@ -60,6 +60,7 @@ export class Presenter {
 
     /** How many times the user has restarted an unsolved puzzle. A hint appears after the second time. */
     this.restarts = 0;
+    this.hint = "";
   }
 
   /** Resets the state for a new run. */
@@ -158,7 +159,7 @@ export class Presenter {
   async compare() {
     const { player } = this;
     this.difference = "";
-    const found = await player.engine.do("difference", "").catch(() => null); // the bar works without it
+    const found = await player.run.do("difference", "").catch(() => null); // the bar works without it
 
     if (this.difference === "" && found) this.difference = found.text;
     player.changed();
@@ -218,23 +219,18 @@ export class Presenter {
 
   /**
    * Performs an action and plays until it has a result.
+   * @param {import("./cursor.js").Cursor} cursor
    * @param {Call[]} calls
    */
-  async actAndPlay(...calls) {
+  async actAndPlay(cursor, ...calls) {
     const { player } = this;
-    const { frame: before, info } = player;
+    const before = cursor.frame;
     const isAct = calls.every(([method]) => method !== "switchBranch");
 
     // `narrate` makes later frames report the action's consequences, which tell the reaction when to stop.
-    await player.changeRun(
-      ["narrate"],
-      ...calls,
-      ...(isAct && player.state !== "paused" ? releaseOf(before) : []),
-    );
+    await cursor.act(["narrate"], ...calls, ...(isAct && player.state !== "paused" ? releaseOf(before) : []));
 
-    if (!before || !isAct) return;
-    // Skip this if another run was opened in the meantime.
-    if (player.info === info) this.reaction.begin(before, calls);
+    if (isAct) this.reaction.begin(before, calls);
   }
 
   /**
@@ -250,9 +246,9 @@ export class Presenter {
       /** @type {Call} */
       const call = act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]];
       // An earlier press may already have taken up the offer.
-      await player.inTurn(async () => reaction.next?.line === act.line && this.actAndPlay(call));
+      await player.move(async (cursor) => reaction.next?.line === act.line && this.actAndPlay(cursor, call));
     } else if (kind === "rewatch") {
-      await player.inTurn(() => player.seek(this.without ?? 0));
+      await player.seek(this.without ?? 0);
       player.play();
     } else if (kind === "ahead") await reaction.skip();
     else await goOn(player, kind);
@@ -261,10 +257,10 @@ export class Presenter {
   /** Undoes the last action, or goes back one story step. */
   goBack() {
     const { player, story, reaction } = this;
-    return player.inTurn(async (frame) => {
-      story.update(frame); // the previous press may not have been drawn yet
-      const isUndone = story.isFree && (await reaction.undo());
-      if (!isUndone) await goBack(player, story);
+    return player.move(async (cursor) => {
+      story.update(cursor.frame); // the previous press may not have been drawn yet
+      const isUndone = story.isFree && (await reaction.undo(cursor));
+      if (!isUndone) await goBack(cursor, story);
     });
   }
 }

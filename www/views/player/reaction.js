@@ -4,10 +4,11 @@
 
 import { isManual } from "../../engine/manual-mode.js";
 import { readingTime } from "./captions.js";
-import { MAX_FRAME_MS } from "./player.js";
+import { MAX_FRAME_MS } from "./time/playback.js";
 
 /** @import { Consequence, Frame, Outcomes } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
+/** @import { Cursor } from "./cursor.js" */
 /** @import { Player } from "./player.js" */
 
 /**
@@ -127,7 +128,7 @@ export class Reaction {
     this.from = frame;
     const isNarrated = frame?.onStory && info?.story.length;
     this.enterPhase(isNarrated ? NOTHING : eventIn(frame), "runs");
-    if (!this.outcome) this.player.engine.do("narrate").catch(() => {}); // the next call reports the error
+    if (!this.outcome) this.player.run.do("narrate").catch(() => {}); // the next call reports the error
   }
 
   /**
@@ -199,35 +200,36 @@ export class Reaction {
    * rule switched off stops at the violation instead.
    */
   skip() {
-    const { player } = this;
-    return player.playAfter(async () => {
-      if (this.phase === "awaits") await this.toResult();
-      else if (!this.phase) await this.skipToFailure();
-      await player.refresh();
+    return this.player.playAfter(async (cursor) => {
+      if (this.phase === "awaits") await this.toResult(cursor);
+      else if (!this.phase) await this.skipToFailure(cursor);
+      await cursor.run.refresh();
       return this.phase !== "";
     });
   }
 
-  /** Skips to the end of a run with a rule off. */
-  async skipToFailure() {
-    const { player } = this;
-    for (let n = 0; n < MAX_MOMENTS && !player.frame?.scriptDone; n += 1)
-      if (!(await player.next(true))) return;
+  /** @param {Cursor} cursor in a run with a rule off */
+  async skipToFailure(cursor) {
+    for (let n = 0; n < MAX_MOMENTS && !cursor.frame.scriptDone; n += 1)
+      if (!(await cursor.next(true))) return;
   }
 
-  /** Steps through moments until the action has a result or the user does something else. */
-  async toResult() {
+  /**
+   * Steps through moments until the action has a result or the user does something else.
+   * @param {Cursor} cursor
+   */
+  async toResult(cursor) {
     const { player, from } = this;
-    for (let n = 0; n < MAX_MOMENTS && player.frame; n += 1) {
-      if (player.frame.attempt?.reached) return this.solve(player.frame);
-      if (this.reportResult(player.frame, false)) return;
+    for (let n = 0; n < MAX_MOMENTS; n += 1) {
+      if (cursor.frame.attempt?.reached) return this.solve(cursor.frame);
+      if (this.reportResult(cursor.frame, false)) return;
 
-      const hasMoved = await player.skipMoment();
+      const hasMoved = await cursor.goUnseen(["nextMoment", [false]]);
       if (player.state !== "seeking" || this.from !== from) return;
       if (!hasMoved) break;
     }
 
-    if (player.frame) this.reportResult(player.frame, true);
+    this.reportResult(cursor.frame, true);
   }
 
   /** Pauses the cluster until the idle user acts again. */
@@ -248,25 +250,24 @@ export class Reaction {
 
   /**
    * Undoes the last action.
+   * @param {Cursor} cursor
    * @returns {Promise<boolean>} false if there is none
    */
-  async undo() {
-    const { player, acts } = this;
-    const { info } = player;
-    const position = player.frame?.position ?? 0;
+  async undo(cursor) {
+    const { acts } = this;
+    const { position, storyWaits } = cursor.frame;
     const last = acts.findLast(({ since }) => since < position);
     if (!last) return false;
 
     const remaining = acts.slice(0, acts.indexOf(last));
-    if (remaining.length === 0 && player.frame?.storyWaits) await player.toStory();
+    if (remaining.length === 0 && storyWaits) await cursor.toStory();
     else {
       const [firstCall] = last.calls;
       const [, [key, on] = []] = firstCall;
       /** @type {Call[]} */
       const back = isSwitch(last) ? [["switchRule", [key, !on]]] : [];
-      await player.undo(last, back);
+      await cursor.undo(last, back);
     }
-    if (player.info !== info) return true; // another run was opened in the meantime
 
     this.forget();
     this.acts = remaining;

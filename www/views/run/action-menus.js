@@ -107,7 +107,7 @@ export class ActionMenus {
     const own = ownItems?.(target) ?? [];
     if (!target && own.length > 0) return own;
 
-    const actions = await owner.engine.do("actions", target);
+    const actions = await owner.run.do("actions", target);
     const rank = (/** @type {ActionView} */ { line }) => COMMON_ORDER.findIndex((kind) => kind.test(line));
     const common = actions.filter(({ line }) => !RARE_ACTION.test(line)).sort((a, b) => rank(a) - rank(b));
     const rare = actions.filter(({ line }) => RARE_ACTION.test(line));

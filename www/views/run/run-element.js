@@ -4,15 +4,18 @@
 
 import { isBeforeFailure } from "../player/story/struck.js";
 import "../player/loading-line.js";
-import { Engine } from "../../engine/engine.js";
+import { Connection } from "../../engine/connection.js";
+import { EngineDied, Superseded } from "../../engine/errors.js";
 import { BaseElement, css, html, nothing } from "../../ui/element.js";
+import { errorMessage } from "../../ui/failure.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { withNames } from "../../ui/names.js";
 import { idle, noteActivity, settled, track } from "../../ui/pending.js";
 import { testControls } from "../../ui/test-controls.js";
-import { MAX_FRAME_MS, Player } from "../player/player.js";
+import { Player } from "../player/player.js";
 import { Presenter } from "../player/presenter.js";
 import { Story } from "../player/story/story.js";
+import { MAX_FRAME_MS } from "../player/time/playback.js";
 
 /** @import { Call, Host } from "../../engine/worker-host.js" */
 /** @import { StoryBar } from "../player/story/story-bar.js" */
@@ -106,8 +109,8 @@ export class RunElement extends BaseElement {
     notice: { attribute: false },
   };
 
-  engine = new Engine((alone) => this.startHost(alone));
-  player = new Player(this.engine, () => this.onChange());
+  connection = new Connection((alone) => this.startHost(alone));
+  player = new Player(() => this.onChange());
   story = new Story();
   presenter = new Presenter(this.player, this.story, (task) => this.reportErrors(task));
   isFrameRequested = false;
@@ -149,7 +152,7 @@ export class RunElement extends BaseElement {
       lift: () => player.release("press"),
       action: (line) => this.act(["act", [line]]),
       "cut-links": (links) => this.cut(links),
-      seek: (position) => this.reportErrors(player.inTurn(() => player.seek(position))),
+      seek: (position) => this.reportErrors(player.seek(position)),
       scrub: (to) => this.reportErrors(player.scrub(to)),
     };
 
@@ -164,6 +167,10 @@ export class RunElement extends BaseElement {
    */
   startHost(_alone) {
     throw new Error("Subclasses must implement startHost().");
+  }
+
+  get run() {
+    return this.player.run;
   }
 
   /** @returns {StoryBar | null} */
@@ -333,31 +340,40 @@ export class RunElement extends BaseElement {
   }
 
   /**
-   * Starts showing the run that the engine has opened.
-   * @param {() => Promise<unknown>} seekToStart moves to the first moment to show; nothing is drawn until it
-   *   resolves
+   * Replaces the run on screen at once. Nothing is drawn, and no other move is made, until it has been prepared.
+   * @param {import("../player/open-run.js").OpenRun} run a run that has been loaded
+   * @param {(cursor: import("../player/cursor.js").Cursor) => Promise<unknown>} prepare moves to the first moment to show
+   * @param {boolean} [keepsPrevious] true if the previous run may be shown again
    */
-  async beginRun(seekToStart) {
+  async beginRun(run, prepare, keepsPrevious) {
     this.isHeld = true;
+    this.player.show(run, keepsPrevious);
+    this.presenter.reset();
+    this.story.begin(run.info ?? { story: [], synthetic: "" });
+    this.why?.close();
+    this.menus?.close();
+
     try {
-      this.presenter.reset();
-      this.why?.close();
-      await this.player.begin();
-      if (this.player.info) this.story.begin(this.player.info);
-      await seekToStart();
+      await this.player.move(prepare);
     } finally {
       this.isHeld = false;
-      this.onChange();
+      this.redraw();
     }
   }
 
   /**
-   * Reports a failure.
-   * @param {string} _what
-   * @param {unknown} _error
-   * @returns {any}
+   * Reports a failure, unless it only says that the user has moved on.
+   * @param {string} what
+   * @param {unknown} error
    */
-  fail(_what, _error) {}
+  fail(what, error) {
+    if (!(error instanceof Superseded)) this.showError(what, error);
+  }
+
+  /** @type {(what: string, error: unknown) => void} */
+  showError(what, error) {
+    this.notify(errorMessage(error, what));
+  }
 
   renderNotice() {
     const { notice, quiet } = this;
@@ -390,7 +406,7 @@ export class RunElement extends BaseElement {
     try {
       await task;
     } catch (error) {
-      await this.fail("", error);
+      this.fail("", error);
     }
   }
 
@@ -417,23 +433,25 @@ export class RunElement extends BaseElement {
    * @returns {Promise<boolean>} whether they succeeded
    */
   async actOn(decide, isStale = false) {
-    const { player, presenter, sandbox, engine } = this;
-    const { closeCount } = engine;
-    const acting = player.inTurn(async (frame) => {
-      const calls = decide(frame);
+    const { player, presenter, sandbox } = this;
+    const acting = player.press(async (cursor) => {
+      const calls = decide(cursor.frame);
       if (calls.length === 0) return false;
 
       // This must be asked first, because acting changes the answer.
       const isBranching = sandbox?.wouldBranch(calls) ?? false;
-      await presenter.actAndPlay(...(sandbox?.placeClients(calls) ?? calls));
+      await presenter.actAndPlay(cursor, ...(sandbox?.placeClients(calls) ?? calls));
       if (!this.quiet) this.notify("");
       sandbox?.noteBranch(isBranching);
       return true;
     });
 
     const isDone = acting.catch(() => false);
-    const hasCrashed = () => engine.closeCount !== closeCount;
-    await this.reportErrors(isDone.then(() => (isStale && !hasCrashed() ? null : acting)));
+    await this.reportErrors(
+      acting.catch((error) => {
+        if (!isStale || error.cause instanceof EngineDied) throw error;
+      }),
+    );
     return isDone;
   }
 

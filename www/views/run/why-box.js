@@ -4,6 +4,7 @@
 // A violation is explained all at once instead, in a few sentences that each lead to their moment.
 
 import { renderCitation } from "../../content/citations.js";
+import { ignoreSuperseded } from "../../engine/errors.js";
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { counted, formatMoment } from "../../ui/format.js";
 import { named } from "../../ui/names.js";
@@ -158,7 +159,7 @@ export class WhyBox extends BaseElement {
    */
   marked = null;
 
-  /** @param {Pick<RunElement, "engine" | "player" | "presenter" | "redraw">} page */
+  /** @param {Pick<RunElement, "run" | "player" | "presenter" | "redraw">} page */
   constructor(page) {
     super();
     /** @type {Why | null} */
@@ -179,7 +180,7 @@ export class WhyBox extends BaseElement {
   /** @param {string} about such as "n1.term", "leader", "event 12" or "violation" */
   async ask(about) {
     const { at = 0, position = 0 } = this.page.player.frame ?? {};
-    this.why = await this.page.engine.do("why", about);
+    this.why = await this.page.run.do("why", about);
     this.askedAt = { at, position };
     await this.select(about === VIOLATION ? -1 : 0);
   }
@@ -191,7 +192,7 @@ export class WhyBox extends BaseElement {
   async select(selected) {
     this.selected = selected;
     const { step } = this;
-    this.said = step ? await this.page.engine.do("explain", step.position) : null;
+    this.said = (step && (await this.page.run.do("explain", step.position).catch(ignoreSuperseded))) ?? null;
     this.page.redraw();
   }
 
@@ -210,9 +211,9 @@ export class WhyBox extends BaseElement {
    * Goes to one sentence of a violation's chain.
    * @param {number} index
    */
-  async visit(index) {
+  visit(index) {
     this.selected = index;
-    if (this.step) await this.page.player.seek(this.step.position);
+    if (this.step) this.page.player.seek(this.step.position).catch(ignoreSuperseded);
   }
 
   /**
@@ -319,7 +320,7 @@ export class WhyBox extends BaseElement {
    */
   async goBack() {
     /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("li:last-child button"))?.focus();
-    await this.page.player.seekMoment(this.askedAt);
+    await this.page.player.move((cursor) => cursor.seekMoment(this.askedAt)).catch(ignoreSuperseded);
     this.selected = -1;
   }
 
@@ -332,7 +333,7 @@ export class WhyBox extends BaseElement {
     const hasCause = isSelected && this.why?.steps[index + 1];
 
     const because = step.because ? html`<span class="because">Because ${step.because}:</span> ` : nothing;
-    const seek = () => this.page.player.seek(step.position);
+    const seek = () => this.page.player.seek(step.position).catch(ignoreSuperseded);
     const toCause = html`<button class="next" @click=${() => this.select(index + 1)}>Show the cause</button>`;
     const back = html`<button @click=${() => this.select(index)}>Back to this step</button>`;
 

@@ -155,7 +155,7 @@ export class Overview extends Scrubber {
     const geometry = this.geometryOf(player);
     const { count, left, right, at } = geometry;
     // Clock times add a second row of labels, which uses the space that taller lanes would need.
-    const height = count >= LARGE_CLUSTER && !player.recording ? HEIGHT.large : HEIGHT.small;
+    const height = count >= LARGE_CLUSTER && !player.run.recording ? HEIGHT.large : HEIGHT.small;
 
     const picture = html`
       <svg .style=${`--lanes:${count};--height:${height}px`} aria-hidden="true"
@@ -169,7 +169,7 @@ export class Overview extends Scrubber {
  * @param {Player} player
  * @param {TimelineWindow} window
  */
-function renderRun(geometry, { cursor, recording }, window) {
+function renderRun(geometry, { cursor, run: { recording } }, window) {
   return [
     renderMoments(geometry, cursor, recording?.formatTime),
     renderLanes(geometry),

@@ -6,7 +6,7 @@ import { capital } from "../../ui/format.js";
 import { lanesOf, rankOf, rows } from "./window.js";
 
 /** @import { PastActionView, TimelineWindow } from "../../engine/types" */
-/** @import { Scale } from "../player/player.js" */
+/** @import { Scale } from "../player/open-run.js" */
 
 /**
  * A moment with a label, such as a failure or a step of an experiment.

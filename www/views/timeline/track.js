@@ -19,7 +19,8 @@ import {
 import { termText } from "./window.js";
 
 /** @import { Info, TimelineWindow } from "../../engine/types" */
-/** @import { Player, Scale } from "../player/player.js" */
+/** @import { Player } from "../player/player.js" */
+/** @import { Scale } from "../player/open-run.js" */
 /** @import { Geometry } from "./strip.js" */
 /** @import { Flag } from "./track-model.js" */
 

@@ -3,11 +3,11 @@
 
 import { adoptStyles, renderChecks } from "../../playground/sandbox/screen.js";
 import { css, define, html, nothing } from "../../ui/element.js";
-import { errorMessage } from "../../ui/failure.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { checkboxItem } from "../../ui/menu-item.js";
 import { base, controls } from "../../ui/styles.js";
 import { goOn, toFirstStep, toStep } from "../../views/player/controls.js";
+import { OpenRun } from "../../views/player/open-run.js";
 import { stepsOf } from "../../views/player/story/story.js";
 import { noticeStyles, RunElement } from "../../views/run/run-element.js";
 import { startProgramHost } from "../program/host.js";
@@ -72,11 +72,8 @@ export class ProgramCluster extends RunElement {
   /** The run's scenario when it was opened, and whether the user has changed it since. */
   script = "";
   isChanged = false;
-  /**
-   * The engine's source when the scenario was last compared. Any call that may change the run replaces it.
-   * @type {unknown}
-   */
-  compared = null;
+  /** The run's revision when the scenario was last compared. */
+  compared = 0;
   /** The player's revision at the last draw. */
   drawnRevision = -1;
 
@@ -111,20 +108,20 @@ export class ProgramCluster extends RunElement {
    * @param {Start} start
    */
   async open(program, start) {
-    const { engine, player, sandbox } = this;
+    const { player, sandbox } = this;
+    const source = { program, ...(start ?? { text: freshProgramCluster(program.stage) }) };
 
-    const review = await this.whileHeld(async () => {
-      await engine.open({ program, ...(start ?? { text: freshProgramCluster(program.stage) }) });
-      const [info, { at, position }] = /** @type {[Info, Frame]} */ (await engine.all([["info"], ["frame"]]));
+    const review = await this.withNewRun(source, async (run) => {
+      const [info, { at, position }] = /** @type {[Info, Frame]} */ (await run.all([["info"], ["frame"]]));
 
-      const review = start && "link" in start && stepsOf(info).length === 0 ? await reviewRun(engine) : null;
-      if (review) await engine.do("seek", 0);
+      const review = start && "link" in start && stepsOf(info).length === 0 ? await reviewRun(run) : null;
+      if (review) await run.do("seek", 0);
 
-      await this.show(program, review?.violation ? review : null, async () => {
-        if (info.openAt) await player.seekMoment({ at, position });
-        else if (review?.violation) await player.seekMoment(review.lastWorking ?? review.sign ?? review.end);
-        else await toFirstStep(player);
-        await sandbox.onRunOpened();
+      await this.show(run, review?.violation ? review : null, async (cursor) => {
+        if (info.openAt) await cursor.seekMoment({ at, position });
+        else if (review?.violation) await cursor.seekMoment(review.lastWorking ?? review.sign ?? review.end);
+        else await toFirstStep(cursor);
+        await sandbox.onRunOpened(cursor);
       });
       return review;
     });
@@ -139,7 +136,7 @@ export class ProgramCluster extends RunElement {
    * @param {boolean} isWhole true to review the whole script, and not just the part up to this moment
    */
   async replay(program, isWhole) {
-    const { engine, player, story } = this;
+    const { player, story } = this;
     const { at = 0, position = 0, pause = null } = player.frame ?? {};
     // The new code may send more or fewer messages, so positions only matter where time doesn't pass.
     const moment = { at, position: at === 0 || player.scale === "steps" ? position : Infinity };
@@ -147,13 +144,13 @@ export class ProgramCluster extends RunElement {
     const wasPlaying = player.state === "playing" || position === this.interruptedAt;
 
     try {
-      const review = await this.whileHeld(async () => {
-        await engine.open({ program, text: withoutExpectations(await engine.do("text")) });
-        const review = await reviewRun(engine, isWhole ? undefined : moment);
+      const text = withoutExpectations(await this.run.do("text"));
+      const review = await this.withNewRun({ program, text }, async (run) => {
+        const review = await reviewRun(run, isWhole ? undefined : moment);
 
-        await this.show(program, isWhole ? review : null, async () => {
+        await this.show(run, isWhole ? review : null, async (cursor) => {
           const step = story.steps[stepNumber];
-          await (step ? toStep(player, step.line) : player.seekMoment(moment));
+          await (step ? toStep(cursor, step.line) : cursor.seekMoment(moment));
           this.sandbox.violations = player.frame?.checks.broken.length ?? 0;
           this.replayedAt = player.frame?.position ?? -1;
         });
@@ -172,38 +169,40 @@ export class ProgramCluster extends RunElement {
   }
 
   /**
-   * Keeps the last picture on screen, and time still, while another run is being prepared.
+   * Opens a run. The last picture stays on screen, and playback waits, until `prepare` has shown it.
    * @template T
-   * @param {() => Promise<T>} prepare
+   * @param {OpenRun["source"]} source
+   * @param {(run: OpenRun) => Promise<T>} prepare
    */
-  async whileHeld(prepare) {
+  async withNewRun(source, prepare) {
+    const run = new OpenRun();
     this.isHeld = true;
     try {
-      return await prepare();
+      return await prepare(await run.open(this.connection, source));
     } finally {
+      if (run !== this.run) run.close();
       this.isHeld = false;
       this.redraw();
     }
   }
 
   /**
-   * Starts showing the run that the engine has opened.
-   * @param {Program} program
+   * @param {OpenRun} run
    * @param {Review | null} failure the review of a failing run, which the timeline then shows in full
-   * @param {() => Promise<void>} seek moves to the first moment to show
+   * @param {Parameters<RunElement["beginRun"]>[1]} seek moves to the first moment to show
    */
-  async show(program, failure, seek) {
-    const { engine, player } = this;
+  async show(run, failure, seek) {
+    const { program } = run.source;
     const flags = failure && flagsOf(failure);
+    await run.load();
+    this.script = await run.do("text");
 
     Object.assign(this, { program, flags, event: null, isChanged: false, replayedAt: -1, interruptedAt: -1 });
     this.notify("");
-    this.script = await engine.do("text");
-
-    await this.beginRun(async () => {
-      if (failure && failure.end.position <= MAX_BY_EVENT) await player.countInEvents();
-      if (failure) await player.seekMoment(failure.end);
-      await seek();
+    await this.beginRun(run, async (cursor) => {
+      if (failure && failure.end.position <= MAX_BY_EVENT) await run.countInEvents();
+      if (failure) await cursor.seekMoment(failure.end);
+      await seek(cursor);
     });
   }
 
@@ -218,7 +217,7 @@ export class ProgramCluster extends RunElement {
   }
 
   inspect() {
-    return this.engine.do("inspect");
+    return this.run.do("inspect");
   }
 
   pause() {
@@ -257,7 +256,7 @@ export class ProgramCluster extends RunElement {
     }
 
     this.followEvent(frame);
-    if (this.compared !== this.engine.source) this.compareScript();
+    if (this.compared !== this.run.revision) this.compareScript();
   }
 
   /**
@@ -265,7 +264,7 @@ export class ProgramCluster extends RunElement {
    * @param {Frame} frame
    */
   async followEvent(frame) {
-    const { player, engine } = this;
+    const { player, run } = this;
     const wanted = player.state === "playing" && player.scale === "time" ? null : frame;
     if (wanted === this.described) return;
 
@@ -273,7 +272,7 @@ export class ProgramCluster extends RunElement {
     if (frame.position !== this.replayedAt) this.replayedAt = -1;
 
     // The player reports the engine's failures.
-    const event = wanted && (await describeEvent(engine, wanted).catch(() => null));
+    const event = wanted && (await describeEvent(run, wanted).catch(() => null));
     if (wanted !== this.described) return;
 
     this.event = event && { ...event, isReplayed: event.position === this.replayedAt };
@@ -288,11 +287,11 @@ export class ProgramCluster extends RunElement {
   }
 
   async compareScript() {
-    const { engine, script } = this;
-    this.compared = engine.source;
+    const { run, script } = this;
+    this.compared = run.revision;
 
-    const text = await engine.do("text").catch(() => script);
-    if (script !== this.script || this.isHeld || this.isChanged === (text !== script)) return;
+    const text = await run.do("text").catch(() => null);
+    if (text === null || this.isChanged === (text !== script)) return;
 
     this.isChanged = text !== script;
     this.emit("change");
@@ -324,16 +323,8 @@ export class ProgramCluster extends RunElement {
     return super.askWhy(about.replace(/^(n\d+\.\w+)\..*/, "$1"));
   }
 
-  /**
-   * @param {string} what
-   * @param {unknown} error
-   */
-  fail(what, error) {
-    this.notify(errorMessage(error, what));
-  }
-
   shouldUpdate() {
-    return !this.isHeld; // the player has no frame while a run is opening
+    return !this.isHeld;
   }
 
   /** The page supplies the task, and the message to show until a program is running. */

@@ -90,7 +90,7 @@ export class ProgramConsole extends BaseElement {
   get isUpToDate() {
     const { read, lines, until } = this;
     return (
-      until === 0 || (read.source === this.cluster.engine.source && (read.until >= until || lines.isFull))
+      until === 0 || (read.source === this.cluster.run.revision && (read.until >= until || lines.isFull))
     );
   }
 
@@ -105,9 +105,9 @@ export class ProgramConsole extends BaseElement {
     this.isReading = true;
 
     while (this.isConnected && !cluster.isHeld && !this.isUpToDate) {
-      const wanted = { source: cluster.engine.source, until: this.until };
+      const wanted = { source: cluster.run.revision, until: this.until };
       // The player uses the same engine, and reports its failures.
-      const slice = await cluster.engine.do("output", wanted.until).catch(() => null);
+      const slice = await cluster.run.do("output", wanted.until).catch(() => null);
       if (slice) lines.add(slice);
       if (!slice || slice.isDone || lines.isFull) this.read = wanted;
       this.requestUpdate();

@@ -30,9 +30,12 @@ export class EditorSandbox extends Sandbox {
     return hasStoryBar && story.onStory && isCompact(this.size) ? story.words : super.caption;
   }
 
-  /** A failing run is in manual mode, but its verdict matters more than its messages. */
-  async onRunOpened() {
-    await super.onRunOpened();
+  /**
+   * A failing run is in manual mode, but its verdict matters more than its messages.
+   * @type {Sandbox["onRunOpened"]}
+   */
+  async onRunOpened(cursor) {
+    await super.onRunOpened(cursor);
     this.select({ tab: "task" });
   }
 }

@@ -12,7 +12,7 @@ import { decodeProgramLink, encodeProgramLink } from "../program/link.js";
 import { ProgramError } from "../program/mistake.js";
 import { freshProgramCluster } from "../program/stages.js";
 
-/** @import { Source } from "../../engine/engine.js" */
+/** @import { Source } from "../../engine/remote-run.js" */
 /** @import { Program, ProgramLink } from "../program/types" */
 /** @import { Figure } from "../../playground/embed/figure.js" */
 

@@ -80,6 +80,6 @@ export function renderLesson(page) {
     <h1 class="lesson">${title}</h1>
     ${isEdited ? warning : nothing}
     <lesson-bar .content=${content} @go=${on(go)} @back=${on(() => presenter.goBack())}
-      @answer=${on((answer) => presenter.answer(answer))} @step=${on((line) => toStep(player, line))}></lesson-bar>
+      @answer=${on((answer) => presenter.answer(answer))} @step=${on((line) => player.move((cursor) => toStep(cursor, line)))}></lesson-bar>
     <div class="sr" aria-live="polite">${announcementOf(content)}</div>`;
 }

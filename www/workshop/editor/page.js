@@ -126,10 +126,6 @@ export class WritePage extends BaseElement {
     watchParts((error) => this.fail("", error));
   }
 
-  get engine() {
-    return this.cluster.engine;
-  }
-
   get editor() {
     return /** @type {ProgramEditor} */ (this.renderRoot.querySelector("program-editor"));
   }
@@ -251,7 +247,7 @@ export class WritePage extends BaseElement {
     if (!program) return "";
 
     const waiting = start && "link" in start ? start.link : "";
-    const run = running ? await cluster.engine.do("link", true) : waiting;
+    const run = running ? await cluster.run.do("link", true) : waiting;
     return encodeProgramLink({ ...program, run, passed: passed ?? claim });
   }
 
@@ -273,7 +269,7 @@ export class WritePage extends BaseElement {
   /** Returns the fingerprint of the run on screen, which is the same in every browser. */
   async fingerprint() {
     await this.workbench.queue;
-    return this.engine.do("fingerprint");
+    return this.cluster.run.do("fingerprint");
   }
 
   async attack() {

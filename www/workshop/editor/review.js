@@ -3,7 +3,7 @@
 
 import { lastWorkingStep } from "../program/failure.js";
 
-/** @import { Engine } from "../../engine/engine.js" */
+/** @import { RemoteRun } from "../../engine/remote-run.js" */
 /** @import { Frame, Harm, Violation } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Mistake, StepNotes } from "../program/types" */
@@ -31,21 +31,21 @@ const SETUP = /^(hold|release) /;
 
 /**
  * Reviews the open run, and leaves the engine's cursor at the review's end.
- * @param {Engine} engine
+ * @param {RemoteRun} run
  * @param {RunPosition} [until] where to stop; defaults to the end of the script
  * @returns {Promise<Review>}
  */
-export async function reviewRun(engine, until) {
-  const last = until ? await frameAfter(engine, ["seekTime", [until.at]]) : await playScript(engine);
+export async function reviewRun(run, until) {
+  const last = until ? await frameAfter(run, ["seekTime", [until.at]]) : await playScript(run);
   const violations = last.checks.broken.toSorted((a, b) => a.position - b.position);
   const violation = violations[0] ?? null;
 
   const { at, position } = violation ?? last;
-  const frame = violation ? await frameAfter(engine, ["seek", [position]]) : last;
-  const window = await engine.do("window", 0, position, 1, "steps");
+  const frame = violation ? await frameAfter(run, ["seek", [position]]) : last;
+  const window = await run.do("window", 0, position, 1, "steps");
   // Notes are slow to make, and most reviews follow an edit and find nothing.
   const [notes = [], hints = []] = /** @type {[StepNotes[]?, Violation[]?]} */ (
-    violation ? await engine.all([["notes"], ["hints"]]) : []
+    violation ? await run.all([["notes"], ["hints"]]) : []
   );
 
   const actions = window.actions.filter((action) => action.position <= position && !SETUP.test(action.text));
@@ -67,22 +67,22 @@ export async function reviewRun(engine, until) {
 
 /**
  * Plays until the script ends, pauses or violates an invariant, and returns that frame.
- * @param {Engine} engine
+ * @param {RemoteRun} run
  */
-async function playScript(engine) {
+async function playScript(run) {
   for (let at = 0; ; at += STRIDE) {
-    const frame = await frameAfter(engine, ["seekTime", [at]]);
+    const frame = await frameAfter(run, ["seekTime", [at]]);
     const isOver = frame.scriptDone || frame.ended || frame.pause || frame.checks.broken.length > 0;
     if (isOver || at >= MAX_WAIT) return frame;
   }
 }
 
 /**
- * @param {Engine} engine
+ * @param {RemoteRun} run
  * @param {Call} call
  */
-async function frameAfter(engine, call) {
-  const [, frame] = await engine.all([call, ["frame"]]);
+async function frameAfter(run, call) {
+  const [, frame] = await run.all([call, ["frame"]]);
   return /** @type {Frame} */ (frame);
 }
 

@@ -4,7 +4,7 @@
 
 import { withEventMarked } from "../../playground/sandbox/step-event.js";
 
-/** @import { Engine } from "../../engine/engine.js" */
+/** @import { RemoteRun } from "../../engine/remote-run.js" */
 /** @import { Explanation, Frame, StepCard } from "../../engine/types" */
 /** @import { StepNotes } from "../program/types" */
 
@@ -20,15 +20,15 @@ import { withEventMarked } from "../../playground/sandbox/step-event.js";
 
 /**
  * Describes the event before the engine's cursor. Returns null if there is none.
- * @param {Engine} engine
+ * @param {RemoteRun} run
  * @param {Frame} frame
  * @returns {Promise<ShownEvent | null>}
  */
-export async function describeEvent(engine, { position }) {
+export async function describeEvent(run, { position }) {
   if (position === 0) return null;
 
   const [notes, { event: text, at }, card] = /** @type {[StepNotes[], Explanation, StepCard]} */ (
-    await engine.all([["notes"], ["explain", [position]], ["stepCard", [position]]])
+    await run.all([["notes"], ["explain", [position]], ["stepCard", [position]]])
   );
   return { position, at, text, notes, card };
 }

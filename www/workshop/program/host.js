@@ -1,4 +1,4 @@
-// The host for the runs of a user's program. Each `Engine` gets a worker of its own, so that a program that
+// The host for the runs of a user's program. Each `Connection` gets a worker of its own, so that a program that
 // has to be stopped doesn't take other runs with it.
 
 import { startProgramWorker } from "../../workers.js";

@@ -1,5 +1,5 @@
 // The object that a program's worker serves, in browsers and in Node. It joins the interpreter to the engine,
-// and then either holds runs for an `Engine` or plays the batches of an attack.
+// and then either holds runs for the page or plays the batches of an attack.
 //
 // The engine holds one program at a time, so each run remembers its own, and that program is loaded again
 // before the run is used. This is why a failed `open` leaves the previous run working.
@@ -57,7 +57,7 @@ export class ProgramSession extends RunTable {
   }
 
   /**
-   * Executes an `Engine`'s calls.
+   * Executes a run's calls.
    * @param {number} number
    * @param {Call[]} calls
    * @returns {Promise<any>}

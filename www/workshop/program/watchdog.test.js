@@ -96,6 +96,7 @@ test("a program that hangs while it loads is at fault, and the previous one is r
   const { engine, received } = engineThatHangs(([, args]) => args?.[0] === bad);
   await engine.open({ program: good, text: "" });
   expect(await errorOf(engine.open({ program: bad, text: "" }))).toBeInstanceOf(ProgramError);
+  await engine.do("text");
   const opened = received.filter(([method]) => method === "withProgram").map(([, [program]]) => program);
   expect(opened).toEqual([good, bad, good]);
 });

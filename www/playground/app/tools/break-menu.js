@@ -87,6 +87,6 @@ async function toggleManualMode({ player, sandbox, act, reportErrors }) {
 
   const on = !isManual(frame);
   await act(...manualModeCalls(frame, on));
-  await reportErrors(player.setScale(on ? "steps" : "time"));
+  await reportErrors(player.run.setScale(on ? "steps" : "time"));
   if (on) await reportErrors(sandbox.reveal("hand"));
 }

@@ -12,14 +12,9 @@ export async function sandboxTools(app) {
   const { off = [], extra = [], harm } = player.frame ?? {};
 
   const findCounterexample = async () => {
-    if (off.length > 0) return modes.open("counterexample", { keys: off.map(({ key }) => key) });
+    if (off.length > 0) return page.runMode.showWhatBreaks();
     await sandbox.reveal("rules");
     page.notify("Switch off a rule, then press “Show what breaks” to see a run that needs it.", true);
-  };
-
-  const compare = () => {
-    sandbox.close();
-    return modes.open("comparison");
   };
 
   const whyNoRule = off.length + extra.length > 0 ? "" : "No rule has been switched off";
@@ -29,7 +24,7 @@ export async function sandboxTools(app) {
   return [
     menuItem("Find a counterexample", () => page.reportErrors(findCounterexample())),
     menuItem("When was it too late?", () => modes.open("late"), whyNotLate),
-    menuItem("Compare protocols", compare),
+    menuItem("Compare protocols", () => modes.open("comparison")),
     menuItem(
       faults.isOpen ? faults.name : "Inject random faults",
       () => faults.open(),
@@ -44,8 +39,8 @@ export async function sandboxTools(app) {
  * @param {App} app
  */
 async function branchItems(app) {
-  const { engine, page } = app;
-  const branches = engine.hideAnswer ? [] : await engine.do("ways");
+  const { run, page } = app;
+  const branches = run.hideAnswer ? [] : await run.do("ways");
   if (branches.length < 2) return [];
 
   const more = [

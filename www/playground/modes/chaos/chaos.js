@@ -56,12 +56,13 @@ export class Chaos {
   /** Injects the next fault if it's due. */
   async follow() {
     const { player } = this;
-    const { frame } = player;
-    if (this.busy || !frame || !player.moving || player.at < player.deadline) return;
+    if (this.busy || !player.moving || player.at < player.deadline) return;
 
     this.busy = true;
     try {
-      for (const line of linesOf(frame, (end) => this.draw(end))) await player.changeRun(["act", [line]]);
+      await player.move(async (cursor) => {
+        for (const line of linesOf(cursor.frame, (end) => this.draw(end))) await cursor.act(["act", [line]]);
+      });
     } finally {
       this.busy = false;
       if (!this.hasEnded) this.wait(); // without a new deadline, playback would stall

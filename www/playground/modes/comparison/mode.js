@@ -4,21 +4,20 @@
 import "../../compare/lanes.js";
 import "../../compare/tables.js";
 import { asWatched, COMPARISONS, defaultComparison } from "../../../content/comparisons.js";
-import { START_TITLE } from "../../../content/scenarios.js";
+import { lesson, START_TITLE } from "../../../content/scenarios.js";
 import { decidesOneValue } from "../../../engine/terms.js";
 import { html } from "../../../ui/element.js";
 import { branchHeading } from "../../compare/branch-heading.js";
-import { VisitingMode } from "../visiting-mode.js";
 import { renderChoices } from "./choices.js";
 
-/** @import { Source } from "../../../engine/engine.js" */
+/** @import { Source } from "../../../engine/remote-run.js" */
+/** @import { Navigation } from "../../app/router.js" */
+/** @import { Page } from "../types" */
 /** @import { Comparison, NamedBranch } from "../../../engine/types" */
 /** @import { ShownBranches } from "../../compare/branch-heading.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
-export class ComparisonMode extends VisitingMode {
-  keepsBranch = true;
-
+export class ComparisonMode {
   /**
    * The user's own run, if it's one of the scenarios on offer.
    * @type {{ title: string, source: Source } | null}
@@ -32,13 +31,18 @@ export class ComparisonMode extends VisitingMode {
   /** True if the tables are shown instead of the lanes. */
   showsTables = false;
   acts = {
-    cancel: () => this.dismiss(),
     numbers: () => {
       this.showsTables = !this.showsTables;
       this.page.redraw();
     },
-    difference: () => this.page.player.seekTime(this.comparison?.difference?.at ?? 0),
+    difference: () =>
+      this.page.player.move((cursor) => cursor.seekTime(this.comparison?.difference?.at ?? 0)),
   };
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+  }
 
   /** @returns {Comparison | undefined} */
   get comparison() {
@@ -52,65 +56,69 @@ export class ComparisonMode extends VisitingMode {
   /**
    * Compares the given branches, or else replays the current run with other protocols. From the unmodified
    * first scenario, it opens the first built-in comparison instead.
+   * @param {Navigation} to
    * @param {NamedBranch[]} [branches]
    */
-  async open(branches) {
-    const { player, engine } = this.page;
-    const { title = "", protocol, story = [], rival } = player.info ?? {};
-    if (branches) return this.show(branches);
-    if (this.isOpen) return;
-    if (title === START_TITLE && player.frame?.onStory) return this.pick(COMPARISONS[0].key);
+  async enter(to, branches) {
+    const { run, modes } = this.page;
+    const { title = "", protocol, story = [], rival } = run.info ?? {};
+    if (branches) return this.showBranches(to, branches);
+    if (title === START_TITLE && run.frame?.onStory)
+      return this.show(to, await builtIn(COMPARISONS[0].key), {}, modes.usersRun);
 
-    const text = await engine.do("text");
-    const isPlain = player.frame?.scriptDone && story.length === 0 && !rival;
+    const text = await run.do("text");
+    const isPlain = run.frame?.scriptDone && story.length === 0 && !rival;
     const hasLeader = protocol !== undefined && !decidesOneValue({ protocol });
-    const watched = isPlain ? asWatched(text, player.at, hasLeader) : text;
+    const watched = isPlain ? asWatched(text, run.at, hasLeader) : text;
     const source = { text: watched, beside: defaultComparison(protocol?.key ?? "") };
-    this.own = { title: title || "Your current run", source };
-    await this.visit(source);
+    await this.show(to, source, { own: { title: title || "Your current run", source } }, modes.usersRun);
   }
 
-  /** Called when a comparison has been opened. */
-  async receive() {
+  receive() {
     const { title = "" } = this.comparison ?? {};
-    this.showsTables = false;
-    const isBuiltInComparison = COMPARISONS.some((one) => one.title === title);
-    if (!isBuiltInComparison && !this.own)
-      this.own = { title, source: { text: await this.page.engine.do("text") } };
-    this.page.redraw();
-    queueMicrotask(() => this.page.runMode.bar?.focusButton()); // wait for it to render
+    if (!COMPARISONS.some((one) => one.title === title)) this.own = { title, source: this.page.run.source };
+  }
+
+  /**
+   * @param {Navigation} to
+   * @param {Source} source
+   * @param {Partial<Pick<ComparisonMode, "own" | "branches">>} state
+   */
+  async show(to, source, state, returnTo = this.page.router.returnTo) {
+    await to.open(source, { returnTo, enter: () => Object.assign(this, state) });
+    this.page.runMode.bar?.focusButton();
   }
 
   /**
    * Shows two branches: the requested pair, or by default the current branch and the newest other one.
+   * @param {Navigation} to
    * @param {NamedBranch[]} all
    * @param {number[]} [shown] the IDs of the two branches
    */
-  async show(all, shown) {
+  showBranches(to, all, shown) {
+    const { run, modes } = this.page;
     const [here, other] = [...all].sort((a, b) => Number(b.current) - Number(a.current) || b.id - a.id);
     const ids = shown ?? [other.id, here.id];
-    const { returnPoint } = this.page.runMode;
-    const seen = returnPoint && this.branches ? returnPoint.visited : this.page.player.visited;
-    this.branches = { all, shown: ids };
-    await this.visit({ branches: ids.map((id) => all[id]), seen });
-    await this.receive();
+
+    const owner = (this.branches && modes.usersRun) || run;
+    const source = { branches: ids.map((id) => all[id]), seen: owner.visited };
+    return this.show(to, source, { branches: { all, shown: ids } }, owner);
   }
 
   /** @param {string} key the key of a built-in comparison, or "own" */
-  async pick(key) {
-    const isBuiltIn = COMPARISONS.some((one) => one.key === key);
-    const source = isBuiltIn ? await this.page.lesson.sourceOf(key) : this.own?.source;
-    if (source) await this.visit(source);
+  pick(key) {
+    const { own } = this;
+    return this.page.navigate(async (to) =>
+      this.show(to, own && key === "own" ? own.source : await builtIn(key), { own }),
+    );
   }
 
-  /**
-   * Sets the protocols to compare with the first one.
-   * @param {string[]} others
-   */
-  async compareWith(others) {
-    const source = { text: await this.page.engine.do("text"), beside: others };
-    if (this.own) this.own.source = source;
-    await this.visit(source);
+  /** @param {string[]} others the protocols to compare with the first one */
+  compareWith(others) {
+    return this.page.navigate(async (to) => {
+      const source = { text: await this.page.run.do("text"), beside: others };
+      await this.show(to, source, { own: this.own && { ...this.own, source } });
+    });
   }
 
   /**
@@ -128,7 +136,7 @@ export class ComparisonMode extends VisitingMode {
         ? []
         : [{ kind: "numbers", words: this.showsTables ? "Show the timeline" : "Show the numbers" }]),
       ...(difference && !hasStory ? [{ kind: "difference", words: "Go to the difference" }] : []),
-      { kind: "cancel", words: "Stop comparing" },
+      ...(page.router.returnTo ? [{ kind: "return", words: "Stop comparing" }] : []),
     ];
 
     const showsSummary = hasStory ? story.isOver && !player.moving : sentence !== content.text;
@@ -158,7 +166,7 @@ export class ComparisonMode extends VisitingMode {
       branchHeading(
         branches,
         side,
-        (shown) => page.reportErrors(this.show(branches.all, shown)),
+        (shown) => page.navigate((to) => this.showBranches(to, branches.all, shown)),
         (id) => page.reportErrors(this.take(id)),
       );
     /** @param {CustomEvent} event */
@@ -176,23 +184,15 @@ export class ComparisonMode extends VisitingMode {
    * @param {number} id
    */
   async take(id) {
-    await this.dismiss();
-    await this.page.act(["switchBranch", [id]]);
+    if (await this.page.returnToRun()) await this.page.act(["switchBranch", [id]]);
   }
 
-  /**
-   * Returns to the single run. A run that was opened as a comparison is reopened with only its first
-   * protocol.
-   */
-  async dismiss() {
-    const { runMode, engine, open } = this.page;
-    if (runMode.returnPoint) await super.dismiss();
-    else await open({ text: await engine.do("text"), beside: [] }, false);
-    runMode.bar?.focusButton();
-  }
-
-  close() {
+  leave() {
     this.own = null;
     this.branches = null;
+    this.showsTables = false;
   }
 }
+
+/** @param {string} key */
+const builtIn = async (key) => ({ text: await lesson(key), lesson: key });

@@ -1,20 +1,17 @@
-// The captions and buttons of the search for a counterexample, and of the challenge to find one by hand.
+// The captions and buttons of the search for a counterexample.
 
-import { counted, grouped } from "../../../ui/format.js";
+import { grouped } from "../../../ui/format.js";
 import { ALONE } from "../../../views/player/story/content.js";
 
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 /** @import { Progress } from "../../search/parallel-search.js" */
-/** @import { View } from "./mode.js" */
+/** @import { Counterexample } from "./mode.js" */
 
 const BACK = { kind: "cancel", words: "Back" };
-const LEAVE = { kind: "cancel", words: "Leave the challenge" };
-const COMPUTER = { kind: "watch", words: "Watch the computer’s run" };
-const MINE = { kind: "mine", words: "Watch the manual run" };
 
 /**
  * Returns the content for a search that is running or has finished.
- * @param {View} view
+ * @param {Counterexample} mode
  * @returns {Partial<Content>}
  */
 export function searchWords({ rules, progress }) {
@@ -57,63 +54,4 @@ function describeProgress({ stand, runs, of, events, ms, inPage }) {
   const rate = Math.round((events / Math.max(ms, 1)) * 1000);
   const where = inPage ? " Web workers aren't available here, so the search will be slower." : "";
   return `${grouped(runs)} of ${grouped(of)} runs tried · ${grouped(rate)} events per second.${where}`;
-}
-
-/**
- * Returns the content for the challenge, which compares the user's attempt with the search's.
- * @param {View} view
- * @param {Content} content
- * @returns {Partial<Content>}
- */
-export function ownWords({ mine, found, isFromLink }, { text, headline, offer, links }) {
-  const computerMoves = found ? found.after : null;
-  if (!mine) {
-    const rival =
-      computerMoves === null ? "The computer is searching too." : "The computer has already found a way.";
-    return {
-      heading: "Break it yourself",
-      text,
-      headline,
-      detail: rival,
-      links: [...(found ? [COMPUTER] : []), ...(offer.kind === "return" ? [] : [LEAVE])],
-    };
-  }
-
-  const both = { kind: "both", words: "Share both runs" };
-  const rivalScore = computerMoves === null ? "" : `, and the computer took ${computerMoves}`;
-  const score = `You did it in ${counted(mine.moves, "move")}${rivalScore}.`;
-  if (!isFromLink)
-    return {
-      heading: "Break it yourself",
-      tone: "failure",
-      text: score,
-      headline: mine.impact,
-      detail: "",
-      offer: { ...(found ? COMPUTER : LEAVE), lit: true },
-      links: found ? [both, LEAVE] : links,
-    };
-
-  return {
-    ...ALONE,
-    heading: "Human versus computer",
-    headline: "Two runs break a guarantee.",
-    text: `The manual run takes ${counted(mine.moves, "move")}, and the computer’s takes ${computerMoves}.`,
-    offer: { ...MINE, lit: true },
-    links: [COMPUTER, BACK],
-  };
-}
-
-/**
- * Returns the content shown while one of the runs is playing.
- * @param {View} view
- * @param {Content} content
- * @returns {Partial<Content>}
- */
-export function foundWords({ shows, mine }, { offer, links }) {
-  const other = mine ? [shows === "mine" ? COMPUTER : MINE] : [];
-  return {
-    heading: shows === "mine" ? "The manual run" : "The computer’s run",
-    links: [...other, ...links.filter(({ kind }) => kind === "late")],
-    offer: offer.kind === "return" ? { ...BACK, words: offer.words, lit: offer.lit } : offer,
-  };
 }

@@ -4,7 +4,6 @@ import "./cards.js";
 import { FIRST } from "../../../content/protocols.js";
 import { noteCard, RULE_CARDS, seenCards } from "../../../content/rule-cards.js";
 import { recordedStory } from "../../../content/rule-stories.js";
-import { freePlay } from "../../../content/scenarios.js";
 import { Engine } from "../../../engine/engine.js";
 import { startHost } from "../../../engine/worker-host.js";
 import { html } from "../../../ui/element.js";
@@ -72,6 +71,8 @@ const CARDS = RULE_CARDS.map(({ name, rule }) => ({
 
 export class DropMode {
   isOpen = false;
+  replacesRun = true;
+  title = "Six rules";
   /**
    * The cards' thumbnails.
    * @type {PictureInput[]}
@@ -94,22 +95,15 @@ export class DropMode {
     return CARDS.findIndex(({ name }) => !seen.includes(name));
   }
 
-  /** @param {string} [link] given if the address has led here, in which case there may be no run yet */
-  async open(link) {
-    const { modes, sandbox, lesson, address, redraw, openText } = this.page;
-    if (link) await modes.expect(async () => openText(await freePlay(FIRST), false, false));
-    else address.step(await lesson.linkHere(), LINK);
+  /** @param {import("../../app/router.js").Navigation} to */
+  async enter(to) {
+    const { lesson, reportErrors } = this.page;
+    if (lesson.isFirst && to.entry === "new") noteCard(CARDS[0].name);
 
-    modes.leave();
-    this.isOpen = true;
-    if (lesson.isFirst) noteCard(CARDS[0].name);
-    sandbox.close();
-    redraw();
-
-    if (this.moments.length < CARDS.length) await this.drawThumbnails();
+    await to.show(null, { enter: () => Object.assign(this, { isOpen: true }) });
+    if (this.moments.length < CARDS.length) reportErrors(this.drawThumbnails());
   }
 
-  /** Plays the stories in an engine of their own, so that the run on screen stays as it is. */
   async drawThumbnails() {
     const engine = new Engine(startHost);
     try {
@@ -179,10 +173,5 @@ export class DropMode {
 
   leave() {
     this.isOpen = false;
-    this.page.redraw();
-  }
-
-  dismiss() {
-    this.leave();
   }
 }

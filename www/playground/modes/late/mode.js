@@ -10,7 +10,6 @@ import { lastChanceService } from "../../search/last-chance.js";
 
 /** @import { Frame } from "../../../engine/types" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
-/** @import { App } from "../../app/app.js" */
 /** @import { LastChance } from "../../search/last-chance.js" */
 /** @import { Page } from "../types" */
 
@@ -20,6 +19,7 @@ const REASON = "This is the last step at which the rule could have saved the run
 const NO_ANSWER = "No step was found at which a rule would have saved this run.";
 
 export class TooLate {
+  isDismissible = true;
   /** The answer, while the playhead is at its moment. */
   headline = "";
   /** Identifies that moment (see `keyOf`). */
@@ -35,15 +35,13 @@ export class TooLate {
   }
 
   async open() {
-    const { root, player, engine, address, notify, redraw } = this.page;
-    await /** @type {App} */ (root.host).begun; // an address asks before its run has opened
+    const { router, player, run, address, notify, redraw } = this.page;
     this.leave();
 
-    const { frame, info } = player;
+    const { frame } = player;
     if (!frame || player.isFixed) return;
 
-    const answer = await lastChanceOf(await engine.do("text"), frame);
-    if (player.info !== info) return; // another run has opened in the meantime
+    const answer = await router.whileHere(run.do("text").then((text) => lastChanceOf(text, frame)));
     if (!answer) return frame.harm && notify(NO_ANSWER, true);
 
     await player.seek(answer.position);
@@ -74,10 +72,6 @@ export class TooLate {
     this.headline = "";
     this.page.address.setOption(OPTION, false);
     this.page.redraw();
-  }
-
-  dismiss() {
-    this.leave();
   }
 }
 

@@ -1,18 +1,21 @@
 // The “Spot the rule” quiz. One rule is switched off, and the user works out which from what happens. The run is
 // that rule's recorded story, without its words.
 
+import { FIRST } from "../../../content/protocols.js";
 import { recordedStory } from "../../../content/rule-stories.js";
 import { html, nothing } from "../../../ui/element.js";
 import { testControls } from "../../../ui/test-controls.js";
 import { plainText } from "../../../views/player/commands.js";
 import { ALONE } from "../../../views/player/story/content.js";
 import { foundRules } from "../../games/saved-game.js";
+import { freshCluster } from "../../sandbox/fresh-cluster.js";
 import { hideAnswer } from "../../search/hide-answer.js";
 import { shuffled } from "../../search/shuffle.js";
 import { withoutStory } from "../../share/story/script.js";
-import { VisitingMode } from "../visiting-mode.js";
 
 /** @import { Frame, Harm, RuleView, SheetView } from "../../../engine/types" */
+/** @import { Navigation } from "../../app/router.js" */
+/** @import { Page } from "../types" */
 /** @import { Offer } from "../../../views/player/story/offer.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
@@ -22,7 +25,6 @@ import { VisitingMode } from "../visiting-mode.js";
  */
 
 const ANOTHER = { kind: "start", words: "Try another" };
-const LEAVE = { kind: "cancel", words: "Leave the quiz" };
 /** How many rules the user chooses from. */
 const CHOICES = 4;
 /** A time after the end of every recorded story, in microseconds. */
@@ -46,7 +48,7 @@ export function quizRules(rules, { columns }) {
   return rules.filter(({ key, kind }) => kind === "safety" && basic.includes(key));
 }
 
-export class RuleQuiz extends VisitingMode {
+export class RuleQuiz {
   /** @type {QuizView | null} */
   view = null;
   /**
@@ -57,33 +59,49 @@ export class RuleQuiz extends VisitingMode {
   /** The position of the violation. */
   end = Number.POSITIVE_INFINITY;
   acts = {
-    start: () => this.askAnother(),
+    start: () => this.page.modes.open("quiz"),
     watch: () => this.watch(),
     tell: () => this.pick(""),
-    cancel: () => this.dismiss(),
     answer: (/** @type {number} */ n) => this.pick(this.view?.rules[n].key ?? ""),
   };
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+  }
 
   get isOpen() {
     return this.view !== null;
   }
 
-  /** Returns to this history entry's question, if it has one. */
-  async open() {
-    const { question, picked } = this.page.address.notes;
-    if (!question) return this.askAnother();
+  /**
+   * Asks a new question, or returns to the one in this history entry. The failure is worked out in advance, because the
+   * user may answer before seeing it.
+   * @param {Navigation} to
+   * @param {string} [protocol]
+   */
+  async enter(to, protocol = this.page.run.info?.protocol.key ?? FIRST) {
+    const { question = await this.chooseQuestion(to, protocol), picked = null } = to.notes;
+    const run = await to.load({ text: disguised(recordedStory(question.protocol, question.off.key)) });
+    const [, end] = await run.all([["run", [AFTER_ANY_STORY]], ["frame"], ["seek", [0]]]);
+    const { position, harm } = /** @type {Frame} */ (end);
+    run.hideAnswer = hideAnswer;
+    await run.load();
 
-    await this.ask(question);
-    if (picked !== null) await this.pick(picked);
+    const view = { ...question, isAnswered: false, picked: "", impact: harm ?? undefined };
+    await to.show(run, { notes: { question }, enter: () => Object.assign(this, { view, end: position }) });
+    if (picked === null) this.page.player.playTo((frame) => frame.position >= position);
+    else await this.pick(picked);
   }
 
-  /** Asks about a random safety rule from the sheet's open boxes. */
-  async askAnother() {
-    const { page } = this;
-    this.close();
-
-    const protocol = page.player.info?.protocol.key ?? "";
-    const rules = quizRules(await page.engine.do("rules"), await page.engine.do("sheet"));
+  /**
+   * Chooses a random safety rule from the sheet's open boxes.
+   * @param {Navigation} to
+   * @param {string} protocol
+   */
+  async chooseQuestion(to, protocol) {
+    const cluster = await to.load({ text: freshCluster(protocol) });
+    const rules = quizRules(await cluster.do("rules"), await cluster.do("sheet"));
     const fresh = rules.filter(({ key }) => !this.asked.has(key));
     if (fresh.length === 0) this.asked.clear();
 
@@ -100,48 +118,14 @@ export class RuleQuiz extends VisitingMode {
     ).slice(0, CHOICES - 1);
     const choices = shuffled([off, ...others], seed + 2);
 
-    page.sandbox.close();
-    await this.ask({ protocol, rules: choices, off });
-  }
-
-  /** @param {Partial<QuizView>} changes */
-  show(changes) {
-    if (this.view) this.view = { ...this.view, ...changes };
-    this.page.redraw();
-  }
-
-  /**
-   * Opens the run and hides everything that would give the rule away. It also works out the failure in
-   * advance, because the user may answer before seeing it.
-   * @param {{ protocol: string, rules: RuleView[], off: RuleView }} question
-   */
-  async ask(question) {
-    const { page } = this;
-    const story = recordedStory(question.protocol, question.off.key);
-    const view = { ...question, isAnswered: false, picked: "" };
-    page.address.note({ question, picked: null });
-
-    this.view = view;
-    this.end = Number.POSITIVE_INFINITY;
-    await page.runMode.remember(); // links are unavailable once the answer is hidden
-    page.engine.hideAnswer = hideAnswer;
-    if (!(await this.visit({ text: disguised(story) }, false))) return this.close();
-
-    // Unlike `all`, `send` doesn't hide the answer.
-    const [, end] = await page.engine.send([["run", [AFTER_ANY_STORY]], ["frame"], ["seek", [1]]]);
-    if (this.view !== view) return; // the user has left in the meantime
-    await page.player.first();
-
-    const { position, harm } = /** @type {Frame} */ (end);
-    this.end = position;
-    this.show({ impact: harm ?? undefined });
-    page.player.playTo((frame) => frame.position >= position);
+    return { protocol, rules: choices, off };
   }
 
   /** @param {string} key the rule that the user picked, or an empty string to reveal the answer */
   async pick(key) {
     if (!this.view || this.view.isAnswered) return;
-    this.show({ isAnswered: true, picked: key });
+    this.view = { ...this.view, isAnswered: true, picked: key };
+    this.page.redraw();
     this.page.address.note({ picked: key });
     await this.showAll();
   }
@@ -174,7 +158,7 @@ export class RuleQuiz extends VisitingMode {
     const { view } = this;
     if (!view) return run;
     const { isAnswered, rules } = view;
-    const here = { ...ALONE, heading: "Spot the rule", links: [LEAVE] };
+    const here = { ...ALONE, heading: "Spot the rule" };
 
     if (isAnswered) return { ...here, ...answerOf(view) };
     return {
@@ -183,15 +167,15 @@ export class RuleQuiz extends VisitingMode {
       headline: "One rule is off in this run. Which one?",
       answers: rules.map(({ words }) => ({ text: words })),
       offer: run.offer,
-      links: [{ kind: "tell", words: "Show the answer" }, LEAVE],
+      links: [{ kind: "tell", words: "Show the answer" }],
     };
   }
 
   /** Reveals everything that was hidden. */
   async showAll() {
     const { page } = this;
-    page.engine.hideAnswer = null;
-    await page.player.reload();
+    page.run.hideAnswer = null;
+    await page.player.move((cursor) => cursor.go());
     page.sandbox.data.refreshSoon(); // the tabs can show everything now
     page.drawSoon();
   }
@@ -201,8 +185,7 @@ export class RuleQuiz extends VisitingMode {
     return this.page.modes.open("rules", { rule: this.view?.off.key, from: "quiz" });
   }
 
-  close() {
-    this.page.engine.hideAnswer = null;
+  leave() {
     this.view = null;
   }
 }
@@ -224,7 +207,7 @@ function answerOf({ rules, off, picked, impact }) {
       ${impact ? html`<p>${impact.how} That breaks ${impact.promise}.</p>` : nothing}
       ${other ? html`<p>You chose: ${other.words} That rule is on.</p>` : nothing}`,
     offer: { ...ANOTHER, lit: true },
-    links: [{ kind: "watch", words: "Watch it break" }, LEAVE],
+    links: [{ kind: "watch", words: "Watch it break" }],
   };
 }
 

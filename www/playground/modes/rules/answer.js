@@ -21,8 +21,8 @@ const SEARCHES = [
  * Returns an answer for each rule of the story on screen.
  * @param {RulesMode} mode
  */
-export async function fetchAnswers({ page: { engine, player }, keys, protocol }) {
-  const [rules, sheet] = await Promise.all([engine.do("rules"), engine.do("sheet")]);
+export async function fetchAnswers({ page: { run, player }, keys, protocol }) {
+  const [rules, sheet] = await Promise.all([run.do("rules"), run.do("sheet")]);
   const invariants = player.frame?.checks.promises ?? [];
   const own = keys.flatMap((key) => rules.filter((rule) => rule.key === key));
   return own.map((rule) => ruleAnswer(rule, { protocol, sheet, invariants, chapters }));

@@ -7,7 +7,7 @@ import { noteCard, RULE_CARDS } from "../../../content/rule-cards.js";
 import { openingRun, recordedStory } from "../../../content/rule-stories.js";
 import { css, html, nothing } from "../../../ui/element.js";
 import { chooser } from "../../app/top-menu.js";
-import { VisitingMode } from "../visiting-mode.js";
+import { freshCluster } from "../../sandbox/fresh-cluster.js";
 import { answerStyles } from "./answer.js";
 import { headStyles, renderHead } from "./head.js";
 import { SheetPage } from "./sheet-page.js";
@@ -15,7 +15,8 @@ import { StoryPage } from "./story-page.js";
 import { storyStyles } from "./story-styles.js";
 import { nextRule, storyWords } from "./words.js";
 
-/** @import { Source } from "../../../engine/engine.js" */
+/** @import { Navigation } from "../../app/router.js" */
+/** @import { Page } from "../types" */
 /** @import { Sheet } from "../../../views/panel/sheet/sheet.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
@@ -27,38 +28,47 @@ import { nextRule, storyWords } from "./words.js";
  * @property {number} [step]
  * @property {string} [text] the scenario of a story that isn't recorded
  * @property {"run" | "quiz" | "drop"} [from] what the page offers to go back to
- * @property {boolean} [addsHistory]
  */
 
-export class RulesMode extends VisitingMode {
+/** A story's answer comes after all its steps. */
+const ANSWER_STEP = Number.POSITIVE_INFINITY;
+
+/**
+ * @param {string} link
+ * @returns {Request}
+ */
+function parseLink(link) {
+  const [, protocol, rule, step = 1] = link.split("/");
+  return { protocol, rule, step: step === "answer" ? ANSWER_STEP : Number(step) };
+}
+
+export class RulesMode {
   isOpen = false;
-  keepsBranch = true;
   styles = css`${headStyles}${storyStyles}${answerStyles}`;
-  /** @type {Request["from"]} */
-  from = undefined;
-  /**
-   * The run that this mode opened last. `from` still holds when the user returns to it, as from a challenge.
-   * @type {Source | null}
-   */
-  source = null;
-  /**
-   * The short link of each run that has one.
-   * @type {WeakMap<Source, string>}
-   */
-  links = new WeakMap();
-  sheetPage = new SheetPage(this);
-  storyPage = new StoryPage(this);
   storyActs = {
     sheet: () => this.toSheet(),
     rule: () => this.show({ rule: nextRule(this) }),
-    switch: () => this.page.player.inTurn(() => this.storyPage.switchRule()),
+    switch: () => this.storyPage.switchRule(),
     explain: () => this.storyPage.toAnswer(),
     story: (/** @type {string} */ text) => this.show({ text }),
-    own: () => this.page.modes.open("counterexample", { keys: this.keys, own: true }),
-    search: () => this.page.modes.open("counterexample", { keys: this.keys, searches: true }),
+    own: () => this.breakInSandbox(),
+    search: () => this.page.modes.open("counterexample", { keys: this.keys, isAnother: true }),
     origin: () => this.toOrigin(),
     return: () => this.page.presenter.goOn("return"),
   };
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    this.sheetPage = new SheetPage(this);
+    this.storyPage = new StoryPage(this);
+  }
+
+  /** @returns {Request["from"]} */
+  get from() {
+    const { router, run } = this.page;
+    return router.returnTo ? "run" : run.notes.from;
+  }
 
   get acts() {
     const { storyActs, storyPage } = this;
@@ -79,74 +89,53 @@ export class RulesMode extends VisitingMode {
     return this.page.root.querySelector("playground-sheet");
   }
 
-  /** @param {Request | string} [request] or a link such as `rules/raft/up-to-date-log/3` */
-  async open(request = {}) {
-    const [, protocol, rule, place = 1] = String(request).split("/");
-    const step = place === "answer" ? Number.POSITIVE_INFINITY : Number(place);
-    const { from } = this.page.address.notes;
-    const wanted = typeof request === "string" ? { protocol, rule, step, from, addsHistory: false } : request;
-
-    this.from = wanted.from;
-    if (this.from === "run") await this.page.runMode.remember(true);
-    await this.show(wanted);
-    if (place === "answer" && this.keys.includes(rule)) await this.storyPage.toAnswer();
-  }
-
-  /** Called when a story with a restored ending has opened, or a run that the user changed on this page. */
-  async receive() {
-    const { runMode, address, redraw } = this.page;
-    this.isOpen = true;
-    redraw();
-    if (runMode.source === this.source) return;
-
-    this.from = address.notes.from;
-    if (address.notes.showsAnswer) await this.storyPage.toAnswer();
-  }
-
-  /** @param {Request} request */
-  async show({ protocol = this.protocol, rule, step, text, addsHistory = true }) {
+  /**
+   * @param {Navigation} to
+   * @param {Request | string} [request] or a link such as `rules/raft/up-to-date-log/3`
+   */
+  async enter(to, request = {}) {
+    const { modes, runMode } = this.page;
+    const {
+      protocol = this.protocol,
+      rule,
+      step,
+      text,
+      from = to.notes.from,
+    } = typeof request === "string" ? parseLink(request) : request;
     if (!openingRun(protocol)) throw new Error(`there is no protocol “${protocol}”`);
-    const story = text ?? recordedStory(protocol, rule ?? "");
-    const source = story ? { text: story, step } : { text: openingRun(protocol) };
-    if (!text) this.links.set(source, ["rules", protocol, ...(rule ? [rule] : [])].join("/"));
 
-    const isOpen = await this.openRun(source, addsHistory);
-    if (this.source !== source) return; // a second press has taken over
-    if (!isOpen) return this.leave();
+    const story = text ?? recordedStory(protocol, rule ?? "");
+    const shortLink = text ? "" : ["rules", protocol, ...(rule ? [rule] : [])].join("/");
+    const source = story ? { text: story, step, shortLink } : { text: openingRun(protocol), shortLink };
+
     // The user's own run is only kept in memory, so a reload can't offer to go back to it.
-    if (this.from !== "run") this.page.address.note({ isOnRulesPage: true, from: this.from });
+    const notes = {
+      isOnRulesPage: true,
+      from: from === "run" ? undefined : from,
+      showsAnswer: step === ANSWER_STEP,
+    };
+    await to.open(source, { notes, returnTo: from === "run" ? modes.usersRun : null });
     await this.sheetPage.select(story ? "" : rule);
 
     const card = RULE_CARDS.find((one) => one.rule === rule && protocol === FIRST);
     if (card) noteCard(card.name);
-    if (story && addsHistory) this.page.runMode.bar?.focusButton();
+    if (story && to.entry === "new") runMode.bar?.focusButton();
   }
 
-  /**
-   * Opens a run without ending this mode, and without forgetting the user's own run.
-   * @param {Source} source
-   * @param {boolean} addsHistory
-   */
-  async openRun(source, addsHistory) {
-    const { page } = this;
-    page.firstScreen.end();
+  receive() {
+    const { run, reportErrors } = this.page;
     this.isOpen = true;
-    this.source = source;
-    if (addsHistory && (this.from === "run" || this.from === "quiz")) return this.visit(source);
+    if (run.notes.showsAnswer && this.keys.length > 0) reportErrors(this.storyPage.toAnswer());
+  }
 
-    this.isOpening = true;
-    return page.open(source, addsHistory).finally(() => {
-      if (this.source === source) this.isOpening = false;
-    });
+  /** @param {Request} request another story or sheet, which has the same way back as this one */
+  show(request) {
+    return this.page.modes.open("rules", { protocol: this.protocol, from: this.from, ...request });
   }
 
   toOrigin() {
-    const { from = "", page } = this;
-    if (from === "run") return this.dismiss();
-
-    // The quiz stays in the current history entry, and this one belongs to the Rules page.
-    if (from === "quiz") page.address.step(null, "?play=quiz");
-    return page.modes.open(from);
+    const { from = "run", page } = this;
+    return from === "run" ? page.returnToRun() : page.modes.open(from);
   }
 
   async toSheet() {
@@ -155,15 +144,21 @@ export class RulesMode extends VisitingMode {
     this.sheet?.focus();
   }
 
-  /** Escape only leaves a story that the user's own run has led to. Otherwise there is nothing to go back to. */
-  async dismiss() {
-    if (this.from === "run") await super.dismiss();
+  /** Opens a fresh cluster with the story's rules off, and with the options that they need. */
+  breakInSandbox() {
+    const { keys, protocol } = this;
+    const { run, navigate } = this.page;
+    return navigate(async (to) => {
+      const options = (await run.do("text")).match(/^option .*\n/gm) ?? [];
+      const lines = [...options, ...keys.map((key) => `without ${key}\n`)];
+      await this.sheetPage.openSandbox(to, freshCluster(protocol) + lines.join(""), keys[0]);
+    });
   }
 
   /** The short links to the run on screen, unless the user has changed it. */
   get link() {
-    const { runMode, story, player } = this.page;
-    const whole = this.links.get(runMode.source);
+    const { run, story, player } = this.page;
+    const whole = run.source.shortLink;
     if (!whole || !player.frame?.onStory || this.page.presenter.tries > 0) return undefined;
     if (this.storyPage.showsAnswer) return { whole, here: `${whole}/answer` };
     return { whole, here: story.now > 0 ? `${whole}/${story.now + 1}` : whole };
@@ -176,7 +171,7 @@ export class RulesMode extends VisitingMode {
     return {
       screen: "rules",
       link: this.link,
-      storyLink: this.keys.length > 0 ? this.links.get(page.runMode.source) : "",
+      storyLink: this.keys.length > 0 ? page.run.source.shortLink : "",
       sheet: () => this.sheetPage.render(),
       head: () => renderHead(this),
       around: (run) => this.storyPage.render(run),
@@ -193,7 +188,7 @@ export class RulesMode extends VisitingMode {
     return PROTOCOLS.map(
       ({ key, name }) => html`
         <button aria-current=${key === page.player.info?.protocol.key ? "true" : nothing}
-          @click=${choose(() => page.reportErrors(this.show({ protocol: key })))}>${name}</button>`,
+          @click=${choose(() => this.show({ protocol: key }))}>${name}</button>`,
     );
   }
 
@@ -209,7 +204,9 @@ export class RulesMode extends VisitingMode {
     return storyWords(this, content);
   }
 
-  close() {
+  leave() {
+    this.storyPage.cover = null;
+    this.sheetPage.selected = "";
     this.isOpen = false;
   }
 }

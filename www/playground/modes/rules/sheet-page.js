@@ -33,7 +33,7 @@ export class SheetPage {
     const { page } = this.mode;
     this.selected = key;
     page.redraw();
-    if (key && !(await page.engine.do("rules")).some((rule) => rule.key === key))
+    if (key && !(await page.run.do("rules")).some((rule) => rule.key === key))
       throw new Error(`${page.player.info?.protocol.name} has no rule “${key}”`);
   }
 
@@ -64,10 +64,18 @@ export class SheetPage {
 
     const { page } = mode;
     const lesson = lessonTeaching(protocol, rule.key);
-    if (lesson) return page.lesson.open(lesson);
+    if (lesson) return page.lesson.pick(lesson);
+    return page.navigate((to) => this.openSandbox(to, clusterSwitching(protocol, rule), rule.key));
+  }
 
-    if (await page.openText(clusterSwitching(protocol, rule), true))
-      await page.sandbox.reveal("rules", { rule: rule.key });
+  /**
+   * @param {import("../../app/router.js").Navigation} to
+   * @param {string} text
+   * @param {string} rule the line to show in the Rules tab
+   */
+  async openSandbox(to, text, rule) {
+    await to.open({ text }, { plays: true });
+    await this.mode.page.sandbox.reveal("rules", { rule });
   }
 
   render() {

@@ -15,7 +15,7 @@ import { ANSWER, boxesOf, NEXT_RULE, renderLink, wayBack } from "./words.js";
 export class StoryPage {
   /**
    * What the user has chosen to see in place of the run, and at which moment. Any move through the run uncovers it.
-   * @type {{ kind: "answer" | "earlier", source: unknown, moment: string } | null}
+   * @type {{ kind: "answer" | "earlier", moment: string } | null}
    */
   cover = null;
   /** @type {import("./answer-content.js").Answer[]} */
@@ -39,7 +39,7 @@ export class StoryPage {
   }
 
   get showsAnswer() {
-    return this.cover?.kind === "answer" && this.cover.source === this.page.runMode.source && this.isInFront;
+    return this.cover?.kind === "answer" && this.isInFront;
   }
 
   get fork() {
@@ -48,41 +48,44 @@ export class StoryPage {
 
   /** @param {"answer" | "earlier" | null} kind */
   coverWith(kind) {
-    this.cover = kind && { kind, source: this.page.runMode.source, moment: this.moment };
+    this.cover = kind && { kind, moment: this.moment };
     this.page.address.note({ showsAnswer: kind === "answer" });
     this.page.redraw();
   }
 
   onFrame() {
-    const { cover, moment, page } = this;
-    if (cover?.source !== page.runMode.source) this.cover = null;
-    else if (cover.moment !== moment) this.coverWith(null);
+    if (this.cover && this.cover.moment !== this.moment) this.coverWith(null);
   }
 
-  async toAnswer() {
+  toAnswer() {
     const { player, story, modes } = this.page;
     modes.loaded.get("counterexample")?.leave();
-    await player.caughtUp();
-    if (player.moving) await toStep(player, (story.step ?? story.steps[0]).line);
-    this.answers = await fetchAnswers(this.mode);
-    this.coverWith("answer");
+    return player.move(async (cursor) => {
+      if (player.moving) await toStep(cursor, (story.step ?? story.steps[0]).line);
+      this.answers = await fetchAnswers(this.mode);
+      this.coverWith("answer");
+    });
   }
 
-  /** @param {number} line */
-  async toStep(line) {
-    await toStep(this.page.player, line);
+  /**
+   * @param {import("../../../views/player/cursor.js").Cursor} cursor
+   * @param {number} line
+   */
+  async toStep(cursor, line) {
+    await toStep(cursor, line);
     this.coverWith(null);
   }
 
   /** Goes back and forth between the start of the story and its restored ending. */
   switchRule() {
     const { player, story } = this.page;
-    const { info, frame } = player;
-    if (this.cover?.kind === "earlier") return this.coverWith(null);
+    return player.move((cursor) => {
+      if (this.cover?.kind === "earlier") return this.coverWith(null);
 
-    const isOff = info && frame && !isRestored(info, frame) && !this.showsAnswer;
-    const ending = isOff ? info.struck?.pairs[0]?.[1] : undefined;
-    return this.toStep(ending ?? story.steps[0].line);
+      const isOff = !isRestored(cursor.info, cursor.frame) && !this.showsAnswer;
+      const ending = isOff ? cursor.info.struck?.pairs[0]?.[1] : undefined;
+      return this.toStep(cursor, ending ?? story.steps[0].line);
+    });
   }
 
   /**
@@ -172,7 +175,7 @@ export class StoryPage {
       Object.assign(parts, { [now]: `${parts[now] ?? ""} live`, [earlier]: "earlier" });
 
     const choose = (/** @type {CustomEvent<number>} */ { detail }) =>
-      page.reportErrors(page.player.inTurn(() => this.toStep(detail)));
+      page.reportErrors(page.player.move((cursor) => this.toStep(cursor, detail)));
     return html`
       <playground-steps .steps=${steps} .now=${showsAnswer ? steps.length : now} .parts=${parts}
         @step=${choose}></playground-steps>

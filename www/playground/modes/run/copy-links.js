@@ -32,10 +32,10 @@ export async function copyChallenge({ notify }, text) {
 
 /**
  * Copies the link to a solved puzzle, which a student hands in and `consensus grade` replays.
- * @param {Pick<Page, "engine" | "address" | "notify">} page
+ * @param {Pick<Page, "run" | "address" | "notify">} page
  */
-export async function copySolution({ engine, address, notify }) {
-  const link = address.withLink(await engine.do("link", true));
+export async function copySolution({ run, address, notify }) {
+  const link = address.withLink(await run.do("link", true));
   const isCopied = await copyText(link);
   notify(isCopied ? "Link copied. It replays your moves." : `This link replays your moves: ${link}`, true);
 }

@@ -2,13 +2,13 @@
 // its buttons and keys. Every other mode either adds to this one or replaces it.
 
 import { courseProgress } from "../../../content/progress.js";
-import { lessonAfter, puzzleKeys, START_TITLE, lesson as textOf } from "../../../content/scenarios.js";
+import { lessonAfter, puzzleKeys, START_TITLE } from "../../../content/scenarios.js";
 import { changedRules } from "../../../views/player/captions.js";
 import { move, toStep } from "../../../views/player/controls.js";
 import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js";
+import { stepsOf } from "../../../views/player/story/story.js";
 import { challengeFriend, copySolution } from "./copy-links.js";
 
-/** @import { Source } from "../../../engine/engine.js" */
 /** @import { Move } from "../../../views/player/keys.js" */
 /** @import { Content, StoryBar } from "../../../views/player/story/story-bar.js" */
 /** @import { Page } from "../types" */
@@ -19,31 +19,9 @@ const TRIES_BEFORE_CHALLENGE = 3;
 const FAILURES_BEFORE_HINT = 2;
 
 export class RunMode {
-  /**
-   * @param {Pick<Page, "root" | "engine" | "player" | "story" | "presenter" | "address" | "notify" |
-   *   "firstScreen" | "modes" | "sandbox" | "lesson" | "open" | "openLink" | "redraw" | "reportErrors">} page
-   */
+  /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    /**
-     * The source of the current run.
-     * @type {Source}
-     */
-    this.source = { text: "" };
-    /**
-     * The run to return to: its source, how much of it was seen, the open tab, and whether it has a story.
-     * @type {{
-     *   source: Source,
-     *   visited: { time: number, steps: number },
-     *   tab: string,
-     *   hasStory: boolean,
-     * } | null}
-     */
-    this.returnPoint = null;
-    /** The puzzle's hint, once the user needs it. */
-    this.hint = "";
-    /** True while opening a run that the user can return from. */
-    this.isVisiting = false;
   }
 
   /** @returns {StoryBar | null} */
@@ -80,7 +58,7 @@ export class RunMode {
     const resume =
       lesson.origin && !player.frame?.storyWaits ? [{ kind: "resume", words: "Back to the story" }] : [];
     const links = [...resume, ...content.links, ...this.analysisLinks];
-    const detail = (story.pause?.kind === "goal" && this.hint) || content.detail;
+    const detail = (story.pause?.kind === "goal" && presenter.hint) || content.detail;
 
     // Each stage adjusts the result of the one before, and the open modes have the last word.
     const scored = { ...content, links, detail, outcome, note, ...this.scoreContent(content) };
@@ -96,7 +74,7 @@ export class RunMode {
    */
   towardsCourse({ tone, offer, links }) {
     const { lesson, story, presenter } = this.page;
-    if (!lesson.isFirst || this.returnPoint) return {};
+    if (!lesson.isFirst || this.page.router.returnTo) return {};
 
     const course = { kind: "lesson", words: "Start the course", lit: true };
     const cards = { kind: "cards", words: "Switch off another rule" };
@@ -112,8 +90,8 @@ export class RunMode {
    * @returns {Content["links"]}
    */
   get analysisLinks() {
-    const { player, modes, engine } = this.page;
-    if (!player.frame?.harm || player.isPlaying || modes.isProjected || engine.hideAnswer) return [];
+    const { player, modes, run } = this.page;
+    if (!player.frame?.harm || player.isPlaying || modes.isProjected || run.hideAnswer) return [];
 
     const canAsk = changedRules(player.frame).length > 0 && !modes.loaded.get("late")?.isOpen;
     return canAsk ? [{ kind: "late", words: "When was it too late?" }] : [];
@@ -135,12 +113,12 @@ export class RunMode {
     };
   }
 
-  /** Loads the puzzle's hint, which its author writes in a comment below the goal. */
-  async loadHint() {
-    const { presenter, lesson, redraw } = this.page;
-    if (presenter.restarts < FAILURES_BEFORE_HINT || !lesson.key) return;
-    const [, hint = ""] = /^# hint: (.*)$/m.exec(await textOf(lesson.key)) ?? [];
-    this.hint = hint && `Hint: ${hint}`;
+  /** Shows the puzzle's hint, which its author writes in a comment below the goal. */
+  showHint() {
+    const { presenter, run, redraw } = this.page;
+    if (presenter.restarts < FAILURES_BEFORE_HINT || !("text" in run.source)) return;
+    const [, hint = ""] = /^# hint: (.*)$/m.exec(run.source.text) ?? [];
+    presenter.hint = hint && `Hint: ${hint}`;
     redraw();
   }
 
@@ -175,9 +153,10 @@ export class RunMode {
    * modes' own links instead.
    */
   get backLabel() {
-    const { returnPoint, page } = this;
-    if (!returnPoint || page.player.isFixed || page.player.info?.struck) return "";
-    return returnPoint.hasStory ? "Back to the story" : "Back to your run";
+    const { router, run } = this.page;
+    const info = router.returnTo?.info;
+    if (!info || run.isFixed || run.info?.struck) return "";
+    return stepsOf(info).length > 0 ? "Back to the story" : "Back to your run";
   }
 
   /**
@@ -187,32 +166,32 @@ export class RunMode {
    */
   async do(kind, detail) {
     const { firstScreen, modes, player, presenter } = this.page;
-    await firstScreen.ended;
+    // The first press also ends the first screen's replay, and applies to the moment at which that stops.
+    if (firstScreen.invitation) await player.caughtUp();
 
     const own = modes.actOf(kind);
     if (own) await own(detail);
     else if (kind === "back") await presenter.goBack();
     else if (kind === "answer") await presenter.answer(Number(detail));
-    else if (kind === "step") await player.inTurn(() => toStep(player, Number(detail)));
+    else if (kind === "step") await player.move((cursor) => toStep(cursor, Number(detail)));
     else await this.go(kind);
   }
 
   /** @param {string} kind */
   async go(kind) {
-    const { player, lesson, presenter, modes } = this.page;
+    const { player, lesson, presenter, modes, router } = this.page;
     const title = lesson.isFirst ? START_TITLE : (player.info?.title ?? "");
-    if (kind === "breaks")
-      await modes.open("counterexample", { keys: player.frame?.off.map(({ key }) => key) });
+    if (kind === "breaks") await this.showWhatBreaks();
     else if (kind === "cards") await modes.open("drop");
     else if (kind === "resume") location.hash = lesson.origin;
     else if (kind === "late") await modes.open(kind);
     else if (kind === "lesson") await lesson.pick(lessonAfter(title).next?.key ?? "");
     else if (kind === "challenge") await challengeFriend(this.page, presenter.tries);
     else if (kind === "hand-in") await copySolution(this.page);
-    else if (kind === "return" && this.returnPoint) await this.restore(this.returnPoint);
+    else if (kind === "return" && router.returnTo) await this.page.returnToRun();
     else await presenter.goOn(kind);
 
-    if (kind === "return") await this.loadHint();
+    if (kind === "return") this.showHint();
   }
 
   /**
@@ -231,7 +210,7 @@ export class RunMode {
 
     event.preventDefault();
     if (answer >= 0) this.bar?.answer(answer);
-    else if (!move) reportErrors(player.seeAs(pointOfView ?? ""));
+    else if (!move) reportErrors(player.run.seeAs(pointOfView ?? ""));
     else if (!event.repeat || (move !== "go" && !player.isBusy)) this.move(move);
     return true;
   }
@@ -250,74 +229,25 @@ export class RunMode {
   }
 
   /**
-   * Remembers the current run, or the story that the user branched off from, so they can return to it.
-   * @param {boolean} [keepsBranch] true to remember the user's branch even if it has a story
+   * Shows what breaks without some rules. One rule with the usual settings needs no search, as its story is recorded.
+   * @param {{ keys?: string[], hasOwnSettings?: boolean }} [request] defaults to the rules that are off
    */
-  async remember(keepsBranch = false) {
-    const { engine, sandbox, story, player } = this.page;
-    if (this.returnPoint) return;
-    if (player.frame?.storyWaits && !keepsBranch) await engine.all([["toStory"]]);
-
-    const { source } = this;
-    this.returnPoint = {
-      source,
-      visited: player.visited,
-      tab: sandbox.tab,
-      hasStory: story.steps.length > 0,
-    };
-    engine.keeps = source;
-  }
-
-  /**
-   * Opens another run, with a button that returns to the current one.
-   * @param {Source} source
-   * @param {{ plays?: boolean, keepsBranch?: boolean, addsHistory?: boolean }} [how]
-   */
-  async visit(source, { plays = false, keepsBranch = false, addsHistory = true } = {}) {
-    const { engine } = this.page;
-    const before = this.returnPoint;
-    await this.remember(keepsBranch);
-
-    this.isVisiting = true;
-    const isOpen = await this.page.open(source, addsHistory, plays);
-    this.isVisiting = false;
-
-    if (!isOpen) this.returnPoint = before;
-    engine.keeps = null;
-    return isOpen;
-  }
-
-  /**
-   * Called when another run has opened.
-   * @param {Source} source
-   */
-  onRunOpened(source) {
-    this.source = source;
-    if (!this.isVisiting) this.returnPoint = null;
-    this.hint = "";
-  }
-
-  /**
-   * Restores a run to the state that the user left it in.
-   * @param {NonNullable<RunMode["returnPoint"]>} returnPoint
-   */
-  async restore({ source, visited, tab }) {
-    const { page } = this;
-    page.notify("");
-    if (!(await page.open(source, false))) return;
-
-    await page.player.restoreVisited(visited);
-    page.sandbox.select({ tab });
-    this.bar?.focusButton();
+  showWhatBreaks({ keys = this.page.run.frame?.off.map(({ key }) => key) ?? [], hasOwnSettings } = {}) {
+    const { modes } = this.page;
+    if (hasOwnSettings || keys.length > 1) return modes.open("counterexample", { keys, hasOwnSettings });
+    return modes.open("rules", { rule: keys[0], from: "run" });
   }
 
   /**
    * Shows a run in which the user's wrong answer would have been right.
    * @param {{ line: number, answer: number }} answer
    */
-  async showWhatIf({ line, answer }) {
-    const { engine, player } = this.page;
-    const isOpen = await this.visit({ text: await engine.do("asTold", line, answer) }, { plays: true });
-    if (isOpen) player.markAsWhatIf();
+  showWhatIf({ line, answer }) {
+    const { run, modes, navigate } = this.page;
+    return navigate(async (to) => {
+      const whatIf = await to.load({ text: await run.do("asTold", line, answer) });
+      whatIf.isWhatIf = true;
+      await to.show(whatIf, { plays: true, returnTo: modes.usersRun });
+    });
   }
 }

@@ -36,8 +36,8 @@ export class Lighting {
    * @param {Player} player
    */
   follow(player) {
-    const { frame, info, isPlaying, engine } = player;
-    if (!frame || !info || engine.isOpening) return;
+    const { frame, info, isPlaying } = player;
+    if (!frame || !info) return;
 
     const switched = [...frame.off, ...frame.extra].map(({ key }) => key).join();
     const isSameRun = info === this.asked.info && switched === this.asked.switched;
@@ -81,11 +81,11 @@ export class Lighting {
    * @param {Frame} frame
    * @param {Info} info
    */
-  async fetch({ engine }, frame, info) {
+  async fetch({ run }, frame, info) {
     const { asked } = this;
     const calls = /** @type {Call[]} */ ([["sheet"], ["rules"], ["appliedRules", [asked.position]]]);
     const [sheet, rules, applied] = /** @type {[SheetView, RuleView[], AppliedRule[]]} */ (
-      await engine.all(calls)
+      await run.all(calls)
     );
     if (asked !== this.asked) return;
 

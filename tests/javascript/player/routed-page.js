@@ -1,0 +1,57 @@
+// A page without a DOM: the real router, player, engine and address, on top of a list of history entries.
+
+import { vi } from "vitest";
+import { Address } from "../../../www/playground/app/address.js";
+import { Router } from "../../../www/playground/app/router.js";
+import { Player } from "../../../www/views/player/player.js";
+import { Run } from "../engines.js";
+import { connectTo } from "./open-player.js";
+
+/** Installs a history with one entry, and returns its fragments. */
+function stubHistory() {
+  const entries = [""];
+  const write = (state, url) => {
+    location.href = url;
+    history.state = structuredClone(state);
+    return location.hash.slice(1);
+  };
+
+  vi.stubGlobal("addEventListener", () => {});
+  vi.stubGlobal("location", new URL("https://playground.example/"));
+  vi.stubGlobal("history", {
+    replaceState: (state, _, url) => entries.splice(-1, 1, write(state, url)),
+    pushState: (state, _, url) => entries.push(write(state, url)),
+  });
+  return entries;
+}
+
+export class RoutedPage {
+  entries = stubHistory();
+  connection = connectTo(Run);
+  player = new Player(() => {});
+  address = new Address(() => {});
+  router = new Router(this);
+  errors = [];
+
+  get run() {
+    return this.player.run;
+  }
+
+  /** A run's link is its title. */
+  async linkHere() {
+    return this.run.info?.title ?? null;
+  }
+
+  async loadModesFor() {
+    return [];
+  }
+
+  showRun(run, { returnTo, enter }) {
+    this.player.show(run, returnTo === this.run);
+    return enter?.();
+  }
+
+  fail(_, error) {
+    this.errors.push(error.message);
+  }
+}

@@ -1,0 +1,114 @@
+import { beforeEach, expect, test, vi } from "vitest";
+import { Superseded } from "../../../www/engine/errors.js";
+import { RoutedPage } from "./routed-page.js";
+
+let page;
+
+const titled = (title) => ({ text: `consensus 1\ntitle "${title}"\nprotocol raft\n` });
+const open = (title, arrival, entry) => page.router.navigate((to) => to.open(titled(title), arrival), entry);
+
+/** Returns the titles of the runs that the engine still holds. */
+async function unfreedRuns() {
+  const { host } = page.connection;
+  await host.tail;
+  return [...host.table.runs.values()].map((run) => run.info().title);
+}
+
+/** Returns a function that never finishes until it is released. */
+function gate() {
+  let release;
+  const released = new Promise((resolve) => {
+    release = resolve;
+  });
+  const pass = vi.fn(() => released);
+  const reached = () => vi.waitFor(() => expect(pass).toHaveBeenCalled(), { interval: 1 });
+  return { pass, release, reached };
+}
+
+beforeEach(async () => {
+  page = new RoutedPage();
+  await open("mine", {}, "current");
+  await page.address.update("mine");
+});
+
+test.each([
+  ["before it opens its run", (to, pass) => pass().then(() => to.open(titled("slow")))],
+  ["with its run open", (to, pass) => to.load(titled("slow")).then((run) => pass().then(() => to.show(run)))],
+  ["and then fails", (_, pass) => pass().then(() => Promise.reject(new Error("offline")))],
+])("a navigation that is overtaken %s leaves no trace", async (_, work) => {
+  const download = gate();
+  const slow = page.router.navigate((to) => work(to, download.pass));
+  await download.reached();
+  expect(await open("quick")).toBe(true);
+  download.release();
+
+  expect(await slow).toBe(false);
+  expect(page).toMatchObject({ entries: ["mine", "quick"], errors: [] });
+  expect(await unfreedRuns()).toEqual(["quick"]);
+});
+
+test("a navigation that has changed the screen finishes before the next one starts", async () => {
+  const preparation = gate();
+  open("first", { enter: preparation.pass });
+  await preparation.reached();
+
+  const work = vi.fn((to) => to.open(titled("second")));
+  const second = page.router.navigate(work);
+  await page.run.do("frame");
+  expect(work).not.toHaveBeenCalled();
+
+  preparation.release();
+  await second;
+  expect(page.entries).toEqual(["mine", "first", "second"]);
+});
+
+test("a run that is returned to has its position and notes, even after the engine has died", async () => {
+  const mine = page.run;
+  await page.player.seek(20);
+  page.address.note({ edits: { title: "Hello" } });
+  await Promise.all([open("story", { returnTo: mine }), open("story", { returnTo: mine })]);
+  await open("next", { returnTo: mine });
+  expect([history.state, await unfreedRuns()]).toEqual([null, ["mine", "next"]]);
+
+  page.connection.close();
+  await page.router.navigate((to) => to.show(page.router.returnTo));
+  expect((await page.run.do("frame")).position).toBe(20);
+  expect(history.state).toEqual({ edits: { title: "Hello" } });
+  expect(page.entries).toEqual(["mine", "story", "next", "mine"]);
+});
+
+test("a run is freed once nothing leads back to it", async () => {
+  await open("story", { returnTo: page.run });
+  await page.router.navigate((to) => to.show(null));
+  expect(await unfreedRuns()).toEqual([]);
+});
+
+test("a run that has left the screen answers nothing, not even a call in flight", async () => {
+  const mine = page.run;
+  const inFlight = mine.do("frame");
+  page.player.show(undefined, true);
+  await expect(inFlight).rejects.toThrow(Superseded);
+  await expect(mine.do("frame")).rejects.toThrow(Superseded);
+});
+
+test.each([
+  ["acts", () => page.address.onAct()],
+  ["plays a game", () => page.address.write("game")],
+  ["navigates", () => open("other")],
+])("an invalid link leaves the run usable, and keeps its entry when the user %s", async (_, goOn) => {
+  history.pushState(null, "", `${location.origin}/#invalid`);
+  expect(await page.router.navigate((to) => to.open({ link: "invalid" }), "current")).toBe(false);
+  await page.player.seek(5);
+  await page.address.update("mine-later");
+  expect(page).toMatchObject({ entries: ["mine", "invalid"], errors: [expect.stringContaining("link")] });
+
+  await goOn();
+  await page.address.update("later");
+  expect(page.entries).toEqual(["mine", "invalid", "later"]);
+});
+
+test("work for the current screen ends at the next navigation's press", async () => {
+  const dialog = page.router.whileHere(gate().pass());
+  page.router.navigate(gate().pass);
+  await expect(dialog).rejects.toThrow(Superseded);
+});

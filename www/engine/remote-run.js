@@ -1,0 +1,326 @@
+// An asynchronous interface to one run in an engine. The engine can crash, so the run remembers its scenario and
+// position, and restores them in the next one.
+
+import { EngineDied, Superseded, unlessAborted } from "./errors.js";
+
+/** @import { Call, Host } from "./worker-host.js" */
+/** @import { Calls } from "./calls" */
+/** @import { Connection } from "./connection.js" */
+/** @import { Frame } from "./types" */
+
+/**
+ * The largest arrays in a frame, which workers send as deltas.
+ * @typedef {Record<"nodes" | "messages" | "promises", any[]>} Lists
+ */
+
+/**
+ * What to open, and optionally the story step to open it at. `beside` sets the protocols that a scenario is
+ * compared with (an empty list removes them), and `branches` compares two branches side by side. `program` is
+ * the user's program that a scenario with `protocol program` runs; only the host for programs accepts it.
+ * `lesson` is a built-in lesson's key, and `shortLink` is the address of a run on the Rules page.
+ * @typedef {({ text: string, beside?: string[] } | { link: string } | { files: File[] } |
+ *   { branches: import("./types").NamedBranch[], seen: { time: number, steps: number } }) &
+ *   { step?: number, lesson?: string, shortLink?: string, program?: { source: string, stage: string } }} Source
+ */
+
+/**
+ * A filter applied to the engine's results. It may make further calls through `ask`.
+ * @typedef {(calls: Call[], results: unknown[],
+ *   ask: (calls: Call[]) => Promise<unknown[]>) => Promise<unknown[]>} AnswerFilter
+ */
+
+/**
+ * The methods that only read a run. Any method that isn't listed here or in `CURSOR_MOVES` may change the
+ * run, so the scenario is saved after it.
+ */
+export const QUERIES = /** @type {const} */ ([
+  "info",
+  "frame",
+  "inside",
+  "clients",
+  "logs",
+  "differs",
+  "window",
+  "heard",
+  "explain",
+  "stepCard",
+  "sheet",
+  "appliedRules",
+  "lines",
+  "events",
+  "why",
+  "moments",
+  "feed",
+  "causes",
+  "captions",
+  "rules",
+  "options",
+  "declines",
+  "links",
+  "actions",
+  "branches",
+  "ways",
+  "difference",
+  "narrate",
+  "text",
+  "link",
+  "shared",
+  "asTold",
+  "fingerprint",
+  "ahead",
+]);
+export const CURSOR_MOVES = /** @type {const} */ ([
+  "step",
+  "stepBack",
+  "nextMoment",
+  "previousMoment",
+  "run",
+  "seek",
+  "seekTime",
+  "toFiring",
+  "toKeyEvent",
+  "skipHeartbeats",
+]);
+/** The read-only methods that only a program's run has. */
+const PROGRAM_QUERIES = ["notes", "hints", "inspect", "output"];
+
+/** @type {Set<string>} */
+const READ_ONLY = new Set([
+  ...QUERIES,
+  ...PROGRAM_QUERIES,
+  ...CURSOR_MOVES,
+  "cutAt",
+  "diagramEvents",
+  "skipRepeats",
+]);
+
+/** Run numbers and revisions are unique in the page, so that runs can share a host and views can share a cache. */
+let lastId = 0;
+
+export class RemoteRun {
+  /** @type {Source} */
+  source = { text: "" };
+  /** Changes whenever the run's scenario may have changed. */
+  revision = ++lastId;
+  /** @type {AnswerFilter | null} hides parts of the results during the quiz */
+  hideAnswer = null;
+
+  #number = ++lastId;
+  /** @type {Connection | null} null unless the run is open */
+  #connection = null;
+  /** @type {Host | null} the host that holds the run, or will once `#restored` resolves */
+  #host = null;
+  #restored = Promise.resolve();
+  #inUse = new AbortController();
+  /** @type {Lists | null} the arrays of the previous frame */
+  #lists = null;
+
+  /** The scenario and the moment from which a new engine would restore the run. */
+  #saved = this.source;
+  #cursor = { position: 0, at: 0 };
+  /** True if the clock has advanced without the engine, which must catch up before the next call. */
+  #clockIsBehind = false;
+  /**
+   * Why the run's program was stopped. Such a run isn't restored, because the page looks ahead of the cursor and
+   * would hit the same hang repeatedly.
+   * @type {Error | null}
+   */
+  #stopped = null;
+
+  /**
+   * Opens a scenario, or throws if it is invalid. The connection's other runs aren't affected.
+   * @param {Connection} connection
+   * @param {Source} source
+   * @returns {Promise<this>}
+   */
+  async open(connection, source) {
+    const host = connection.connect();
+    this.#connection = connection;
+    this.#host = host;
+    this.source = source;
+    this.#saved = source;
+
+    try {
+      await connection.awaitOpening(this.#send(host, [openingCall(source)]));
+      return this;
+    } catch (error) {
+      if (!(error instanceof EngineDied)) {
+        this.close();
+        throw error;
+      }
+
+      connection.abandon(host, error.isCausedByCall);
+      // Another run crashed the engine, so try this source again.
+      if (!error.isCausedByCall) return this.open(connection, source);
+      throw error.cause ?? new Error(`The engine stopped: ${error.message}.`);
+    }
+  }
+
+  /** Aborted once the run is suspended or closed. Its calls then reject with `Superseded`, even those in flight. */
+  get signal() {
+    return this.#inUse.signal;
+  }
+
+  suspend(why = "Another run was opened.") {
+    this.#inUse.abort(new Superseded(why));
+  }
+
+  resume() {
+    if (this.signal.aborted) this.#inUse = new AbortController();
+  }
+
+  close() {
+    this.suspend();
+    // If the engine has crashed, there is nothing left to free.
+    if (this.#host === this.#connection?.host) this.#host?.call(this.#number, [["free"]]).catch(() => {});
+    this.#connection = null;
+  }
+
+  /**
+   * Advances the clock to a time before the next event without calling the engine. The engine catches up on
+   * the next call.
+   * @param {number} at
+   */
+  advanceClock(at) {
+    this.#cursor = { position: this.#cursor.position, at };
+    this.#clockIsBehind = true;
+  }
+
+  /**
+   * Calls one method: `run.do("seek", 12)`.
+   * @template {keyof Calls} M
+   * @param {M} method
+   * @param {Parameters<Calls[M]>} args
+   * @returns {Promise<ReturnType<Calls[M]>>}
+   */
+  async do(method, ...args) {
+    const [result] = await this.all([[method, args]]);
+    return /** @type {ReturnType<Calls[M]>} */ (result);
+  }
+
+  /**
+   * Calls several methods in order, in one request.
+   * @param {Call[]} calls
+   * @returns {Promise<unknown[]>}
+   */
+  async all(calls) {
+    const { signal } = this;
+    const connection = this.#connection;
+    signal.throwIfAborted();
+    if (!connection) throw new Superseded("No run is open.");
+    if (this.#stopped) throw this.#stopped;
+
+    const host = connection.connect();
+    if (host !== this.#host) this.#restored = this.#restoreIn(host);
+    const mayChangeRun = calls.some(([method]) => !READ_ONLY.has(method));
+
+    try {
+      const exchange = this.#restored.then(() => this.#exchange(host, calls, mayChangeRun));
+      return await unlessAborted(exchange, signal);
+    } catch (error) {
+      if (!(error instanceof EngineDied)) throw error;
+
+      connection.abandon(host, error.isCausedByCall);
+      if (error.cause instanceof Error) this.#stopped = new Error(error.cause.message, { cause: error });
+      // Another call crashed the engine before it reached these.
+      if (!error.isCausedByCall) return this.all(calls);
+
+      const undone = mayChangeRun ? " while doing that, so nothing was changed" : "";
+      const message = `The engine stopped${undone}: ${error.message}. The run is back where it was.`;
+      throw this.#stopped ?? new Error(message, { cause: error });
+    }
+  }
+
+  /**
+   * Makes calls, and remembers what it would take to restore the run afterwards.
+   * @param {Host} host
+   * @param {Call[]} calls
+   * @param {boolean} mayChangeRun
+   */
+  async #exchange(host, calls, mayChangeRun) {
+    /** @type {Call[]} */
+    const catchUp = this.#clockIsBehind && calls[0]?.[0] !== "run" ? [["run", [this.#cursor.at]]] : [];
+    this.#clockIsBehind = false;
+
+    // A changed run's scenario is fetched in the same request, so that a crash can't come between the two. It is saved
+    // as text, because links have a lower size limit.
+    /** @type {Call[]} */
+    const save = mayChangeRun ? [["text"]] : [];
+    const results = (await this.#send(host, [...catchUp, ...calls, ...save])).slice(catchUp.length);
+    if (mayChangeRun) {
+      this.#saved = { text: String(results.pop()), program: this.source.program };
+      this.revision = ++lastId;
+    }
+
+    const lastFrame = calls.findLastIndex(([method]) => method === "frame");
+    if (lastFrame >= 0) this.#cursor = /** @type {Frame} */ (results[lastFrame]);
+    return this.hideAnswer?.(calls, results, (more) => this.#send(host, more)) ?? results;
+  }
+
+  /**
+   * @param {Host} host
+   * @param {Call[]} calls
+   * @returns {Promise<unknown[]>}
+   */
+  async #send(host, calls) {
+    const results = await host.call(this.#number, calls);
+    return results.map((result, n) => {
+      const [method] = calls[n];
+      return method === "frame" && typeof result === "string" ? this.#frameOf(result) : result;
+    });
+  }
+
+  /**
+   * Rebuilds a frame from the delta that a worker sent. A number in an array refers to that element of the
+   * previous array. Unchanged servers and messages keep their object identity, so the stage doesn't have to
+   * compare them.
+   * @param {string} delta
+   * @returns {Frame}
+   */
+  #frameOf(delta) {
+    const { frame, ...lists } = JSON.parse(delta);
+    for (const name of /** @type {const} */ (["nodes", "messages", "promises"]))
+      lists[name] = lists[name].map((/** @type {unknown} */ part) =>
+        typeof part === "number" ? this.#lists?.[name][part] : part,
+      );
+
+    this.#lists = lists;
+    frame.checks.promises = lists.promises;
+    return Object.assign(frame, { nodes: lists.nodes, messages: lists.messages });
+  }
+
+  /**
+   * Reopens the run in a new engine, at its previous position.
+   * @param {Host} host
+   */
+  async #restoreIn(host) {
+    const { position, at } = this.#cursor;
+    this.#host = host;
+    this.#clockIsBehind = false;
+
+    try {
+      const [, , frame] = await this.#send(host, [openingCall(this.#saved), ["seekTime", [at]], ["frame"]]);
+      // Several events can share one time, and seeking to that time may have passed too many of them.
+      if (/** @type {Frame} */ (frame).position > position) await this.#send(host, [["seek", [position]]]);
+    } catch (error) {
+      this.#host = null;
+      if (!(error instanceof EngineDied && error.isCausedByCall) || position === 0) throw error;
+
+      // The replay itself crashes, so the waiting calls are retried at the run's start.
+      this.#cursor = { position: 0, at: 0 };
+      throw new EngineDied(error.message);
+    }
+  }
+}
+
+/**
+ * @param {Source} source
+ * @returns {Call}
+ */
+function openingCall({ program, ...source }) {
+  if (program) return ["withProgram", [program, openingCall(source)]];
+  if ("files" in source) return ["fromFiles", [source.files]];
+  if ("branches" in source) return ["fromBranches", [source.branches, source.seen]];
+  if ("link" in source) return ["fromLink", [source.link]];
+  return ["fromText", source.beside ? [source.text, source.beside] : [source.text]];
+}

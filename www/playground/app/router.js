@@ -1,0 +1,188 @@
+// Owns every change of screen, from the press until the new screen is ready.
+//
+// A navigation has two halves. In the first, it downloads code and opens its run off screen. Nothing is changed yet, so
+// an error leaves the old screen as it was, and the next navigation simply cancels it. The second half starts when it
+// calls `show`, and always runs to its end, while the next navigation waits.
+
+import { Superseded, unlessAborted } from "../../engine/errors.js";
+import { OpenRun } from "../../views/player/open-run.js";
+
+/** @import { Source } from "../../engine/remote-run.js" */
+
+/**
+ * How a run is shown.
+ * @typedef {object} Arrival
+ * @property {OpenRun | null} [returnTo] the run that the new screen leads back to
+ * @property {() => unknown} [enter] sets up the screen's mode, right after the previous modes have ended
+ * @property {boolean} [plays] true to start playback, unless the story is waiting for the user
+ * @property {Record<string, unknown>} [notes] what to add to the run's notes
+ */
+
+/**
+ * The history entry that a navigation uses: a `new` one, the `current` one if it follows the address, or `none` if
+ * its screen stands in for an address that couldn't be opened.
+ * @typedef {"new" | "current" | "none"} Entry
+ */
+
+/**
+ * What the router needs from the page.
+ * @typedef {Pick<import("./app.js").App,
+ *   "connection" | "player" | "address" | "linkHere" | "loadModesFor" | "showRun" | "fail">} Host
+ */
+
+export class Router {
+  /** @type {OpenRun | null} the user's run that the screen leads back to. It stays open in the meantime */
+  returnTo = null;
+  /** Resolves when the latest navigation is over. */
+  idle = Promise.resolve(true);
+  /** Resolves when the latest navigation that has changed the screen is over. */
+  arrived = this.idle;
+  #controller = new AbortController();
+
+  /** @param {Host} host */
+  constructor(host) {
+    this.host = host;
+  }
+
+  /** Aborted by the next navigation. */
+  get signal() {
+    return this.#controller.signal;
+  }
+
+  /**
+   * Starts a navigation, and cancels the previous one. Call it at the press, before waiting for anything.
+   * @param {(to: Navigation) => unknown} work
+   * @param {Entry} [entry]
+   * @returns {Promise<boolean>} false if it was overtaken, or if it failed, in which case the page shows why
+   */
+  navigate(work, entry = "new") {
+    this.#controller.abort(new Superseded());
+    this.#controller = new AbortController();
+    this.host.connection.cancelSlowOpenings();
+    if (entry === "current") this.host.address.release();
+
+    this.idle = this.#carryOut(work, new Navigation(this, entry));
+    return this.idle;
+  }
+
+  /**
+   * @param {(to: Navigation) => unknown} work
+   * @param {Navigation} to
+   */
+  async #carryOut(work, to) {
+    const { host } = this;
+    try {
+      await this.arrived;
+      to.signal.throwIfAborted();
+      await work(to);
+      if (to.entry === "new" && !to.signal.aborted) await host.address.update(host.linkHere());
+      return !to.signal.aborted;
+    } catch (error) {
+      if (!to.signal.aborted) host.fail(to.failure, error);
+      return false;
+    } finally {
+      for (const run of to.runs) if (run !== host.player.run && run !== this.returnTo) run.close();
+      if (!to.signal.aborted) host.address.settle();
+    }
+  }
+
+  /**
+   * Waits for work that adds to the screen, such as a dialog or a search. Rejects if the user navigates first.
+   * @template T
+   * @param {Promise<T>} task
+   */
+  whileHere(task) {
+    return unlessAborted(task, this.signal);
+  }
+}
+
+/** One navigation. Once it has been cancelled, its methods throw `Superseded`. */
+export class Navigation {
+  /** What the error message starts with if it fails. */
+  failure = "";
+  /** @type {OpenRun[]} the runs that are closed at the end, unless they are on screen or can be returned to */
+  runs = [];
+  #router;
+
+  /**
+   * @param {Router} router
+   * @param {Entry} entry
+   */
+  constructor(router, entry) {
+    this.#router = router;
+    this.entry = entry;
+    this.signal = router.signal;
+    /** What the history entry remembers about its screen. */
+    this.notes = entry === "current" ? router.host.address.storedNotes : {};
+  }
+
+  /**
+   * Loads a run and shows it.
+   * @param {Source} source
+   * @param {Arrival} [arrival]
+   */
+  async open(source, arrival) {
+    await this.show(await this.load(source), arrival);
+  }
+
+  /**
+   * Opens a run off screen.
+   * @param {Source} source
+   */
+  async load(source) {
+    this.signal.throwIfAborted();
+    const run = new OpenRun();
+    this.runs.push(run);
+
+    if (!("files" in source)) this.failure = `Couldn't open this ${"link" in source ? "link" : "run"}`;
+    await run.open(this.#router.host.connection, source);
+    await run.load();
+    this.failure = "";
+    return run;
+  }
+
+  /**
+   * Changes the screen, and ends the previous modes.
+   * @param {OpenRun | null} given null for a mode that has no run
+   * @param {Arrival} [arrival]
+   */
+  async show(given, { returnTo = null, notes, ...arrival } = {}) {
+    const router = this.#router;
+    const { host } = router;
+    const run = given ?? new OpenRun();
+    Object.assign(run.notes, this.notes, notes);
+    const modes = await host.loadModesFor(run);
+
+    await this.#commit(run, () => {
+      const isBack = run === router.returnTo;
+      if (router.returnTo) this.runs.push(router.returnTo);
+      router.returnTo = returnTo;
+      return host.showRun(run, { ...arrival, returnTo, modes, isBack, entry: this.entry });
+    });
+  }
+
+  /**
+   * Shows the same run on another screen.
+   * @param {() => unknown} [change]
+   */
+  keepRun(change = () => {}) {
+    return this.#commit(this.#router.host.player.run, change);
+  }
+
+  /**
+   * Saves the old screen's link, and then hands the history over to the new screen in one step.
+   * @param {OpenRun} run
+   * @param {() => unknown} change
+   */
+  async #commit(run, change) {
+    const router = this.#router;
+    const { player, address } = router.host;
+    this.signal.throwIfAborted();
+    await player.move(() => address.update(router.host.linkHere()));
+    this.signal.throwIfAborted();
+
+    router.arrived = router.idle;
+    address.enter(this.entry, run.notes);
+    await change();
+  }
+}

@@ -1,0 +1,165 @@
+// The moves through a run. The only way to get a cursor is to take a turn in the player's queue (`Player.move`), so
+// two moves never overlap, however many calls each one takes.
+
+import { previewLines } from "./story/preview.js";
+
+/** @import { Call } from "../../engine/worker-host.js" */
+/** @import { Frame, Info } from "../../engine/types" */
+
+/** @typedef {{ at: number, position: number }} Moment */
+
+export class Cursor {
+  #playback;
+
+  /** @param {import("./time/playback.js").Playback} playback */
+  constructor(playback) {
+    this.#playback = playback;
+    this.run = playback.run;
+    this.info = /** @type {Info} */ (this.run.info);
+  }
+
+  get frame() {
+    return /** @type {Frame} */ (this.run.frame);
+  }
+
+  /**
+   * Stops playback, makes calls that move the cursor and shows the result.
+   * @param {Call[]} calls none to fetch the current moment again
+   */
+  go(...calls) {
+    this.#playback.interrupt();
+    return this.run.request(...calls);
+  }
+
+  /**
+   * Like `go`, but forgets what lay ahead, because the calls may switch branches or rewind a story.
+   * @param {Call[]} calls
+   */
+  async jump(...calls) {
+    const { position } = this.frame;
+    await this.go(...calls);
+    await this.#forgetFuture(position);
+  }
+
+  /**
+   * Changes the run. The clock is held until the engine responds, so that the response matches what is on screen.
+   * @param {Call[]} calls
+   */
+  async act(...calls) {
+    const { clock, storyPace } = this.#playback;
+    const { position } = this.frame;
+    storyPace.headFor(null);
+
+    clock.hold("action");
+    try {
+      await this.run.requestChange(calls);
+      await this.#forgetFuture(position); // switching a rule may rewind the run
+    } finally {
+      clock.release("action");
+    }
+  }
+
+  /** @param {number} from the position before the move */
+  async #forgetFuture(from) {
+    const { at, position } = this.frame;
+    this.#playback.pacing.forget();
+    if (position < from) await this.run.setVisited({ time: at, steps: position });
+  }
+
+  /** @param {number} position */
+  seek(position) {
+    return this.go(["seek", [position]]);
+  }
+
+  /** @param {number} at */
+  seekTime(at) {
+    return this.go(["seekTime", [at]]);
+  }
+
+  /**
+   * Seeks to a time, then steps back to `position` if later events share that time.
+   * @param {Moment} moment
+   */
+  async seekMoment({ at, position }) {
+    await this.seekTime(at);
+    if (this.frame.position > position) await this.seek(position);
+  }
+
+  /** @param {number} line a line of the story */
+  seekLine(line) {
+    return this.jump(["seekLine", [line]]);
+  }
+
+  /** @param {number} at the time to run until, unless the story pauses first */
+  runTo(at) {
+    return this.go(["run", [at]]);
+  }
+
+  /** Moves by one event, or to the next one that shows something new. Resolves to false if there is none. */
+  async step(isForward = true, skipsRepeats = false) {
+    const { line } = this.frame;
+    this.#playback.interrupt();
+    const hasMoved = await this.goUnseen(
+      skipsRepeats ? ["skipRepeats", [isForward]] : [isForward ? "step" : "stepBack"],
+    );
+
+    // Passing a line of the script may have added an action to the history.
+    await (this.frame.line === line ? this.run.refreshAfterStep() : this.run.refresh());
+    return hasMoved;
+  }
+
+  /** @param {Call} call a move that isn't shown until the run is refreshed */
+  async goUnseen(call) {
+    const [result, frame] = await this.run.all([call, ["frame"]]);
+    this.run.setFrame(/** @type {Frame} */ (frame));
+    return result;
+  }
+
+  /** Returns to where the user left the story. */
+  toStory() {
+    return this.jump(["toStory"]);
+  }
+
+  /** Passes the story's pause, and optionally runs what is due at that same time. */
+  proceed({ runsDue = false } = {}) {
+    return runsDue ? this.jump(["proceed"], ["run", [this.frame.at]]) : this.jump(["proceed"]);
+  }
+
+  /**
+   * Returns to just before an action, and continues without it on a new branch.
+   * @param {{ position: number, at?: number }} before
+   * @param {Call[]} inverse what else it takes to undo the action, such as switching a rule back
+   */
+  undo({ position, at }, inverse = []) {
+    /** @type {Call[]} */
+    const wait = at === undefined ? [] : [["run", [at]]];
+    return this.jump(...inverse, ["seek", [position]], ["leave"], ...wait);
+  }
+
+  /** @param {boolean} turning */
+  next(turning = false) {
+    return this.go(["nextMoment", [turning]]);
+  }
+
+  /** @param {boolean} turning */
+  previous(turning = false) {
+    return this.go(["previousMoment", [turning]]);
+  }
+
+  /** Seeks to the furthest position visited. In manual mode, it seeks to the end of the script. */
+  async last() {
+    await this.seekMoment({ at: this.run.visited.time, position: this.run.visited.steps });
+    if (this.info.byHand) await this.runTo(this.frame.at);
+  }
+
+  /**
+   * Finds the moments of some story lines, and returns all that are known.
+   * @param {number[]} lines
+   */
+  async locateLines(lines) {
+    const { storyPace } = this.#playback;
+    const unknown = lines.filter((line) => !storyPace.marks.has(line));
+    if (this.frame.onStory) storyPace.learn(unknown, await previewLines(this, unknown));
+    return storyPace.marks;
+  }
+}
