@@ -17,8 +17,11 @@ export async function openDropped(page, files, to) {
   const [text] = await Promise.all([readScenario(files[0]), sandbox.load()]);
   const enter = () => sandbox.takeRun();
 
-  // The editor is one of the sandbox's tabs, so it needs a run that the sandbox can show.
-  if (!page.run.frame || page.run.isFixed)
+  // The editor points out an invalid scenario's errors. It is a tab, so it needs some run that the sandbox can show.
+  const run = await to.load({ text }).catch(() => null);
+  if (run?.isFixed) return to.show(run);
+  if (run) await to.show(run, { enter, plays: true });
+  else if (!page.run.frame || page.run.isFixed)
     await to.show(router.returnTo ?? (await to.load({ text: freshCluster(FIRST) })), { enter });
   else if (page.screen().name !== "sandbox") await to.keepRun(enter);
 

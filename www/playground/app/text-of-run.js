@@ -26,12 +26,16 @@ export class TextOfRun {
 
   /**
    * Plays the user's text from the start, or from the given line.
-   * @param {{ text: string, line: number | null }} written
+   * @param {Promise<{ text: string, line: number | null } | null>} checked null if the text has an error
    */
-  play({ text, line }) {
+  play(checked) {
     const { navigate, player, run } = this.page;
     const notes = { earlierDraft: run.notes.edits?.draft ?? run.notes.earlierDraft };
     return navigate(async (to) => {
+      const written = await checked;
+      if (!written) return;
+
+      const { text, line } = written;
       await to.open({ text }, { plays: line === null, notes });
       if (line !== null) await player.playFrom((cursor) => cursor.seekLine(line));
     });

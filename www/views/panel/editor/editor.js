@@ -271,21 +271,33 @@ class TextEditor extends BaseElement {
    * Plays the text from the start, or from the given line.
    * @param {number} [from]
    */
-  async run(from) {
+  run(from) {
+    // The page's navigation starts at the press, so that the check can't make it overtake a later one.
+    this.bubble("write", this.accept(from));
+  }
+
+  /**
+   * Checks the text, and marks it as played. Resolves to null if it has an error.
+   * @param {number} [from]
+   */
+  async accept(from) {
     const { text } = this;
     this.checked = undefined;
     if (!(await this.check())) {
       if (this.remarks[0]) this.goTo(this.remarks[0]);
-      return;
+      return null;
     }
 
     const scriptLine = from === undefined ? -1 : this.lines.findIndex((line) => line >= from);
     this.taken = text;
     this.played = text;
     saveDraft(text, true);
-    const detail = { text, line: scriptLine < 0 ? null : scriptLine };
-    this.bubble("write", detail);
+    this.verify(text);
+    return { text, line: scriptLine < 0 ? null : scriptLine };
+  }
 
+  /** @param {string} text */
+  async verify(text) {
     const { remarks, stuck } = await this.author.do("verify", text);
     const meetsExpectations = remarks.every(({ kind }) => kind === "hint") && /^\s*expect /m.test(text);
     const statusMessage = meetsExpectations ? "All expectations are met." : "";
@@ -300,12 +312,13 @@ class TextEditor extends BaseElement {
   }
 
   /**
-   * Loads text supplied from outside and plays it.
+   * Loads text supplied from outside and plays it, unless the page has already done so.
    * @param {string} text
    */
   receive(text) {
     this.put(text);
-    this.run();
+    if (text === this.openedText) this.accept();
+    else this.run();
   }
 
   /** @param {Event} event */
