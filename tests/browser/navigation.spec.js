@@ -1,0 +1,170 @@
+// Interrupts every way into a screen while its downloads and the engine's replies are held back. The last request must
+// win, and the address must agree with the screen.
+
+import { follow, open, SMALL_CLUSTER } from "./support/cluster.js";
+import { drop } from "./support/drop.js";
+import { settled } from "./support/playback.js";
+import { expect, test } from "./support/playground.js";
+
+const EARLIER = "#three-servers-agree-on-one-command";
+const LESSON = "#a-split-vote-elects-nobody";
+const ANSWER = "#rules/raft/count-after-confirmation/answer";
+const RULE_OFF = SMALL_CLUSTER + encodeURIComponent("without up-to-date-log\n");
+const COMPARE = [/^More tabs/, /^Tools/, "Compare protocols"];
+
+/** Each way has where it starts, the controls to press or the link to follow, and the screen that it leads to. */
+const WAYS = [
+  [LESSON, ["Rules"], "rules"],
+  [LESSON, ["Sandbox"], "sandbox"],
+  [LESSON, ["Open in Sandbox"], "sandbox"],
+  [LESSON, ["Share"], "lesson"],
+  [LESSON, [ANSWER], "rule story"],
+  [LESSON, ["#build-raft"], "game"],
+  [LESSON, ["#plan"], "report"],
+  [LESSON, [dropScenario], "sandbox"],
+  [`${LESSON}/7`, ["Next lesson"], "lesson"],
+  ["#first-story/6/off", ["Switch off another rule"], "page"],
+  ["#six-rules", ["Elect anyone"], "rule story"],
+  [ANSWER, ["Next rule"], "rule story"],
+  [ANSWER, ["Break it yourself"], "sandbox"],
+  [ANSWER, ["Search for another run"], "rule story"],
+  [RULE_OFF, [/^Raft/, "ZAB"], "sandbox"],
+  [RULE_OFF, [/^More tabs/, /^Tools/, "Find a counterexample"], "rule story"],
+  [SMALL_CLUSTER, COMPARE, "comparison"],
+  [SMALL_CLUSTER, [...COMPARE, "Stop comparing"], "sandbox"],
+  ["?play=quiz", ["Show the answer", "Try another"], "commentary"],
+  ["?play=logs", ["Show an example"], "recording"],
+];
+
+function dropScenario(page) {
+  return drop(page, [{ name: "mine.scenario", text: "consensus 1\nprotocol zab\n" }]);
+}
+
+const isLink = (step) => typeof step === "string" && /^[#?]/.test(step);
+const entries = (page) => page.evaluate(() => navigation.currentEntry.index);
+
+/** Presses a control or follows a link, without waiting for the result. */
+function take(page, step, clickCount = 1) {
+  if (typeof step === "function") return step(page);
+  if (isLink(step))
+    return page.evaluate((link) => {
+      history.pushState(null, "", `./${link}`);
+      dispatchEvent(new PopStateEvent("popstate"));
+    }, step);
+
+  const roles = ["button", "link", "menuitem", "menuitemradio"];
+  const controls = roles.map((role) => page.getByRole(role, { name: step, exact: true }));
+  return controls
+    .reduce((one, other) => one.or(other))
+    .first()
+    .click({ clickCount });
+}
+
+async function takeAll(page, steps) {
+  for (const step of steps) {
+    await take(page, step);
+    await settled(page);
+  }
+}
+
+/** Holds back the messages to workers, and returns the function that lets them through. */
+async function holdReplies(page) {
+  const release = await page.evaluateHandle(() => {
+    const { postMessage } = Worker.prototype;
+    const held = [];
+    Worker.prototype.postMessage = function (...args) {
+      held.push(() => postMessage.apply(this, args));
+    };
+    return () => {
+      Worker.prototype.postMessage = postMessage;
+      for (const send of held) send();
+    };
+  });
+  return () => release.evaluate((run) => run());
+}
+
+/** Holds back the downloads that start during `work`, and returns the function that lets them through. */
+async function holdDownloads(page, work) {
+  const held = [];
+  let isHolding = true;
+  await page.route(/\.js$/, (route) => (isHolding ? held.push(route) : route.continue()));
+  await work();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  isHolding = false;
+  return () => Promise.all(held.map((route) => route.continue()));
+}
+
+const look = (page) =>
+  page.locator("consensus-app").evaluate((app) => ({
+    screen: app.getAttribute("screen"),
+    title: app.run.info?.title,
+    address: location.search + location.hash,
+    isCovered: Boolean(app.dialog || app.notice),
+  }));
+
+for (const [start, steps, screen] of WAYS) {
+  const last = steps.at(-1);
+  const name = last === dropScenario ? "a dropped file" : last;
+
+  for (const interruption of ["a link", "Back"])
+    test(`${name} is overtaken by ${interruption}`, async ({ page }) => {
+      await open(page, EARLIER);
+      const screens = { [await entries(page)]: await look(page) };
+      const [earlier] = Object.values(screens);
+      for (const step of [start, ...steps.slice(0, -1)]) {
+        await takeAll(page, [step]);
+        screens[await entries(page)] = await look(page);
+      }
+
+      const releaseReplies = await holdReplies(page);
+      const releaseDownloads = await holdDownloads(page, () => take(page, last));
+      await (interruption === "Back" ? page.goBack() : take(page, EARLIER));
+      const entry = await entries(page);
+      const expected = interruption === "Back" ? screens[entry] : earlier;
+
+      await releaseReplies();
+      await expect.poll(() => look(page)).toEqual(expected);
+      await releaseDownloads();
+      await settled(page);
+      expect([await look(page), await entries(page)]).toEqual([expected, entry]);
+    });
+
+  test(`${name} adds one history entry, even for a double click, and survives a reload`, async ({ page }) => {
+    await open(page, start);
+    await takeAll(page, steps.slice(0, -1));
+    const before = await entries(page);
+
+    const releaseReplies = await holdReplies(page);
+    await take(page, last, 2);
+    await releaseReplies();
+    await settled(page);
+    const { title } = await look(page);
+    expect([await look(page), await entries(page)]).toMatchObject([{ screen }, before + 1]);
+
+    await page.reload();
+    await settled(page);
+    expect(await look(page)).toMatchObject({ screen, title, isCovered: false });
+  });
+}
+
+test("Share pauses the run at the press, and its edits outlast a comparison and a reload", async ({
+  page,
+}) => {
+  await open(page, EARLIER);
+  await follow(page, SMALL_CLUSTER);
+  const state = () => page.locator("consensus-app").evaluate(({ player }) => player.state);
+  const title = page.getByRole("dialog").getByLabel("Title", { exact: true });
+  expect(await state()).toBe("playing");
+
+  const releaseDownloads = await holdDownloads(page, () => take(page, "Share"));
+  expect(await state()).toBe("paused");
+  await releaseDownloads();
+  await title.fill("My moment");
+  await takeAll(page, ["Close"]);
+  expect(await state()).toBe("paused");
+
+  await takeAll(page, [...COMPARE, "Stop comparing"]);
+  await page.reload();
+  await takeAll(page, ["Share"]);
+  await expect(title).toHaveValue("My moment");
+});
