@@ -12,14 +12,10 @@ use crate::play::session::RunSession;
 use crate::text::role_words;
 use protocol::{Content, Index, ProtocolSpec, RoleKind, Status, Term, Time};
 use scenario::Line;
-use sim::{Addr, Event, Fate, Operation, Outcome, What};
+use sim::{Action, Addr, Event, Fate, Operation, Outcome, What};
 
 /// How many entries at the end of a log are searched for committed and discarded commands.
 const TAIL: Index = 12;
-
-/// The keywords of the actions that a story's diagram can start with. The others mostly steer what these began.
-const OPENERS: [&str; 11] =
-    ["submit", "fire", "crash", "wipe", "restart", "pause", "resume", "cut", "mend", "partition", "heal"];
 
 /// Implements `Playback::diagram_events` for a simulated run.
 pub(crate) fn events(session: &mut RunSession, to: u32, limit: u32, token: &str) -> DiagramEvents {
@@ -70,13 +66,13 @@ fn story_start(session: &RunSession) -> Option<u32> {
     let looked = pass_story_lines(session, &mut runner).unwrap_or_default();
 
     let done = session.past_actions.iter().take_while(|action| action.position < position);
-    let mut openers =
-        done.filter(|action| action.text.split(' ').next().is_some_and(|word| OPENERS.contains(&word)));
+    let mut openers = done.filter(|past| can_open_story(&past.action));
     let last = openers.clone().last()?;
 
-    let first = if last.position + 1 == position && last.text.starts_with("submit") {
+    let is_request = |action: &Action| matches!(action, Action::Submit { .. });
+    let first = if last.position + 1 == position && is_request(&last.action) {
         // Nothing leads to a request, but rivals may have been submitted with it.
-        openers.find(|action| action.at == last.at && action.text.starts_with("submit"))?
+        openers.find(|past| past.at == last.at && is_request(&past.action))?
     } else {
         // An author's first caption sums up a whole sequence of actions. A recorded run has an `at` before each one.
         let since = session.scenario.lines[..line].iter().rev().find_map(|line| match line {
@@ -88,6 +84,25 @@ fn story_start(session: &RunSession) -> Option<u32> {
 
     let sendings = looked.iter().filter_map(|id| Some(session.trace.messages.get(*id as usize)?.sent_in));
     Some(sendings.fold(first.position, u32::min))
+}
+
+/// Whether a story's diagram can start with an action. The others mostly steer what these began.
+fn can_open_story(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Submit { .. }
+            | Action::Fire { .. }
+            | Action::Crash(_)
+            | Action::Wipe(_)
+            | Action::Restart(_)
+            | Action::Pause(_)
+            | Action::PauseFor(..)
+            | Action::Resume(_)
+            | Action::Cut { .. }
+            | Action::Mend { .. }
+            | Action::Partition(_)
+            | Action::Heal
+    )
 }
 
 /// Replays a story up to its first step. A lone caption describes the whole run, so it doesn't count.

@@ -26,6 +26,7 @@ pub(crate) enum ActionText {
 pub(crate) struct PastAction {
     pub(crate) position: u32,
     pub(crate) at: protocol::Time,
+    pub(crate) action: Action,
     /// The action as a scenario line.
     pub(crate) text: String,
     /// Why the action was refused; empty if it succeeded.

@@ -190,6 +190,7 @@ impl RunSession {
         self.past_actions.push(PastAction {
             position,
             at: self.head.cluster.now(),
+            action: action.clone(),
             text: print_action(action, self.spec()),
             refused: self.head.refusal.clone(),
             description: std::mem::take(&mut self.head.last_action),
