@@ -27,12 +27,12 @@ const VERDICTS = { right: "True", loose: "Not quite", wrong: "False" };
  * @param {Lesson} lesson
  * @param {number} index
  */
-function cardOf({ key, name, minutes }, index) {
+function cardOf({ key, title, minutes }, index) {
   const picture = `<img src="./${pictureOf(key)}" width="140" height="128" loading="lazy" alt="">`;
-  const title = `<span class="number">${index + 1}</span> <b>${escaped(name)}</b>`;
+  const heading = `<span class="number">${index + 1}</span> <b>${escaped(title)}</b>`;
   const duration = `<span class="minutes">${minutes} min</span>`;
   const progress = `<progress aria-hidden="true" max="1" value="0"></progress>`;
-  return `<li><a href="./#${key}" data-lesson="${key}">${picture}${title} ${duration}${progress}</a></li>`;
+  return `<li><a href="./#${key}" data-lesson="${key}">${picture}${heading} ${duration}${progress}</a></li>`;
 }
 
 /**
@@ -51,14 +51,14 @@ function rowText(name, note) {
 function chapterOf(chapter, allLessons) {
   const { lessons, elsewhere } = chapter;
   const items = lessons.map((lesson) => {
-    const text = rowText(lesson.name, lesson.report || `${lesson.minutes} min`);
+    const text = rowText(lesson.title, lesson.report || `${lesson.minutes} min`);
     const link = `<a class="line" href="./#${lesson.key}" data-lesson="${lesson.key}" data-state="">${text}</a>`;
     return `<li${isQuestion(lesson) ? ' class="question"' : ""}>${link}</li>`;
   });
   for (const { step, report } of elsewhere) {
-    const name = allLessons.find((lesson) => step.startsWith(`${lesson.key}/`))?.name ?? "";
+    const title = allLessons.find((lesson) => step.startsWith(`${lesson.key}/`))?.title ?? "";
     items.push(
-      `<li class="elsewhere"><a class="line" href="./#${step}" data-state="">${rowText(name, report)}</a></li>`,
+      `<li class="elsewhere"><a class="line" href="./#${step}" data-state="">${rowText(title, report)}</a></li>`,
     );
   }
   return sectionOf(chapter, items);

@@ -28,7 +28,6 @@ const SECONDS_PER_QUESTION = 10;
  * @typedef {object} Lesson
  * @property {string} key the file name without its extension, also used in URLs
  * @property {string} title
- * @property {string} name the label in lists and menus
  * @property {number} minutes the estimated reading time
  * @property {string} report for a real bug, the affected system and its bug report
  */
@@ -51,10 +50,9 @@ const SECONDS_PER_QUESTION = 10;
 export function hour() {
   const lines = read("hour.txt").trimEnd().split("\n");
   return lines.map((line) => {
-    const [, key, name, shows, step] =
-      /^([\w-]+) "(.+)" (?:(servers|client) (\d+)|protocols)$/.exec(line) ?? [];
+    const [, key, shows, step] = /^([\w-]+) (?:(servers|client) (\d+)|protocols)$/.exec(line) ?? [];
     if (!key) throw new Error(`www/lessons/hour.txt: invalid line: ${line}`);
-    return { key, name, shows, step };
+    return { key, shows, step };
   });
 }
 
@@ -63,7 +61,6 @@ export function hour() {
  * @returns {Chapter[]}
  */
 export function course() {
-  const names = new Map(hour().map(({ key, name }) => [key, name]));
   /** @type {Chapter[]} */
   const chapters = [];
   for (const line of read("course.txt").trimEnd().split("\n")) {
@@ -71,7 +68,7 @@ export function course() {
     const [, step, report] = /^ +([\w-]+\/\d+) "(.+)"$/.exec(line) ?? [];
     if (folder) chapters.push({ key: folder, title, about, reading, lessons: [], elsewhere: [] });
     else if (step) chapters.at(-1)?.elsewhere.push({ step, report });
-    else chapters.at(-1)?.lessons.push(lesson(chapters.at(-1)?.key, line.trim(), names));
+    else chapters.at(-1)?.lessons.push(lesson(chapters.at(-1)?.key, line.trim()));
   }
   return chapters;
 }
@@ -85,7 +82,7 @@ export function unlisted() {
   const key = "unlisted";
   const files = readdirSync(new URL(key, lessons)).sort();
   const keys = files.flatMap((file) => /^([\w-]+)\.scenario$/.exec(file)?.[1] ?? []);
-  const found = keys.map((name) => lesson(key, name, new Map()));
+  const found = keys.map((name) => lesson(key, name));
   return { key, title: "", about: "", reading: "", lessons: found, elsewhere: [] };
 }
 
@@ -93,16 +90,15 @@ export function unlisted() {
  * Reads a lesson's details from its file.
  * @param {string | undefined} chapter
  * @param {string} line its line in course.txt: the key, followed by the report for a real bug
- * @param {Map<string, string>} names labels to use instead of titles, by key
  * @returns {Lesson}
  */
-function lesson(chapter, line, names) {
+function lesson(chapter, line) {
   const [, key, report = ""] = /^([\w-]+)(?: "(.+)")?$/.exec(line) ?? [];
   const file = `${chapter}/${key}.scenario`;
   const text = read(file);
   const [, title] = /^title "(.+)"$/m.exec(text) ?? [];
   if (!title) throw new Error(`www/lessons/${file} has no title`);
-  return { key, title, name: names.get(key) ?? title, minutes: minutesOf(text), report };
+  return { key, title, minutes: minutesOf(text), report };
 }
 
 /**
@@ -248,7 +244,7 @@ function courseModule() {
   const outlineOf = (/** @type {Chapter} */ chapter) => ({
     key: chapter.key,
     title: chapter.title,
-    lessons: chapter.lessons.map(({ key, title, name, minutes }) => ({ key, title, name, minutes })),
+    lessons: chapter.lessons.map(({ key, title, minutes }) => ({ key, title, minutes })),
   });
   const hourKeys = hour().map(({ key }) => key);
   return `export const keyOf = ${keyOf};

@@ -13,8 +13,8 @@ export const SECTION_PAGES = [...LANDING_PAGES, "write"];
 function puzzles() {
   const { lessons = [] } = course().find(({ key }) => key === "puzzles") ?? {};
   const items = lessons.map(
-    ({ key, name }, n) =>
-      `<li><a href="./#${key}" data-lesson="${key}"><span class="number">${n + 1}</span> <span>${escaped(name)}</span> <span class="minutes"></span></a></li>`,
+    ({ key, title }, n) =>
+      `<li><a href="./#${key}" data-lesson="${key}"><span class="number">${n + 1}</span> <span>${escaped(title)}</span> <span class="minutes"></span></a></li>`,
   );
   return items.join("\n");
 }

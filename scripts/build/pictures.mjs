@@ -3,7 +3,7 @@
 import { card, gapsCard } from "../../www/playground/course/card.js";
 import { pictureFile } from "../../www/views/pictures/markup.js";
 import { momentOf, openRun, sourceOf } from "../picture/stills.mjs";
-import { hour } from "./course.mjs";
+import { course, hour } from "./course.mjs";
 import { isBuilt, loadEngine } from "./engine.mjs";
 
 /** Returns true once the engine that plays the lessons has been built. */
@@ -15,7 +15,9 @@ export const canDraw = () => isBuilt("engine");
  */
 export async function pictures() {
   const all = new Map();
-  for (const { key, name, shows, step } of hour()) {
+  const lessons = course().flatMap((chapter) => chapter.lessons);
+  for (const { key, shows, step } of hour()) {
+    const name = lessons.find((lesson) => lesson.key === key)?.title ?? "";
     const picture = await (step ? momentCard(key, name, step, shows === "client") : crashCard(key, name));
     all.set(pictureOf(key), pictureFile(picture));
   }

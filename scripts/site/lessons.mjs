@@ -49,27 +49,27 @@ export async function writeLessons(questions, site) {
   }
   for (const [oldKey, destination] of Object.entries(moved())) {
     const [key, step] = destination.split("/");
-    const { name } = all.find((one) => one.key === key) ?? { name: key };
+    const { title } = all.find((one) => one.key === key) ?? { title: key };
     const about = {
-      title: name,
-      description: name,
+      title,
+      description: title,
       file: `${FOLDER}/${oldKey}.html`,
       picture: `${FOLDER}/${key}/preview.png`,
     };
-    const body = `    <main><p>This lesson has moved: <a href="./${key}.html${step ? `#${step}` : ""}">${escaped(name)}</a></p></main>`;
+    const body = `    <main><p>This lesson has moved: <a href="./${key}.html${step ? `#${step}` : ""}">${escaped(title)}</a></p></main>`;
     writeFileSync(path.join(site.out, about.file), page(about, body, "../", site));
   }
 }
 
 /** @typedef {{ key: string, title: string, reading: string }} Chapter */
-/** @typedef {{ key: string, title: string, name: string, chapter: Chapter, questions: Question[] }} Lesson */
+/** @typedef {{ key: string, title: string, chapter: Chapter, questions: Question[] }} Lesson */
 
 /**
  * @param {Lesson} lesson
  * @param {Lesson | undefined} next
  * @param {Site} site
  */
-async function writeLesson({ key, title, name, chapter, questions }, next, site) {
+async function writeLesson({ key, title, chapter, questions }, next, site) {
   const text = readText(at("www", "lessons", chapter.key, `${key}.scenario`));
   const run = await openRun({ text });
   const steps = stepsOf(run.info());
@@ -94,13 +94,13 @@ async function writeLesson({ key, title, name, chapter, questions }, next, site)
   writeFileSync(path.join(folder, "preview.png"), await previewOf(previewMoment, title));
   run.free();
   const about = {
-    title: name,
+    title,
     description: truncate(first),
     section: chapter.key === "puzzles" ? "play" : "learn",
     file: `${FOLDER}/${key}.html`,
     picture: `${FOLDER}/${key}/preview.png`,
   };
-  const body = bodyOf({ key, title, name, chapter, questions, next, items });
+  const body = bodyOf({ key, title, chapter, questions, next, items });
   writeFileSync(path.join(site.out, about.file), page(about, body, "../", site, [OPENER]));
 }
 
@@ -132,15 +132,14 @@ function itemOf(step, frame, picture) {
 }
 
 /** @param {Lesson & { next: Lesson | undefined, items: string[] }} lesson */
-function bodyOf({ key, title, name, chapter, questions, next, items }) {
-  const claim = title === name ? "" : `\n      <p class="lead">${escaped(title)}.</p>`;
+function bodyOf({ key, title, chapter, questions, next, items }) {
   const reading = chapter.reading && `      <p class="small">Reading: ${readingHtml(chapter.reading)}</p>\n`;
   const onward = next
-    ? `Next: <a href="./${next.key}.html">${escaped(next.name)}</a>`
+    ? `Next: <a href="./${next.key}.html">${escaped(next.title)}</a>`
     : `<a href="../course.html">Back to the course</a>`;
   return `    <main>
       <p class="chapter"><a href="../course.html#${chapter.key}">${escaped(chapter.title || "The course")}</a></p>
-      <h1>${escaped(name)}</h1>${claim}
+      <h1>${escaped(title)}</h1>
       <consensus-playground link="${key}" height="480"><a href="../#${key}">Play this lesson</a></consensus-playground>
       <p class="open"><a class="go" href="../#${key}">Open it in the playground</a></p>
 ${reading}${questionList(questions)}      <h2>Step by step</h2>

@@ -10,10 +10,8 @@ declare module "virtual:course-texts" {
   export const questions: Record<string, string>;
 }
 declare module "virtual:course" {
-  /**
-   * A lesson. `title` is the claim it makes, `name` is its label in lists, and `minutes` is its reading time.
-   */
-  export type Lesson = { key: string; title: string; name: string; minutes: number };
+  /** A lesson. `minutes` is its reading time. */
+  export type Lesson = { key: string; title: string; minutes: number };
   /** The course's chapters in order, each with its lessons. */
   export const chapters: { key: string; title: string; lessons: Lesson[] }[];
   /** The lessons that have left the course but still open, as a chapter without a title. */

@@ -29,10 +29,8 @@ test("each chapter ends with a question that is answered on the stage and shows 
 
 test("the essential hour leads from the first story through its lessons to the Rules page", () => {
   const titles = new Map(course().flatMap(({ lessons }) => lessons.map(({ key, title }) => [key, title])));
-  const names = hour().map(({ name }) => name);
-  const next = [START_TITLE, ...hour().map(({ key }) => titles.get(key))].map(
-    (title) => lessonAfter(title ?? "").next?.title,
-  );
+  const names = hour().map(({ key }) => titles.get(key));
+  const next = [START_TITLE, ...names].map((title) => lessonAfter(title ?? "").next?.title);
   expect(next).toEqual([...names, "Switch off any of Raft's rules"]);
   expect(lessonAfter("Who will lead?").next?.title).toBe("Rejoining after a partition");
   expect(lessonAfter("Somebody's own run").next).toBe(null);

@@ -102,10 +102,10 @@ function planned() {
 /** The destinations after the last essential lesson, and after the last lesson of the course. */
 export const RULES_PAGE = {
   key: "rules",
-  name: "Switch off any of Raft's rules",
+  title: "Switch off any of Raft's rules",
   words: "See all the rules",
 };
-export const COURSE_PAGE = { key: "course", name: "The course", words: "Back to the course" };
+export const COURSE_PAGE = { key: "course", title: "The course", words: "Back to the course" };
 
 /**
  * Returns the lesson that follows `lesson`, or the first story if it's undefined. That's the lecture's next
@@ -150,7 +150,7 @@ function endingOf(lesson) {
 export function lessonAfter(title) {
   const lesson = lessonWith({ title });
   const next = title === START_TITLE || lesson ? following(lesson) : null;
-  return { ending: endingOf(lesson), next: next && { ...next, title: next.name } };
+  return { ending: endingOf(lesson), next };
 }
 
 /**

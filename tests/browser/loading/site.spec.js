@@ -13,7 +13,7 @@ import { freshTest as test } from "../support/kept-page.js";
 import { countingServer } from "../support/static-server.js";
 
 const LESSON = "a-split-vote-elects-nobody";
-const TITLE = "A split vote";
+const TITLE = "A split vote elects nobody";
 const ADDRESS = "https://example.org/some/path/";
 
 /** The folder that holds the built site, which is served under a subpath. */
@@ -140,7 +140,6 @@ test("without JavaScript, a lesson is readable, has pictures and links to the pl
   const page = await context.newPage();
   await page.goto(at(`lessons/${LESSON}.html`));
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(TITLE);
-  await expect(page.getByText("A split vote elects nobody.", { exact: true })).toBeVisible();
   const steps = page.locator(".steps > li");
   expect(await steps.count()).toBeGreaterThan(4);
   await expect(steps.first()).not.toContainText("{");

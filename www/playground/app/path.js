@@ -36,7 +36,7 @@ export function isInSandbox({ sandbox, modes }) {
  */
 export function renderPath(page) {
   const { lesson, title } = currentView(page);
-  const name = lesson?.name ?? experimentName(title);
+  const name = lesson?.title ?? experimentName(title);
   if (!name || page.modes.wants.sheet || [START_TITLE, FREE].includes(name)) return nothing;
 
   // The sandbox's controls need the chapter's room.

@@ -63,7 +63,7 @@ async function embedded() {
   if (lesson) return { link: lesson, title: document.querySelector("h1")?.textContent ?? SITE_NAME };
 
   const { hour } = await track(import("virtual:course"));
-  return { link: hour[0].key, title: hour[0].name };
+  return { link: hour[0].key, title: hour[0].title };
 }
 
 /** By default a figure follows the system's theme, not the one chosen for this site. */

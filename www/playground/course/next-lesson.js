@@ -20,11 +20,11 @@ export function nextStep(hasSeenStory, essentials, all, { last, lessons: seen })
   const next = all.find((one) => one.key === last && isOpen(one)) ?? [...essentials, ...all].find(isOpen);
   if (!next) return { key: "", words: "Open the sandbox", address: "?play=free" };
 
-  const { key, name } = next;
+  const { key, title } = next;
   const { step = 1 } = seen[key] ?? {};
   return {
     key,
-    words: isInCourse ? `Continue: ${name}` : "Start the course",
+    words: isInCourse ? `Continue: ${title}` : "Start the course",
     address: step > 1 ? `#${key}/${step}` : `#${key}`,
   };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { nextStep } from "./next-lesson.js";
 
-const lesson = (key) => ({ key, title: `${key} holds`, name: `The ${key}`, minutes: 2 });
+const lesson = (key) => ({ key, title: `The ${key}`, minutes: 2 });
 const all = ["a", "b", "c"].map(lesson);
 const essentials = [all[2], all[0]];
 const done = { step: 3, of: 3, isDone: true };

@@ -129,18 +129,18 @@ function noteOf(protocol, kind) {
 /** @returns {Item[]} */
 function lessonItems() {
   return chapters.flatMap((chapter) =>
-    chapter.lessons.map(({ key, title, name, minutes }) => {
+    chapter.lessons.map(({ key, title, minutes }) => {
       const { asks, keywords, sentences, settings, protocol, isTask } = texts[key];
       return {
         kind: "lesson",
         key,
-        name,
+        name: title,
         note: `${noteOf(protocol, chapter.key === "puzzles" ? "puzzle" : "lesson")} · ${minutes}\u00a0min`,
         asks,
         keywords,
         // A lesson ends with its conclusion. A placeholder such as {leader} only has a value while it's playing.
         answer: sentences.findLast((sentence) => !sentence.includes("{")) ?? "",
-        more: [title, ...sentences, ...settings].join(" "),
+        more: [...sentences, ...settings].join(" "),
         protocol,
         isTask,
       };

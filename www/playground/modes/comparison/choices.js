@@ -2,7 +2,6 @@
 // and the speed.
 
 import { COMPARISONS, MAX_COMPARED, othersThan } from "../../../content/comparisons.js";
-import { lessonWith } from "../../../content/scenarios.js";
 import { html, nothing } from "../../../ui/element.js";
 import { chosen } from "../../../ui/lists.js";
 import { SPEEDS } from "../../../views/player/player.js";
@@ -17,10 +16,9 @@ export function renderChoices(mode) {
   const builtIn = COMPARISONS.find((one) => one.title === title);
 
   const pickScenario = (/** @type {Event} */ event) => reportErrors(mode.pick(chosen(event)));
-  const scenarios = COMPARISONS.map((one) => {
-    const name = lessonWith(one)?.name ?? one.title;
-    return html`<option value=${one.key} .selected=${one === builtIn}>${name}</option>`;
-  });
+  const scenarios = COMPARISONS.map(
+    (one) => html`<option value=${one.key} .selected=${one === builtIn}>${one.title}</option>`,
+  );
 
   const switches = othersThan(first).map(({ key, name }) => {
     const isOn = others.includes(key);

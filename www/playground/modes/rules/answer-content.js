@@ -12,7 +12,7 @@ import { lessonTeaching } from "../../../content/rule-lessons.js";
  * @property {{ name: string, words: string } | null} protects null for a rule that only belongs to an option
  * @property {string} condition with variables between backticks, or empty
  * @property {string} source a citation
- * @property {{ key: string, name: string } | null} lesson
+ * @property {{ key: string, title: string } | null} lesson
  */
 
 const PROGRESS = { name: "Progress", words: "Without this rule, the cluster can stall or slow down." };
@@ -23,7 +23,7 @@ const PROGRESS = { name: "Progress", words: "Without this rule, the cluster can 
  * @param {string} context.protocol the protocol's key
  * @param {SheetView} context.sheet
  * @param {PromiseView[]} context.invariants
- * @param {{ lessons: { key: string, name: string }[] }[]} context.chapters the course
+ * @param {{ lessons: { key: string, title: string }[] }[]} context.chapters the course
  * @returns {Answer}
  */
 export function ruleAnswer(rule, { protocol, sheet, invariants, chapters }) {

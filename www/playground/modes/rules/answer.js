@@ -62,7 +62,7 @@ function renderAnswer({ words, whenOff, protects, condition, source, lesson }, i
         ${renderFact("Protects", protects && html`<b>${protects.name}.</b> ${protects.words}`)}
         ${renderFact("Condition", condition && withVariables(condition))}
         ${renderFact("Source", source && renderCitation(source))}
-        ${renderFact("Lesson", lesson && html`<a href="#${lesson.key}">${lesson.name}</a>`)}
+        ${renderFact("Lesson", lesson && html`<a href="#${lesson.key}">${lesson.title}</a>`)}
         ${renderFact("Try", searches)}
       </dl>
     </article>`;
