@@ -60,7 +60,6 @@ function playerOf(page, choose) {
       await choose(page, card);
       if (card !== cards.at(-1)) await next("Skip", "Choose again");
     }
-    await next("Skip");
     await expect(sentence(page, "Your rule stops this attack.")).toBeVisible();
   };
 
@@ -139,7 +138,7 @@ test("by touch, delivering in order is harmless, holding back wins, and the next
   const { game, press, advance, message } = controlsOf(page);
 
   await press("Continue", "Add client requests", "Attack", "Skip", "Prevent it");
-  await press(/at least as up to date/, "Skip", "Now you attack");
+  await press(/at least as up to date/, "Watch how it ends", "Next", "Skip", "Now you attack");
   await expect(message("may I lead. t1")).toBeVisible();
 
   await advance(7);
@@ -220,7 +219,7 @@ test("progress saved by a newer version gets an error and is never overwritten",
   await expect(page.getByText("Your saved game is from a newer version")).toBeVisible();
   await expect(sentence(page, "c1 asks n1")).toBeVisible();
 
-  await controlsOf(page).press("Skip", "Prevent it", /more than half/, "Skip");
+  await controlsOf(page).press("Skip", "Prevent it", /more than half/);
   await expect(sentence(page, "Your rule stops this attack.")).toBeVisible();
   expect(await page.evaluate((key) => localStorage.getItem(key), key)).toBe(newer);
 });
@@ -255,7 +254,6 @@ test("in a show of hands, the card with the most votes is played", async ({ page
   await expect(game.getByRole("button", { name: "Just show me" })).toBeVisible();
   await settled(page);
   await page.keyboard.press("PageDown");
-  await game.getByRole("button", { name: "Skip" }).click();
   await expect(sentence(page, "Your rule stops this attack.")).toBeVisible();
 
   await page.keyboard.press("p");

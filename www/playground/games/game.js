@@ -102,13 +102,13 @@ export class Game {
   }
 
   /**
-   * Tries a card. Replaying a solved round doesn't change the score.
+   * Tries a card. The right one goes straight to its verdict. Replaying a solved round doesn't change the score.
    * @param {number} card
    * @param {Outcome} outcome
    * @param {boolean} [isShown] true if the player asked to see the answer
    */
   choose(card, outcome, isShown = false) {
-    Object.assign(this, { state: "trial", card, outcome });
+    Object.assign(this, { state: outcome === "prevented" ? "verdict" : "trial", card, outcome });
     if (this.round < this.solved) return;
     this.tried[this.round] += (isShown ? SHOWN : "") + String(card);
     if (outcome === "prevented") this.tried.push("");

@@ -18,7 +18,7 @@ test("the first round opens on its attack, and later ones on a question", () => 
   expect(game.state).toBe("attack");
   expect(press(game, 3)).toEqual(["failure", "cards", "cards"]);
   game.choose(2, "prevented");
-  expect(press(game, 3)).toEqual(["verdict", "ready", "attack"]);
+  expect(press(game, 2)).toEqual(["ready", "attack"]);
   expect(game).toMatchObject({ round: 1, solved: 1, wrong: 0 });
 });
 
@@ -38,7 +38,7 @@ test("the last round is followed by the exhaustive search and the ending", () =>
   const game = new Game([1]);
   press(game, 2);
   game.choose(1, "prevented", true);
-  expect(press(game, 6)).toEqual(["verdict", "end", "network", "riddle", "finale", "finale"]);
+  expect(press(game, 5)).toEqual(["end", "network", "riddle", "finale", "finale"]);
   expect(game.wrong).toBe(1); // showing the answer counts as a wrong card
 });
 
@@ -46,7 +46,7 @@ test("after some rounds, the player attacks before the computer does", () => {
   const game = new Game([2], [], [1]);
   press(game, 2);
   game.choose(1, "prevented");
-  expect(press(game, 3)).toEqual(["verdict", "network", "ready"]);
+  expect(press(game, 2)).toEqual(["network", "ready"]);
   expect(game.round).toBe(1);
 });
 
@@ -68,7 +68,7 @@ test("going back to the start and solving a round again doesn't change the score
   game.choose(3, "broken");
   press(game, 2);
   game.choose(2, "prevented");
-  expect(press(game, 2)).toEqual(["verdict", "ready"]);
+  expect(press(game, 1)).toEqual(["ready"]);
   expect(game).toMatchObject({ round: 1, tried: ["12", ""] });
 });
 

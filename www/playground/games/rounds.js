@@ -27,6 +27,8 @@
  * @property {{ moves: string[], from?: number }} everyday a routine scenario after which the servers must
  *   still serve their clients, and the move at which its story starts
  * @property {number} [from] the move at which the story starts; earlier moves set the scene
+ * @property {number} [verdictStep] the step of the right card's trial that its verdict describes, counting from
+ *   0; by default, the first one that differs from the attack
  * @property {string[]} [after] extra moves for the right card's trial; by default, time passes until every
  *   client has an answer
  * @property {boolean} [later] true if the failure only shows after time has passed

@@ -10,7 +10,7 @@ import { described, withFailure } from "./picture.js";
 import raft from "./raft/explored.json";
 import { RAFT } from "./raft/raft.js";
 import { withoutIn } from "./rounds.js";
-import { attackOf, everydayOf, forkOf } from "./steps.js";
+import { attackOf, everydayOf, forkOf, verdictPictureOf } from "./steps.js";
 import { SUBJECTS } from "./subjects.js";
 import { play } from "./trial.js";
 
@@ -210,6 +210,24 @@ test.each([
     const subject = SUBJECTS.find((one) => one.name === name);
     const trial = await stepsIn(subject, n, card);
     expect(trial[forkOf(trial, await stepsIn(subject, n))]?.text).toBe(text);
+  },
+);
+
+test.each(numbered)(
+  "%s, round %i: the right card's verdict shows its moment",
+  async (_, n, round, subject) => {
+    const trial = await stepsIn(subject, n, round.right);
+    const { messages } = verdictPictureOf(trial, forkOf(trial, await stepsIn(subject, n)), round).frame;
+    const { says } = round.cards[round.right - 1];
+
+    expect(
+      messages.some(({ from, to }) => says.includes(from) || says.includes(to)),
+      says,
+    ).toBe(true);
+    expect(
+      messages.some(({ refusal }) => refusal),
+      says,
+    ).toBe(says.includes("refuses"));
   },
 );
 

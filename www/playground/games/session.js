@@ -6,7 +6,7 @@ import { startHost } from "../../engine/worker-host.js";
 import { Game } from "./game.js";
 import { Network } from "./network/network.js";
 import { withoutIn } from "./rounds.js";
-import { attackOf, everydayOf, forkOf } from "./steps.js";
+import { attackOf, everydayOf, forkOf, verdictPictureOf } from "./steps.js";
 import { play } from "./trial.js";
 
 /** @import { Attack, Step } from "./steps.js" */
@@ -81,6 +81,11 @@ export class GameSession {
      */
     this.still = null;
     /**
+     * The picture beside the current card's verdict, if that card is right.
+     * @type {Picture | null}
+     */
+    this.verdictPicture = null;
+    /**
      * The protocol's names for things, which the stage needs. Null until the first attack has been computed.
      * @type {Info | null}
      */
@@ -137,6 +142,11 @@ export class GameSession {
     return ["attack", "trial"].includes(this.game.state) && !this.isComputing;
   }
 
+  /** True while the right card's verdict is shown. */
+  get isSolved() {
+    return this.game.state === "verdict" && this.game.outcome === "prevented";
+  }
+
   /** The state to display. A failure isn't announced until its attack has been computed. */
   get state() {
     const { state } = this.game;
@@ -159,6 +169,7 @@ export class GameSession {
    * @returns {Picture | undefined}
    */
   get picture() {
+    if (this.isSolved && this.verdictPicture) return this.verdictPicture;
     return this.puzzle?.picture ?? this.still ?? this.steps[this.at]?.picture;
   }
 
@@ -367,6 +378,13 @@ export class GameSession {
     this.report(this.show());
   }
 
+  /** Steps through the trial that the right card's verdict skipped. */
+  watchTrial() {
+    this.game.state = "trial";
+    this.at = this.skipped;
+    this.onchange();
+  }
+
   /** Goes back one step or one turn of a puzzle, or else one state. */
   back() {
     if (this.isStepping && this.at > 0) this.at -= 1;
@@ -421,6 +439,7 @@ export class GameSession {
       still: null,
       at: skipped,
       skipped,
+      verdictPicture: trial.outcome === "prevented" ? verdictPictureOf(again, skipped, this.round) : null,
       everydayStart: again.length,
       played: (test ?? trial.attack).text,
     });

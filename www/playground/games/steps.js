@@ -7,13 +7,14 @@ import { MAX_WAIT_SECONDS, unservedIn } from "./trial.js";
 
 /** @import { Frame, MessageFrame } from "../../engine/types" */
 /** @import { Picture } from "./picture.js" */
-/** @import { Card, Subject } from "./rounds.js" */
+/** @import { Card, Round, Subject } from "./rounds.js" */
 /** @import { Played } from "./trial.js" */
 
 /**
  * @typedef {object} Step
  * @property {string} text
  * @property {Picture} picture
+ * @property {MessageFrame[]} [refusals] the arrows of any refusals that were sent in this step
  * @property {string} [effect] identifies the move and its result, so that two runs can be compared; absent
  *   if the step isn't a move
  */
@@ -44,6 +45,18 @@ export function attackOf(played, subject, n, card, from = subject.rounds[n].from
 export function forkOf(trial, attack) {
   const at = trial.findIndex(({ effect }, n) => !effect || effect !== attack[n]?.effect);
   return at < 0 ? trial.length : at;
+}
+
+/**
+ * Returns the picture of the step at which the right card's rule acts. No step follows it on screen, so it also
+ * shows the server's refusal.
+ * @param {Step[]} trial
+ * @param {number} fork see `forkOf`
+ * @param {Round} round
+ */
+export function verdictPictureOf(trial, fork, { verdictStep = fork }) {
+  const { picture, refusals = [] } = trial[verdictStep];
+  return withArrows(picture, [...picture.frame.messages, ...refusals]);
 }
 
 /**
@@ -107,7 +120,10 @@ function stepsOf({ moves, frames }, subject, n, from, sends = false) {
       ? [arrowOf(arrived, subject.labelOf(arrived, n), isLost ? "lost" : "arrives")]
       : [];
     const picture = withArrows(subject.draw(upTo, n), arrows);
-    const step = { text, picture, effect: effectOf(move, before, after) };
+    const refusals = newIn(after, before)
+      .filter(({ refusal }) => refusal)
+      .map((refusal) => arrowOf(refusal, subject.labelOf(refusal, n), "in flight"));
+    const step = { text, picture, refusals, effect: effectOf(move, before, after) };
     return sends && arrived ? withSent(step, arrived, newIn(after, before), subject) : [step];
   });
 }

@@ -55,10 +55,10 @@ function renderStage(play) {
  * @param {Play} play
  * @returns {BoardView | null}
  */
-function viewOf({ session: { picture, info, isStepping, puzzle }, isFailure }) {
+function viewOf({ session: { picture, info, isStepping, isSolved, puzzle }, isFailure }) {
   if (!picture || !info) return null;
   if (isFailure) return { picture: withFailure(withArrows(picture, [])), info };
-  if (!puzzle) return { picture: isStepping ? picture : withArrows(picture, []), info };
+  if (!puzzle) return { picture: isStepping || isSolved ? picture : withArrows(picture, []), info };
   const messages = puzzle.messages.map((message) => arrowOf(message, puzzle.labelOf(message), "in flight"));
   return { picture, info, holds: { messages, held: puzzle.held, next: puzzle.next?.id } };
 }

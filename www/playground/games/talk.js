@@ -204,6 +204,7 @@ function verdictOf({ hands, session }) {
       headline: "Your rule stops this attack.",
       more: html`<p>${says}</p><cite>See ${subject.paper}, ${round.source}.</cite>`,
       button: onward(session, game.isLastOfPart ? "Continue" : next),
+      links: [["Watch how it ends", () => session.watchTrial()]],
     };
 
   const isStrict = game.outcome === "strict";
