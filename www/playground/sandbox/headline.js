@@ -9,7 +9,10 @@ import { base, controls } from "../../ui/styles.js";
 import { withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
 import { FeedElement } from "./feed-element.js";
-import { plainText, sentence, sentenceStyles } from "./sentence.js";
+import { plainText, sentence, sentenceStyles, splitSentences } from "./sentence.js";
+
+/** The visible share of a sentence that counts as all of it, which allows for rounding. */
+const WHOLE = 0.97;
 
 export class PlaygroundHeadline extends FeedElement {
   static properties = { caption: { attribute: false } };
@@ -54,6 +57,10 @@ export class PlaygroundHeadline extends FeedElement {
         line-height: 1.35;
         text-wrap: pretty;
       }
+      /* A sentence that doesn't fit waits until the user scrolls, instead of ending in the middle. */
+      .text:not([data-scrolled]) [data-clipped] {
+        opacity: 0;
+      }
       .caption p {
         color: var(--ink);
       }
@@ -64,6 +71,14 @@ export class PlaygroundHeadline extends FeedElement {
   announcement = { text: "", about: "" };
   /** Tracked here because asking the browser would force a layout at every event. */
   isScrolled = false;
+  /** Marks the sentences that the bottom of the slot cuts through. */
+  clipping = new IntersectionObserver(
+    (entries) => {
+      for (const { target, intersectionRatio } of entries)
+        target.toggleAttribute("data-clipped", intersectionRatio < WHOLE);
+    },
+    { root: this, threshold: WHOLE },
+  );
 
   constructor() {
     super();
@@ -95,11 +110,15 @@ export class PlaygroundHeadline extends FeedElement {
   updated(changed) {
     if (this.isScrolled && (changed.has("caption") || changed.has("feed")))
       this.renderRoot.querySelector(".text")?.scrollTo({ top: 0 });
+
+    this.clipping.disconnect();
+    for (const one of this.renderRoot.querySelectorAll(".sentence")) this.clipping.observe(one);
   }
 
   /** @param {Event} event */
   onScroll({ target }) {
-    this.isScrolled = /** @type {Element} */ (target).scrollTop > 0;
+    const text = /** @type {Element} */ (target);
+    this.isScrolled = text.toggleAttribute("data-scrolled", text.scrollTop > 0);
   }
 
   renderHeadline() {
@@ -111,11 +130,14 @@ export class PlaygroundHeadline extends FeedElement {
       hint = "",
       dormant = [],
     } = this.feed?.headline ?? {};
+    const sentences = splitSentences(body).map(
+      (parts) => html`<span class="sentence">${sentence(parts, this.player?.frame)}</span>`,
+    );
 
     return html`
       ${this.renderStoryLink(dormant)}
       <h2 class=${kind} part="title" ?hidden=${!title}>${sentence(titleParts, this.player?.frame)}</h2>
-      <p part="body">${hint || sentence(body, this.player?.frame)}</p>`;
+      <p part="body">${hint || sentences}</p>`;
   }
 
   renderCaption() {

@@ -20,3 +20,20 @@ export function sentence(parts, frame) {
     return chip(part.text, part.state, part.term);
   });
 }
+
+/**
+ * Groups parts into sentences. Each keeps the space that follows it.
+ * @param {SentencePart[]} parts
+ */
+export function splitSentences(parts) {
+  /** @type {SentencePart[][]} */
+  const sentences = [[]];
+  for (const part of parts) {
+    const pieces = part.kind === "plain" ? part.text.split(/(?<=[.?!] )/) : [part.text];
+    for (const text of pieces) {
+      sentences[sentences.length - 1].push({ ...part, text });
+      if (/[.?!] $/.test(text)) sentences.push([]);
+    }
+  }
+  return sentences.filter(({ length }) => length > 0);
+}
