@@ -39,7 +39,6 @@ run 600ms
 
 const answers = (page) => page.getByRole("group", { name: "Answers" });
 const tables = (page) => page.getByRole("complementary", { name: "Comparison" });
-const clock = (page) => page.locator("playground-lane-track .clock");
 /** When there is no story, the comparison's result replaces the caption. */
 const sentence = caption;
 const playhead = (page) => page.locator("playground-lane-track").getByRole("slider");
@@ -79,15 +78,15 @@ test("a new user can compare three protocols under the same failure and then ret
   await expect(page.locator("playground-story .go")).toBeFocused();
 });
 
-test("a comparison link opens, plays and jumps to the first difference", { tag: "@everyday" }, async ({
-  page,
-}) => {
+test("a comparison link opens at the first difference, plays and returns to it", {
+  tag: "@everyday",
+}, async ({ page }) => {
   const { comparison, link } = await compared(TEXT);
   await page.goto(`./#${link}`);
   await playUntil(page, sentence(page), comparison.sentence);
-  await expect(clock(page)).toHaveText("0 ms");
+  await expect.poll(() => at(page)).toBe(comparison.difference.at);
   await proceed(page);
-  await playUntil(page, async () => (await at(page)) > 50_000);
+  await playUntil(page, async () => (await at(page)) > comparison.difference.at + 50_000);
   await page.keyboard.press("Space");
   await settled(page);
   const pausedAt = await at(page);

@@ -1,5 +1,6 @@
 //! Summarises a comparison: the periods without a leader, the first difference, and a one-sentence verdict.
 
+use crate::frame::{ContentKind, ReplyKind};
 use crate::play::tally::{ClientAnswer, Tally};
 use protocol::phrase::listed;
 use protocol::{ProtocolSpec, Time};
@@ -90,6 +91,11 @@ fn result_difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Diffe
         if first.as_ref().is_none_or(|first| at < first.at) {
             let each = ends.iter().zip(specs).map(|(end, spec)| {
                 let end = end.map_or("no answer", |end| match end.op.outcome {
+                    "ok" if end.op.reply_kind == Some(ReplyKind::Done)
+                        && end.op.kind != ContentKind::Sync =>
+                    {
+                        "saved"
+                    }
                     "ok" => end.op.reply.as_str(),
                     other => other,
                 });
@@ -123,9 +129,16 @@ fn entry_difference(
     let names = |list: &[(Option<Time>, &'static str)]| {
         listed(&list.iter().map(|(_, name)| *name).collect::<Vec<_>>())
     };
-    let what = if does.len() > 1 { several } else { one };
+    // The sentence is shown at the first of these moments, when the other protocols haven't done it yet.
+    let (first, later): (Vec<_>, Vec<_>) = does.into_iter().partition(|(when, _)| *when == Some(at));
+    let what = if first.len() > 1 { several } else { one };
+    let others = match later.len() {
+        0 => String::new(),
+        1 => format!(", as {} does later", names(&later)),
+        _ => format!(", as {} do later", names(&later)),
+    };
     let verb = if does_not.len() > 1 { "don't" } else { "doesn't" };
-    let words = format!("{} {what}, but {} {verb}.", names(&does), names(&does_not));
+    let words = format!("{} {what}{others}, but {} {verb}.", names(&first), names(&does_not));
     (!does_not.is_empty()).then_some(Difference { at, words })
 }
 
