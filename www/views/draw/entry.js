@@ -159,16 +159,25 @@ export function stateOfCopy(copy, { up }) {
 }
 
 /**
+ * Returns the word for a command that is final. A slot may be “decided”, but the command in it is “chosen”.
+ * @param {{ committed: string, slots: boolean }} protocol
+ */
+export function committedWord({ committed, slots }) {
+  return slots ? "chosen" : committed;
+}
+
+/**
  * Returns the words for each state, in the protocol's terminology.
  * @param {{ protocol: { committed: string, slots: boolean } }} info
  * @param {{ harm?: object }} frame
  * @returns {Record<EntryState, string>}
  */
-export function stateWords({ protocol: { committed, slots } }, { harm }) {
+export function stateWords({ protocol }, { harm }) {
+  const committed = committedWord(protocol);
   return {
     committed,
     unlearned: `server doesn't know it's ${committed}`,
-    uncommitted: slots ? "accepted" : "uncommitted",
+    uncommitted: protocol.slots ? "accepted" : "uncommitted",
     // Once an invariant is violated, the committed entry may be the one that disappears.
     conflicts: harm ? "conflicting" : `can't be ${committed}`,
     discarded: "discarded",

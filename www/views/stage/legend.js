@@ -4,7 +4,7 @@
 import { decidesOneValue } from "../../engine/terms.js";
 import { SIZES } from "../../ui/colour.js";
 import { capital } from "../../ui/format.js";
-import { stateWords } from "../draw/entry.js";
+import { committedWord, stateWords } from "../draw/entry.js";
 import { outline } from "../draw/geometry.js";
 import { arrowsOn } from "./arrow-progress.js";
 import { arrowShapes } from "./arrows.js";
@@ -116,7 +116,8 @@ function serverSigns(scene, nodes) {
  */
 function entrySigns({ info, layout: { preset } }) {
   const names = stateWords(info, {});
-  const { committed, term } = info.protocol;
+  const { term } = info.protocol;
+  const committed = committedWord(info.protocol);
   /**
    * @param {string} text
    * @param {Omit<DrawnEntry, "text">} appearance
@@ -209,7 +210,7 @@ function groupSigns({ info, layout }) {
   };
 
   const border = part("border", "path", { d: `M${CENTRE.x - 12} ${CENTRE.y + 20}l24 -40` });
-  const holders = `These servers have stored an entry, and that makes it ${info.protocol.committed}.`;
+  const holders = `These servers have stored an entry, and that makes it ${committedWord(info.protocol)}.`;
 
   return [
     sign("A quorum: enough servers to decide.", 3),

@@ -337,6 +337,12 @@ impl ProtocolSpec {
     /// The key of a program that a user wrote.
     pub const PROGRAM: &'static str = "program";
 
+    /// Returns the word for a command that is final. Where [`ProtocolSpec::committed`] describes a slot, such as
+    /// `decided`, the command in it is still `chosen`.
+    pub fn committed_word(&self) -> &'static str {
+        if self.slots { "chosen" } else { self.committed }
+    }
+
     /// Whether this describes a user's program, about whose design nothing can be assumed.
     pub fn is_program(&self) -> bool {
         self.key == Self::PROGRAM

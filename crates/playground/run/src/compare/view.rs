@@ -220,7 +220,7 @@ fn words(specs: &[&'static ProtocolSpec]) -> Vec<WordView> {
     vec![
         row("period of leadership", &|spec| spec.term.to_owned()),
         row("position in the log", &|spec| spec.index.to_owned()),
-        row("made permanent", &|spec| spec.committed.to_owned()),
+        row("made permanent", &|spec| spec.committed_word().to_owned()),
         row("support for a leader", &|spec| spec.support.to_owned()),
         row("leading", &|spec| roles(spec, RoleKind::Leading)),
         row("trying to become leader", &|spec| roles(spec, RoleKind::Seeking)),

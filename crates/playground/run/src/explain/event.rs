@@ -121,7 +121,7 @@ impl<'a> EventSummary<'a> {
             // Slots can be filled out of order or refilled, so "up to" would be misleading. A server can also
             // apply a command that others accepted before it has a copy on its own disk.
             (true, _) => {
-                let decided = self.spec().committed;
+                let decided = self.spec().committed_word();
                 match self.family(row)? {
                     Family::Propose => {
                         // If a ballot has several proposals, the one that is applied may not be this one.
@@ -179,7 +179,7 @@ impl<'a> EventSummary<'a> {
             return format!("{name} receives {from}'s request.");
         }
         if spec.slots && self.applies() {
-            return format!("{name} learns from {from} what was {} and applies it.", spec.committed);
+            return format!("{name} learns from {from} what was {} and applies it.", spec.committed_word());
         }
 
         let receives = format!("{name} receives {kind} from {from}");
@@ -260,7 +260,7 @@ impl<'a> EventSummary<'a> {
                 None => format!("{name} hears from {from}."),
             },
             Some(Family::Commit) if row.routine => format!("{name} hears from {from}."),
-            Some(Family::Commit) => format!("{from} tells {name} what has been {}.", spec.committed),
+            Some(Family::Commit) => format!("{from} tells {name} what has been {}.", spec.committed_word()),
             None => format!("{name} receives {kind} from {from}."),
         }
     }
@@ -295,7 +295,7 @@ impl<'a> EventSummary<'a> {
         let is_commit = |mark: &&Mark| [MarkKind::Committed, MarkKind::Applied].contains(&mark.kind);
         let commit = self.marks().filter(is_commit).last();
         commit.map_or_else(String::new, |mark| {
-            format!("{name} marks entry {} as {}.", mark.value, spec.committed)
+            format!("{name} marks entry {} as {}.", mark.value, spec.committed_word())
         })
     }
 

@@ -250,7 +250,7 @@ impl<'a> Scene<'a> {
                 Some(format!("{} was told it was saved{end}", client_name(client, self.frame))),
             )
         } else {
-            (format!("{pair} was {}, and now it's gone.", spec.committed), read)
+            (format!("{pair} was {}, and now it's gone.", spec.committed_word()), read)
         };
 
         let clients = clients.as_deref().map(capitalise);
@@ -455,7 +455,7 @@ impl<'a> Scene<'a> {
                 format!("{one} applied {first}, but {other} applied {second} instead.")
             }
             (Some(one), None) => {
-                format!("{one} applied {first}, but {second} was {} instead.", spec.committed)
+                format!("{one} applied {first}, but {second} was {} instead.", spec.committed_word())
             }
             _ => format!("{choice}{first} and {second}."),
         };

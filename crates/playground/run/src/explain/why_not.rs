@@ -93,14 +93,14 @@ impl ClusterView<'_> {
                 "{} {} but doesn't have this version of {entry}, so it may never be {}.",
                 names.join(" or "),
                 self.spec().leads,
-                self.spec().committed
+                self.spec().committed_word()
             )];
         };
 
         if cell.committed {
             return vec![format!(
                 "{leader} knows that {entry} is {}, but {node} hasn't been told yet.",
-                self.spec().committed
+                self.spec().committed_word()
             )];
         }
         self.not_counted(leader, &entry, &cell)

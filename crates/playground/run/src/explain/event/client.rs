@@ -69,7 +69,7 @@ impl<'a> EventSummary<'a> {
             )
         } else if self.appended().is_some() || self.forwarded_to().is_some() {
             let what = if spec.slots { "its command is" } else { "it's" };
-            format!("{client} has to wait until {what} {}.", spec.committed)
+            format!("{client} has to wait until {what} {}.", spec.committed_word())
         } else if self.is_repeated(row, started_in) {
             format!("{server} is still working on an earlier copy of the request, so {client} has to wait.")
         } else {

@@ -118,7 +118,7 @@ impl<'a> Scene<'a> {
             Some((client, known)) => format!("Earlier, {client} was told that {known}."),
             None => match self.committed_write(key, value.as_deref()) {
                 Some(write) => {
-                    format!("{write} had already been {}.", self.cluster.spec().committed)
+                    format!("{write} had already been {}.", self.cluster.spec().committed_word())
                 }
                 None => return self.contradiction(violation),
             },

@@ -94,7 +94,7 @@ impl<'a> Chain<'a> {
     pub(super) fn commit(&mut self, chosen: &Chosen, outsider: Option<NodeId>, part: Part) {
         let entry = Entry::from(chosen);
         let by = chosen.by;
-        let done = self.spec.committed;
+        let done = self.spec.committed_word();
         let voters = self.history.voters(entry).map(|voters| format!(" (to {})", voters.listed()));
         let name = self.history.name(entry) + &voters.unwrap_or_default();
         let copies = self.history.copies(chosen).filter(|_| !self.spec.slots);

@@ -134,7 +134,8 @@ impl<'a> Chain<'a> {
             None => {
                 let (_, acknowledged) = self.answer(write)?;
                 wrong_by = acknowledged;
-                let text = format!("{}, although it isn't {}", self.outcome_text(write), self.spec.committed);
+                let text =
+                    format!("{}, although it isn't {}", self.outcome_text(write), self.spec.committed_word());
                 self.say(write.ended_in?, Part::Premise, text);
             }
         }

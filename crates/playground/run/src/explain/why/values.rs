@@ -56,7 +56,7 @@ impl<'a> Chain<'a> {
             self.overtake(later, earlier);
         }
 
-        let done = self.spec.committed;
+        let done = self.spec.committed_word();
         for (decision, part) in [(first, Part::Premise), (second, Part::Outcome)] {
             let Decision { entry, event, basis } = decision;
             let name = self.history.name(entry);

@@ -106,7 +106,7 @@ const LEADING: SheetBox = SheetBox {
         Line::of(rules::ONE_VALUE_A_SLOT, "and only one value per slot")
             .indented()
             .exactly("Every Accept with the same `ballot` and `slot` carries the same value"),
-        Line::of(rules::REPEAT_UNTIL_ACCEPTED, "Resend proposals until they're decided").exactly(
+        Line::of(rules::REPEAT_UNTIL_ACCEPTED, "Resend proposals until they're chosen").exactly(
             "From a proposal's second heartbeat on, resend it to each acceptor that hasn't accepted it",
         ),
         Line::of(rules::YIELD_TO_HIGHER_BALLOT, "If outbid, step down and stop heartbeats").exactly(

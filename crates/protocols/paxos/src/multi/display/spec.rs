@@ -136,13 +136,13 @@ const INVARIANTS: &[InvariantInfo] = &[
     InvariantInfo {
         key: "ordered-execution",
         name: "Ordered execution",
-        words: "A server executes decided commands in slot order, without skipping any.",
+        words: "A server executes chosen commands in slot order, without skipping any.",
         source: "Paxos Made Moderately Complex, invariants R2, R3 and R4",
     },
     InvariantInfo {
         key: "exactly-once",
         name: "Exactly once",
-        words: "A command is executed at most once, even if it's decided in two slots.",
+        words: "A command is executed at most once, even if it's chosen for two slots.",
         source: "Paxos Made Moderately Complex, replica (perform)",
     },
     InvariantInfo {

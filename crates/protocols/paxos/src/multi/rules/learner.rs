@@ -30,7 +30,7 @@ rule!(
                {accepted}",
         refused: "{me}'s value in slot {slot} may be wrong because it's from ballot {accepted}, not \
                   {leader}'s current ballot",
-        overridden: "{me} treats its value in slot {slot} as decided, even though it's from ballot \
+        overridden: "{me} treats its value in slot {slot} as chosen, even though it's from ballot \
                      {accepted}, not {leader}'s current ballot",
     };
 

@@ -6,7 +6,7 @@ use protocol::{ClientId, Grade, NodeId, RuleInfo, Shape, Wording, rule};
 
 pub(super) const EXECUTE_IN_SLOT_ORDER: RuleInfo = RuleInfo {
     key: "execute-in-slot-order",
-    words: "A server executes decided commands in slot order, and waits if one is missing.",
+    words: "A server executes chosen commands in slot order, and waits if one is missing.",
     source: "Paxos Made Moderately Complex, invariants R2 and R3",
     promise: "ordered-execution",
     when_off: "It skips slots that aren't decided yet. Decisions can reach each server in a different order, \
@@ -31,7 +31,7 @@ rule!(
 
 pub(super) const RUN_EACH_COMMAND_ONCE: RuleInfo = RuleInfo {
     key: "run-each-command-once",
-    words: "A command is only executed once, even if it's decided in a second slot. Every server remembers \
+    words: "A command is only executed once, even if it's chosen for a second slot. Every server remembers \
             each client's last command, and checks before executing.",
     source: "Paxos Made Moderately Complex, replica (perform)",
     promise: "exactly-once",
@@ -88,7 +88,7 @@ rule!(
 
 pub(super) const ANSWER_AFTER_EXECUTION: RuleInfo = RuleInfo {
     key: "answer-after-execution",
-    words: "A client only gets a result once its command has been decided and executed.",
+    words: "A client only gets a result once its command has been chosen and executed.",
     source: "Paxos Made Moderately Complex, replica (perform); Paxos Made Simple §3",
     promise: "linearizability",
     when_off: "The leader answers as soon as it has proposed the command. If it crashes before a quorum \

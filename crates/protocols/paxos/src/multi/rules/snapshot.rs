@@ -209,7 +209,7 @@ rule!(
 pub(super) const ACCEPT_INSIDE_SNAPSHOT: RuleInfo = RuleInfo {
     key: "accept-inside-snapshot",
     words: "An acceptor acknowledges any proposal for a slot in its snapshot, because it must be the value \
-            already decided.",
+            already chosen.",
     source: "Paxos Made Moderately Complex, invariant C2; Paxos Made Simple §2.2, P2b",
     when_off: "It doesn't answer, so a new leader that proposes old slots again may get stuck.",
     needs: "a snapshot and a new leader that has missed decisions",
