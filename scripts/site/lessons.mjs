@@ -78,7 +78,8 @@ async function writeLesson({ key, title, chapter, questions }, next, site) {
 
   const { Run } = await loadEngine();
   const moments = await storyMoments(new DirectEngine(Run, run));
-  const pictures = cardsOf(moments, { width: WIDTH, preset: STORY, isBare: true });
+  const preset = { ...STORY, hasEverydayWords: key === hour()[0].key };
+  const pictures = cardsOf(moments, { width: WIDTH, preset, isBare: true });
   let first = title;
   const items = steps.map((step, n) => {
     const { moment } = moments[n];

@@ -133,6 +133,14 @@ export function isBuiltIn(title) {
 }
 
 /**
+ * Returns true for the stories that come before the course teaches the messages' real names, in its second lesson.
+ * @param {string} title
+ */
+export function usesEverydayWords(title) {
+  return title === START_TITLE || lessonWith({ title }) === all[0];
+}
+
+/**
  * Returns the small print below a lesson's conclusion.
  * @param {Lesson | undefined} lesson
  */

@@ -100,6 +100,20 @@ export function operationText({ text, outcome, reply, replyKind }) {
 }
 
 /**
+ * The word for a client's successful write. The engine's reply says “stored”, but the page keeps that word for one
+ * server's copy, which may never be committed.
+ */
+export const SAVED = "saved";
+
+/**
+ * Returns the word for a successful operation that has no value to return.
+ * @param {{ kind: string }} op
+ */
+export function successOf({ kind }) {
+  return kind === "sync" ? "done" : SAVED;
+}
+
+/**
  * Describes a result from the client's perspective: `x=1 is saved`, `x is 1`, `there is no x`. Returns an
  * empty string while the operation is pending.
  * @param {Operation & { kind: string, key: string, chip: string, summary?: string }} op
@@ -109,7 +123,7 @@ export function answerText({ text, kind, key, chip, outcome, reply, replyKind, s
   if (outcome === "pending") return "";
   if (outcome !== "ok") return `${chip} ${outcome === "failed" ? "failed" : "has no result"}`;
   if (replyKind === "missing") return `there is no ${key}`;
-  if (replyKind === "done") return `${chip} is ${kind === "set" ? "saved" : "done"}`;
+  if (replyKind === "done") return `${chip} is ${successOf({ kind })}`;
   return kind === "get" ? `${key} is ${reply}` : `${text} → ${reply}`;
 }
 

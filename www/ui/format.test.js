@@ -52,7 +52,7 @@ test("a client's result is described as a sentence", () => {
     "there is no x",
     "x=1 failed",
     "x=1 has no result",
-    "cas x 1 2 is done",
+    "cas x 1 2 is saved",
     "incr x → 4",
     "",
   ]);

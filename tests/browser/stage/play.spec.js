@@ -47,7 +47,7 @@ test("an invalid command shows an error, and a valid one gets a response", async
   await expect(page.getByRole("alert").locator("p")).toContainText(/^Unknown operation sett/);
   await ask(page, "set y=2");
   await expect(page.getByRole("alert")).toBeHidden();
-  await goOnTo(page, client(page, "y=2.* (is saved|committed)"));
+  await goOnTo(page, client(page, "y=2.* saved"));
 });
 
 test("dragging across the ring partitions the network, which can then be healed", async ({ page }) => {

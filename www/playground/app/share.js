@@ -1,7 +1,7 @@
 // Creates the Share dialog, and tells it what can be shared of the current run. A view without a run to share,
 // such as a game or the planner, shares its address.
 
-import { isBuiltIn, START_TITLE } from "../../content/scenarios.js";
+import { isBuiltIn, START_TITLE, usesEverydayWords } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
 import { Engine } from "../../engine/engine.js";
 import { shareHost } from "../../engine/shared-host.js";
@@ -130,7 +130,8 @@ async function sharedStoryOf(page, info, { at, position }) {
 
   const edited = revived(page.run.notes.edits.draft);
   if (isOnStory(page)) {
-    if (isBuiltIn(info.title)) return { text, preset: STORY };
+    if (isBuiltIn(info.title))
+      return { text, preset: { ...STORY, hasEverydayWords: usesEverydayWords(info.title) } };
     if (!isPlainStory(info.story, text)) return { text, preset: SANDBOX };
     return reopened(text, edited);
   }

@@ -58,6 +58,7 @@ function renderPicture(figure, caption) {
     return html`
       <playground-lanes ?trackless=${survey !== null && !hasTimeline(figure)} .survey=${survey}
         .caption=${caption} .player=${player} .renderKey=${renderKey}
+        ?plain=${figure.host.getAttribute("labels") === "plain"}
         @answer=${(/** @type {CustomEvent} */ { detail }) => figure.reportErrors(presenter.answer(detail))}
       ></playground-lanes>`;
   if (!hasPicture(parts)) return nothing;

@@ -42,7 +42,7 @@ test("a broadcast and its replies share rows, under the scenario's names, and he
       "A to B, C (lost): AppendEntries index 2 x=1",
       "B to A: stored index 2",
       "A: commits x=1",
-      "A to c1: stored",
+      "A to c1: saved",
       "7 heartbeats",
     ]
   `);
@@ -133,7 +133,7 @@ test("a story is fetched in advance, and the user can still go back before its s
 test("stepping onto a heartbeat unfolds its round", () => {
   const run = played(ELECTION, 900);
   expect(rowsOf(run, { focus: run.frame().position }).slice(-2)).toEqual([
-    "n1 to n2, n3: heartbeat term 1",
+    "n1 to n2, n3: AppendEntries term 1",
     "n2, n3 to n1: ok",
   ]);
 });

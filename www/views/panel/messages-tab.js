@@ -6,7 +6,7 @@ import { html, nothing } from "lit/html.js";
 import { isManual, manualModeCalls } from "../../engine/manual-mode.js";
 import { formatTime } from "../../ui/format.js";
 import { named } from "../../ui/names.js";
-import { messageText } from "../stage/message-text.js";
+import { fieldsTextOf, messageText } from "../stage/message-text.js";
 
 /** @import { MessageFrame, NodeFrame } from "../../engine/types" */
 /** @import { PanelView, Sender } from "./panel.js" */
@@ -59,7 +59,7 @@ function messageTemplate(message, isTimed, send) {
       <span class="route" translate="no">${from} → ${to}</span>
       <details>
         <summary><b>${kind}</b>${lost ? html` <span class="dim">will be lost</span>` : nothing}</summary>
-        <p class="hint">${says}${says ? ". " : ""}${isTimed ? times : ""}</p>
+        <p class="hint">${fieldsTextOf(message)}${says ? ". " : ""}${isTimed ? times : ""}</p>
       </details>
       <span class="moves">
         <button class="plain" aria-label="Deliver ${text}" ?disabled=${lost}

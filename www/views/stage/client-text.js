@@ -1,6 +1,6 @@
 // Describes a client's operations and what has become of them.
 
-import { answerText, operationText } from "../../ui/format.js";
+import { answerText, operationText, successOf } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 
 /** @import { ClientFrame, Frame, Info, OpView } from "../../engine/types" */
@@ -26,13 +26,11 @@ export function currentOp(client) {
 }
 
 /**
- * Formats an operation and its outcome, such as `set x=1: OK (stored)` or `get x → 1: OK`.
+ * Formats an operation and its outcome, such as `set x=1: saved` or `get x → 1: OK`.
  * @param {OpView} op
  */
 export function opText(op) {
-  const text = operationText(op);
-  const reply = op.reply && op.replyKind === "done" ? ` (${op.reply})` : "";
-  return `${text}: ${WORDS[op.outcome]}${reply}`;
+  return `${operationText(op)}: ${op.replyKind === "done" ? successOf(op) : WORDS[op.outcome]}`;
 }
 
 /**
@@ -61,12 +59,12 @@ export function answersOf(op) {
  * Describes an operation's state in several lengths, longest first.
  * @param {OpView | undefined} op
  * @param {Frame} frame
- * @param {Pick<Info, "protocol" | "struck">} info
+ * @param {Pick<Info, "struck">} info
  * @returns {string[]}
  */
-export function statesOf(op, frame, { protocol, struck }) {
+export function statesOf(op, frame, { struck }) {
   if (!op) return ["no requests yet", "idle"];
-  const { kind, outcome, replyKind, tries, isWrong } = op;
+  const { outcome, replyKind, tries, isWrong } = op;
   const sign = signOf(op, frame, { struck });
 
   if (outcome === "pending")
@@ -80,11 +78,8 @@ export function statesOf(op, frame, { protocol, struck }) {
     return [`${answer} ${sign}`, `${short} ${sign}`, sign || short];
   }
 
-  // If the rules have been changed, a reply doesn't prove that anything was committed. A restored ending uses the
-  // same word, or it would look like a difference between the two runs.
-  const isProof = !isWrong && !struck && frame.off.length + frame.extra.length === 0 && kind === "set";
-  const done = `${isProof ? protocol.committed : "acknowledged"} ${sign}`;
-  return [...(tries > 1 ? [`${done} attempt ${tries}`] : []), done, `OK ${sign}`, sign || "OK"];
+  const done = `${successOf(op)} ${sign}`;
+  return [...(tries > 1 ? [`${done} attempt ${tries}`] : []), done, sign || "OK"];
 }
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../tests/javascript/engines.js";
-import { cargoOf, plainTextOf, usesProtocolNames, wordingsOf } from "./message-text.js";
+import { cargoOf, fieldsTextOf, plainTextOf, wordingsOf } from "./message-text.js";
 import { SANDBOX, STORY } from "./presets.js";
 
 const MAX_EVENTS = 150;
@@ -69,12 +69,13 @@ test("a reply's label says what it answers", () => {
   });
 });
 
-test("a story that names one kind of message uses the protocol's names throughout", () => {
-  const isNamed = (caption, preset = STORY) => {
-    const info = Run.fromText(`consensus 1\nprotocol raft\ncaption "${caption}"\n`).info();
-    return usesProtocolNames({ layout: { preset }, info });
-  };
-  expect(isNamed("n1 asks for votes.")).toBe(false);
-  expect(isNamed("n1 sends RequestVote.")).toBe(true);
-  expect(isNamed("n1 sends RequestVote.", { ...STORY, isAlwaysPlain: true })).toBe(false);
+test("a story uses the protocol's names unless it asks for everyday words", () => {
+  const requestIn = (preset) => saidIn("raft", wordings({ preset })).RequestVote[0];
+  expect(requestIn(STORY)).toBe("RequestVote");
+  expect(requestIn({ ...STORY, hasEverydayWords: true })).toBe("may I lead?");
+});
+
+test("a client is told that its write is saved, although the engine's reply says stored", () => {
+  const texts = (message, info) => [message.label, ...wordings(FULL)(message, info), fieldsTextOf(message)];
+  expect(saidIn("raft", texts).ClientReply).toEqual(["OK: stored", "saved", "answer saved, seq 1"]);
 });

@@ -3,12 +3,11 @@
 
 /**
  * @typedef {object} Preset
- * @property {"plain" | "full"} detail `full` names every role and every message as the protocol does, and can
- *   count down a timeout. `plain` uses everyday words, plays down followers and heartbeats, and outlines the
- *   majority that is being counted
+ * @property {"plain" | "full"} detail `full` names every role, and can count down a timeout. `plain` plays down
+ *   followers and heartbeats, and outlines the majority that is being counted
  * @property {boolean} terms true to show each server's term
  * @property {boolean} logs true to show the end of each server's log, because there is no log grid
- * @property {boolean} [isAlwaysPlain] true to keep everyday words even if the story names a kind of message
+ * @property {boolean} [hasEverydayWords] true to label messages with everyday words, such as “may I lead?”
  * @property {boolean} [favoursRoles] true if a small stage gives its room to the servers' roles rather than to the
  *   arrows, because no caption says who is who
  */
@@ -20,7 +19,7 @@ export const SANDBOX = { detail: "full", terms: true, logs: false };
 export const STORY = { detail: "plain", terms: true, logs: true };
 
 /**
- * For the first rounds of the games, which haven't introduced terms yet.
+ * For the first story and the first rounds of the games, which haven't introduced terms yet.
  * @type {Preset}
  */
-export const WITHOUT_TERMS = { ...STORY, terms: false };
+export const WITHOUT_TERMS = { ...STORY, terms: false, hasEverydayWords: true };
