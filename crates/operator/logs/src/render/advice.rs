@@ -64,8 +64,7 @@ type Lesson = (&'static str, &'static str);
 const EMPTY_DISK: Lesson = ("an-empty-disk-needs-a-new-name", "Replacing a server that lost its disk");
 const MEMBERSHIP: Lesson = ("a-new-server-learns-before-it-counts", "Adding a server as a learner");
 const QUORUM: Lesson = ("three-servers-survive-the-loss-of-one", "Three servers tolerate one crash");
-const STALE_LOG: Lesson =
-    ("an-old-leader-cannot-win-over-a-newer-log", "The election restriction: up-to-date logs");
+const STALE_LOG: Lesson = ("an-old-leader-cannot-win-over-a-newer-log", "Raft's election restriction");
 const LEASE: Lesson = ("a-lease-is-as-good-as-the-clocks", "Leader leases and clock drift");
 const SPLIT_VOTE: Lesson = ("a-split-vote-elects-nobody", "A split vote elects nobody");
 const DISK: Lesson =
