@@ -11,14 +11,14 @@ test("the course resumes an unfinished lesson and marks finished ones", { tag: "
 }) => {
   await page.goto("./course.html");
   await expect(page.getByRole("link", { name: "Start here" })).toHaveAttribute("href", "./");
-  const lesson = page.getByRole("listitem").getByRole("link", { name: "A split vote" });
+  const lesson = page.getByRole("listitem").getByRole("link", { name: "A split vote elects nobody" });
   await lesson.click();
   await expect(step(page)).toHaveText(/^Step 1 /);
   await page.getByLabel("Story step").selectOption({ index: 2 });
   await expect(page).toHaveURL(/\/3$/);
   await page.goBack();
   await expect(lesson).toHaveAccessibleDescription(/^step 3 of /);
-  await page.getByRole("link", { name: "Continue: A split vote" }).click();
+  await page.getByRole("link", { name: "Continue: A split vote elects nobody" }).click();
   await expect(step(page)).toHaveText(/^Step 3 /);
   await page.getByLabel("Story step").selectOption({ index: 6 });
   await expect(goOn(page)).toHaveText("Next lesson");
@@ -31,7 +31,7 @@ test("a lecturer can select lessons and play them in sequence", async ({ page })
   await page.goto("./course.html");
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("link", { name: "Plan a lecture" }).click();
-  for (const name of ["A split vote", "Who will lead?"])
+  for (const name of ["A split vote elects nobody", "Who will lead?"])
     await page.getByRole("checkbox", { name, exact: true }).check();
   await expect(page.getByRole("status")).toHaveText(/^2 lessons, \d+ min to read$/);
   expect(await violations(page)).toEqual([]);
