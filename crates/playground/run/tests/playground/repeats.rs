@@ -37,7 +37,9 @@ fn no_skipped_event_changes_a_server() {
         let mut run = sandbox(protocol, BOTH_SIDES);
         let stops = stops(&mut *run);
         for position in (1..run.position()).filter(|position| !stops.contains(position)) {
-            let card = run.step_card(position).expect("the event exists");
+            let mut card = run.step_card(position).expect("the event exists");
+            // In ZAB every server counts every vote, which would take dozens of presses.
+            card.changes.retain(|change| (protocol, &*change.name) != ("zab", "votes"));
             assert_eq!(card.changes, [], "{protocol}: {}", card.title);
         }
     }

@@ -223,3 +223,16 @@ fn a_step_that_succeeds_does_not_end_with_a_rule_about_refusing() {
         }
     }
 }
+
+#[test]
+fn a_counted_vote_is_a_change() {
+    let script = "fire n1 election\ndeliver RequestVote n1->n2\ndeliver RequestVoteReply n2->n1";
+    let mut run = crate::feed::played("raft\nservers 5", script);
+    let card = run.step_card(run.position()).expect("the event exists");
+
+    let [votes] = &card.changes[..] else { panic!("{:?}", card.changes) };
+    assert_eq!(
+        (&*votes.name, votes.before.as_deref(), votes.after.as_deref()),
+        ("votes", Some("1"), Some("2"))
+    );
+}

@@ -22,6 +22,7 @@ pub(super) fn variables(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Se
         changes.extend(change(spec.notation.name(fact.key), was, Some(fact.value.clone())));
     }
 
+    changes.extend(tally(&before, &after));
     changes.extend(log(aftermath, old, new));
     for key in spec.notation.per_peer {
         changes.extend(per_peer(&spec.notation.name(key), key, &before, &after));
@@ -32,6 +33,13 @@ pub(super) fn variables(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Se
 
 fn change(name: String, before: Option<String>, after: Option<String>) -> Option<VariableChange> {
     (before != after).then(|| VariableChange::new(name, before, after))
+}
+
+/// Returns the change to a count that is still in progress, such as a candidate's votes.
+fn tally(before: &NodeView, after: &NodeView) -> Option<VariableChange> {
+    let (old, new) =
+        before.tally.as_ref().zip(after.tally.as_ref()).filter(|(old, new)| old.what == new.what)?;
+    change(new.what.into(), Some(old.have.len().to_string()), Some(new.have.len().to_string()))
 }
 
 fn log(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Server) -> Vec<VariableChange> {
