@@ -147,9 +147,9 @@ test.each([
     "a read's result",
     "raft",
     "submit c1 set x=1; crash leader; submit c1 -> leader get x",
-    /read: x is 1\.$/,
+    /answer: x is 1\.$/,
   ],
-  ["an increment's result", "raft", "submit c1 incr x; submit c1 incr x", /incr x: 1\..*incr x: 2\.$/],
+  ["an increment's result", "raft", "submit c1 incr x; submit c1 incr x", /incr x → 1\..*incr x → 2\.$/],
   ["the reason for a vote", "zab", "crash leader", /to n2, because .* n2 wins the vote/],
   [
     "the adopted value",
@@ -169,6 +169,29 @@ test.each([
     run.run(run.frame().at + 1_500_000);
     for (const action of actions.split(", ")) run.act(action);
   }
+  expect(captionsOf(await propose(run)).join(" ")).toMatch(expected);
+});
+
+const CATCH_UP = "crash n1; submit c1 -> n5 set x=1; run 600ms; restart n1";
+
+test.each([
+  [
+    "the answer to a retry",
+    "raft",
+    "submit c1 -> n5 set x=1; run 70ms; crash n5; run 2s; retry c1",
+    /x=1 is saved\. The command was applied only once\.$/,
+  ],
+  ["a restart and its catch-up", "raft", CATCH_UP, /n1 restarts[^.]*\. n1 catches up[^.]*\.$/],
+  ["a restart and its catch-up", "zab", CATCH_UP, /n1 restarts[^.]*\. n1 catches up[^.]*\.$/],
+  [
+    "no late attempt",
+    "zab",
+    "partition n5 n3; crash n4; run 1s; submit c1 -> n5 get x",
+    /value of x\. c1 times out[^.]*\.$/,
+  ],
+])("a story ends with %s in %s", async (_, protocol, script, expected) => {
+  const run = Run.fromText(`${freshCluster(protocol)}\nrun 1500ms\n${script.replaceAll("; ", "\n")}\n`);
+  run.seek(toScriptEnd(run));
   expect(captionsOf(await propose(run)).join(" ")).toMatch(expected);
 });
 
@@ -298,7 +321,7 @@ test("a single write explains itself, up to the followers learning of its commit
     expect.stringMatching(/^n2 stores c1's command/),
     expect.stringMatching(/^n[13] stores n2's entries/),
     expect.stringMatching(/^n2 commits key=value/),
-    expect.stringMatching(/^n2 tells c1/),
+    expect.stringMatching(/^c1 gets n2's answer/),
     expect.stringMatching(/^n2 tells n[13] that entries up to 2 are committed/),
   ]);
 });

@@ -50,14 +50,7 @@ impl Findings {
             let is_current =
                 current.is_some_and(|op| field(line, "seq ") == Some(op.seq.to_string().as_str()));
             if arrives && is_current && !line.contains("ClientReply") {
-                let explains = [
-                    "wait",
-                    "before it answers",
-                    "before answering",
-                    "answer yet",
-                    "whose answer",
-                    "whose reply",
-                ];
+                let explains = ["wait", "before it answers", "before answering", "answer yet"];
                 self.expect("wait", evidence, explains.iter().any(|phrase| caption.contains(phrase)));
             }
         }
@@ -76,7 +69,7 @@ impl Findings {
             _ if !line.contains("get ClientReply") && !line.contains("do deliver ClientReply") => return,
             ("not" | "server", _) => refuses && has(&["backs off"]),
             ("ask", hint) => refuses && has(&[&format!("points to {hint}")]),
-            ("OK:", result) => has(&[result, "is saved", "is done"]) && !refuses,
+            ("OK:", result) => has(&[result, "there is no", "is saved", "is done"]) && !refuses,
             _ => !refuses && !has(&["is saved", "is done"]),
         };
         self.expect("reply", evidence, matches);
@@ -158,7 +151,7 @@ fn captions(name: &str) -> String {
 #[test]
 fn a_refusal_is_not_reported_as_a_timeout() {
     let captions = captions("a-refused-client-backs-off");
-    assert!(captions.contains("n1 isn't the leader, so c1 backs off"), "{captions}");
+    assert!(captions.contains("c1 hears that n1 isn't the leader, so it backs off"), "{captions}");
     assert!(captions.contains("c1 has backed off after n1's refusal and now tries n2."), "{captions}");
     assert!(!captions.contains("c1 times out"), "{captions}");
 }

@@ -270,7 +270,7 @@ impl Checker {
 
         self.violate(Invariant::Linearizability, node, node, |_| {
             let answer = match &request.outcome {
-                Outcome::Done(reply) => format!("was told \"{reply}\" for {op}"),
+                Outcome::Done(reply) => format!("was told \"{}\" for {op}", reply.in_prose()),
                 _ => format!("was told that {op} failed"),
             };
             let text = failed.map_or_else(

@@ -224,7 +224,7 @@ impl Request {
         let mut witness = Witness { place: Some(Addr::Client(who)), ..Witness::default() };
         match (&self.outcome, self.completion) {
             (Outcome::Done(reply), Some((_, moment))) => {
-                text += &format!(" and was told \"{reply}\" {moment}");
+                text += &format!(" and was told \"{}\" {moment}", reply.in_prose());
                 witness = witness.on(moment);
             }
             (Outcome::Failed, Some((_, moment))) => {

@@ -309,6 +309,14 @@ pub enum Reply {
     Invalid(&'static str),
 }
 
+impl Reply {
+    /// Formats the reply for a sentence. A successful write is `saved`, because an entry can be stored without being
+    /// committed. Traces keep the text of `Display`.
+    pub fn in_prose(&self) -> String {
+        if *self == Reply::Stored { "saved".to_owned() } else { self.to_string() }
+    }
+}
+
 impl fmt::Display for Reply {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -125,10 +125,10 @@ fn reading_a_value_overwritten_before_the_read_began_is_stale() {
         clients.run.sentences(),
         [
             "no-stale-reads at 8: c2 was told 1 for get x, an old value, although a client already knew of the one at \
-             index 2. c1 asked for set x=2 at 40ms (event 5) and was told \"stored\" at 60ms (event 7); \
+             index 2. c1 asked for set x=2 at 40ms (event 5) and was told \"saved\" at 60ms (event 7); \
              c2 asked for get x at 70ms (event 8) and was told \"1\" at 80ms (event 9).",
             "linearizability at 8: c2 was told \"1\" for get x, and no order of what clients asked of x explains all \
-             their answers. c1 asked for set x=2 at 40ms (event 5) and was told \"stored\" at 60ms (event 7); \
+             their answers. c1 asked for set x=2 at 40ms (event 5) and was told \"saved\" at 60ms (event 7); \
              c2 asked for get x at 70ms (event 8) and was told \"1\" at 80ms (event 9).",
         ]
     );

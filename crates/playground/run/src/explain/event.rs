@@ -6,7 +6,7 @@
 
 mod client;
 
-use crate::explain::words;
+use crate::explain::{in_general, words};
 use crate::play::action_text::{ActionText, timer_name};
 use crate::play::session::RunSession;
 use crate::text::{listed, role_words};
@@ -125,15 +125,15 @@ impl<'a> EventSummary<'a> {
                 match self.family(row)? {
                     Family::Propose => {
                         // If a ballot has several proposals, the one that is applied may not be this one.
-                        let more =
-                            if applies { format!(" and applies what was {decided}") } else { String::new() };
+                        let more = in_general(self.session, format!(" and applies what was {decided}"));
+                        let more = more.filter(|_| applies).unwrap_or_default();
                         format!("{name} {stores} {from}'s proposal in {unit} {index}{more}{pending}.")
                     }
                     Family::Commit => {
                         let more = if applies { " and applies it" } else { "" };
                         let learns =
                             format!("{name} learns from {from} what was {decided} in {unit} {index}{more}.");
-                        return Some((learns, applies));
+                        return in_general(self.session, (learns, applies));
                     }
                     _ => return None,
                 }
@@ -178,8 +178,9 @@ impl<'a> EventSummary<'a> {
         if client::is_request(row) {
             return format!("{name} receives {from}'s request.");
         }
-        if spec.slots && self.applies() {
-            return format!("{name} learns from {from} what was {} and applies it.", spec.committed_word());
+        let learns = format!("{name} learns from {from} what was {} and applies it.", spec.committed_word());
+        if let Some(learns) = in_general(self.session, learns).filter(|_| spec.slots && self.applies()) {
+            return learns;
         }
 
         let receives = format!("{name} receives {kind} from {from}");

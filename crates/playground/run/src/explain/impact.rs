@@ -236,7 +236,7 @@ impl<'a> Scene<'a> {
         let elected = about(op).find(|violation| violation.promise == "leader-completeness");
         let leader = &self.leaders().first()?.name;
         let how = match elected.and_then(|elected| elected.witnesses[1].place) {
-            Some(leader) => format!("{leader} was elected without it."),
+            Some(leader) => format!("{leader} became the leader without it."),
             None => format!("{leader} is the leader and doesn't have it."),
         };
 
@@ -336,7 +336,7 @@ impl<'a> Scene<'a> {
             return Account {
                 impact: format!("{} had two leaders: {one} and {other}.", capitalise(&term_text)),
                 how: how(&format!(
-                    "{other} won that {} after {one} had already led it.",
+                    "{other} led that {} after {one} had already led it.",
                     self.cluster.spec().term
                 )),
                 ..Account::default()
@@ -356,7 +356,7 @@ impl<'a> Scene<'a> {
 
         Account {
             impact: format!("Two leaders in {term_text}: {apart}."),
-            how: how("They may give clients conflicting answers."),
+            how: how("Only one of them may lead it."),
             faults: names.iter().map(|name| fault(name, "One of two leaders")).collect(),
             ..Account::default()
         }
@@ -373,7 +373,7 @@ impl<'a> Scene<'a> {
                     "{name} {} with an outdated list of members.",
                     if node.is_some() { "is leading" } else { "led" }
                 ),
-                how: "What it counts as a majority may not be one.".to_owned(),
+                how: "It missed a committed membership change.".to_owned(),
                 ..Account::default()
             };
         }
@@ -414,7 +414,7 @@ impl<'a> Scene<'a> {
                     name_of(one),
                     name_of(other)
                 ),
-                how: "Each of them may count a different majority.".to_owned(),
+                how: "They applied different entries at the same position in the log.".to_owned(),
                 ..Account::default()
             };
         }

@@ -95,7 +95,9 @@ impl Outcome<'_> {
 
         let event =
             self.health.journal.events.iter().rev().take(MAX_EVENTS).find(|event| match &event.what {
-                Happening::Answered { command, .. } => *command == last.command,
+                Happening::Answered { command, .. } | Happening::RetrySucceeded { command, .. } => {
+                    *command == last.command
+                }
                 Happening::Committed { entry, .. } => entry.is_for(&last.command),
                 _ => false,
             });

@@ -4,6 +4,7 @@
 //! There is no event to trace back from in these cases, so the explanation looks at the current state and names
 //! the servers that are missing and what is holding them up.
 
+use crate::explain::in_general;
 use crate::play::cluster::{Cluster, InFlight, Server};
 use crate::play::journal::Journal;
 use crate::play::session::RunSession;
@@ -73,7 +74,7 @@ impl ClusterView<'_> {
         let leaders = self.leaders();
         let compacted = |leader: &&NodeId| cell(**leader).is_some_and(|cell| cell.snapshot_from.is_some());
         if let Some(leader) = leaders.iter().find(compacted) {
-            return vec![format!("{leader}'s snapshot covers {entry}, but {node} hasn't been told yet.")];
+            return vec![format!("{leader}'s snapshot covers {entry}, but {node} hasn't caught up yet.")];
         }
 
         let holder = leaders.iter().find_map(|leader| cell(*leader).filter(same).map(|cell| (*leader, cell)));
@@ -90,16 +91,15 @@ impl ClusterView<'_> {
             }
             let names: Vec<String> = leaders.iter().map(NodeId::to_string).collect();
             return vec![format!(
-                "{} {} but doesn't have this version of {entry}, so it may never be {}.",
+                "{} {} but doesn't have this version of {entry}.",
                 names.join(" or "),
-                self.spec().leads,
-                self.spec().committed_word()
+                self.spec().leads
             )];
         };
 
         if cell.committed {
             return vec![format!(
-                "{leader} knows that {entry} is {}, but {node} hasn't been told yet.",
+                "{leader} has marked {entry} as {}, but {node} hasn't yet.",
                 self.spec().committed_word()
             )];
         }
@@ -114,7 +114,8 @@ impl ClusterView<'_> {
         if !acks.is_quorum() {
             let need =
                 if acks.members.is_joint() { "a majority of each".to_owned() } else { acks.need.to_string() };
-            let head = format!("{counts} and needs {need}.");
+            let head =
+                stopped(in_general(self.session, format!("{counts} and needs {need}")).unwrap_or(counts));
             let missing = acks.members.counted().less(acks.servers).iter();
             return [vec![head], missing.map(|node| self.not_heard(leader, node)).collect()].concat();
         }

@@ -412,9 +412,7 @@ impl Describer<'_> {
                 format!("The link is now cut in this direction too: {a} can no longer reach {b}.")
             }
             (false, false, false) => {
-                format!(
-                    "The link is cut in one direction: {a} can no longer reach {b}, but {b} can still reach {a}."
-                )
+                format!("The link is cut in one direction: {a} can no longer reach {b}.")
             }
         }
     }

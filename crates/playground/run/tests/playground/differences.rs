@@ -32,7 +32,7 @@ fn a_run_is_unchanged_until_the_feed_reports_the_rule_that_is_off() {
             run.seek(end);
 
             let events = run.feed(0, usize::MAX).events;
-            let report = events.iter().find(|event| text_of(&event.sentence).starts_with("With “"));
+            let report = events.iter().find(|event| text_of(&event.sentence).starts_with("With a rule"));
             let last = report.map_or(end, |event| event.position - 1);
             if trace(run.as_mut(), last) != trace(intact.as_mut(), last) {
                 unreported.push(rule.key);
@@ -53,7 +53,7 @@ fn a_conflict_only_needs_the_rule_if_old_entries_would_remain() {
             stranded.join("\n")
         );
         let mut run = played("raft\nclients 2\nwithout delete-all-that-follows", &script);
-        run.feed(0, usize::MAX).events.iter().any(|event| text_of(&event.sentence).starts_with("With “"))
+        run.feed(0, usize::MAX).events.iter().any(|event| text_of(&event.sentence).starts_with("With a rule"))
     };
     assert_eq!([1, 2].map(after_writes), [false, true]);
 }

@@ -240,11 +240,11 @@ fn figure_8_only_loses_a_committed_entry_without_the_commit_rule() {
     let (frame, _) = safe.at(safe.find(KeyEventKind::CannotCommit, "x=2 yet: it's from an earlier term"));
     let held: Vec<&CellView> = (1..=5).flat_map(|server| copies(&frame, server, "x=2")).collect();
     assert!(held.len() >= 3 && held.iter().all(|cell| !cell.chosen));
-    assert!(safe.rows.iter().all(|row| !row.2.contains("lost")));
+    assert!(safe.rows.iter().all(|row| !row.2.contains("the committed entry")));
 
     let text = source("raft", "figure-8").replace("clients 2", "clients 2\nwithout commit-own-term-only");
     let mut broken = Experiment::new(&text);
-    let lost = broken.find(KeyEventKind::Truncated, "Committed entry lost.");
+    let lost = broken.find(KeyEventKind::Truncated, "dropped the committed entry");
     assert!(
         broken.find(KeyEventKind::Committed, "x=2") < broken.find(KeyEventKind::Violation, "Completeness")
     );

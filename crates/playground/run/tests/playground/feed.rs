@@ -8,6 +8,8 @@ mod decisions;
 mod headlines;
 mod recovery;
 mod relevance;
+mod reports;
+mod rule_off;
 
 use crate::random::Random;
 use playground::frame::{CellView, Frame, NodeFrame};
@@ -40,6 +42,10 @@ pub(crate) fn played(settings: &str, script: &str) -> Box<dyn Run> {
 pub(crate) fn headline(run: &mut dyn Run) -> String {
     let headline = run.feed(0, ROWS).headline;
     format!("{} {}", headline.title, text_of(&headline.body))
+}
+
+fn is_about_a_switch(event: &KeyEventView) -> bool {
+    event.sentence.iter().any(|part| part.text() == "switched off")
 }
 
 fn leads(node: &NodeFrame) -> bool {
@@ -78,6 +84,13 @@ struct Audit {
 }
 
 impl Audit {
+    fn new(name: String) -> Audit {
+        let mut run = open(&name);
+        let frames = vec![run.frame()];
+        let feeds = vec![run.feed(0, ROWS)];
+        Audit { name, run, frames, feeds, kinds: BTreeSet::new(), faults: Vec::new() }
+    }
+
     /// Returns the last frame that has been checked.
     fn frame(&self) -> &Frame {
         self.frames.last().expect("the first frame")
@@ -98,13 +111,18 @@ impl Audit {
     fn check(&mut self, has_acted: bool) {
         let frame = self.run.frame();
         let feed = self.run.feed(0, ROWS);
+        // `violations.rs` checks what is said once a missing rule has done harm.
+        if frame.harm.is_some() && !frame.off.is_empty() {
+            return self.frames.push(frame);
+        }
+
         let place = format!("{:?}, event {}: {:?}", self.name, frame.position, feed.headline);
         let previous = self.feeds.last().expect("the first feed");
         if !has_acted && frame.position < previous.valid_until {
             assert_eq!((&feed.headline, &feed.events), (&previous.headline, &previous.events), "{place}");
         }
-        let new: Vec<&KeyEventView> =
-            feed.events.iter().filter(|one| one.position == frame.position).collect();
+        let is_new = |one: &&KeyEventView| one.position == frame.position && !is_about_a_switch(one);
+        let new: Vec<&KeyEventView> = feed.events.iter().filter(is_new).collect();
         assert_eq!(new.iter().any(|event| event.kind == KeyEventKind::Action), has_acted, "{place}");
         self.check_nothing_is_missed(&frame, &feed, &new, &place);
         self.check_headline(&frame, &feed, &place);
@@ -122,7 +140,10 @@ impl Audit {
         let has = |kind, name: &String| new.iter().any(|one| one.kind == kind && one.servers.contains(name));
         for (before, after) in self.frame().nodes.iter().zip(&frame.nodes) {
             let name = &after.name;
-            let is_elected = leads(after) && !leads(before);
+            // A proposer that doesn't wait for promises goes straight from one of its ballots to the next.
+            let is_own =
+                after.term.0.and_then(protocol::Term::owner).is_some_and(|owner| owner.0 == after.id);
+            let is_elected = leads(after) && (!leads(before) || is_own && after.term != before.term);
             let stepped_down = spec.has_leader && leads(before) && after.up && !leads(after);
             let discarded = has_discarded(before, after, spec.slots);
             assert_eq!(has(KeyEventKind::Elected, name), is_elected, "{name} in {place}");
@@ -135,8 +156,10 @@ impl Audit {
             };
             assert!(!discarded || feed.headline.body.iter().any(is_discarded), "{place}");
         }
+        // A retry by hand is reported as an action.
+        let has_acted = new.iter().any(|event| event.kind == KeyEventKind::Action);
         let retried = self.frame().clients.iter().zip(&frame.clients).find(|(before, after)| {
-            before.ops.iter().zip(&after.ops).any(|(old, new)| new.tries > old.tries.max(1))
+            before.ops.iter().zip(&after.ops).any(|(old, new)| new.tries > old.tries.max(1)) && !has_acted
         });
         assert_eq!(new.iter().any(|event| event.kind == KeyEventKind::Retried), retried.is_some(), "{place}");
         if let Some((client, _)) = retried {
@@ -264,10 +287,7 @@ fn check_protocol(header: &str, expected: &[KeyEventKind]) {
         let servers = 3 + 2 * random.below(2);
         let name =
             format!("consensus 1\nprotocol {header}\nservers {servers}\nclients 2\nseed {seed}\n{faults}");
-        let mut run = open(&name);
-        let frames = vec![run.frame()];
-        let feeds = vec![run.feed(0, ROWS)];
-        let mut audit = Audit { name, run, frames, feeds, kinds, faults: Vec::new() };
+        let mut audit = Audit::new(name);
         for value in 0..2 * ACTIONS_PER_RUN {
             (0..random.below(90)).for_each(|_| audit.step());
             audit.act_randomly(&mut random, value);
@@ -275,7 +295,7 @@ fn check_protocol(header: &str, expected: &[KeyEventKind]) {
                 audit.check_replay(&mut random);
             }
         }
-        kinds = audit.kinds;
+        kinds.extend(audit.kinds);
         wrong.extend(audit.faults.iter().map(|fault| format!("seed {seed}, {fault}")));
     }
     assert!(wrong.is_empty(), "{header}: {wrong:#?}");

@@ -95,7 +95,7 @@ fn a_leader_keeps_a_small_group_working_but_a_majority_cannot_replace_it() {
     let settings = five("multi-paxos", 4, 2);
     let mut led = played(&settings, &format!("{LED}\ncrash n3\ncrash n4\ncrash n5\nrun 1s"));
     assert_eq!(led.frame().meter.who, "A quorum is connected: n1 and n2 are up and can reach each other.");
-    assert!(headline(led.as_mut()).contains("n1 reaches 2 of 5 servers, so it can decide."));
+    assert!(headline(led.as_mut()).contains("n1 reaches 2 of 5 servers."));
 
     let mut stalled = played(&settings, &format!("{LED}\ncrash n1\ncrash n2\nrun 1s\nexpect not leader"));
     assert!(!stalled.frame().meter.connected);
@@ -109,7 +109,7 @@ fn a_leader_keeps_a_small_group_working_but_a_majority_cannot_replace_it() {
 fn the_headline_does_not_promise_a_single_value_if_the_quorums_need_not_overlap() {
     let script = "submit c1 -> n1 set x=1\nrun 1s";
     let said = |phase_1| headline(played(&five("paxos", phase_1, 2), script).as_mut());
-    assert!(said(4).contains("no other value can be chosen"));
+    assert!(said(4).contains("No other value may be chosen"));
     assert!(said(3).contains("too small to rule out a second value"));
 }
 

@@ -146,7 +146,7 @@ fn figure_8_ending(change: impl Fn(String) -> String) -> String {
 fn figure_8_ends_with_an_acknowledged_write_and_a_read_that_misses_it() {
     assert_eq!(
         figure_8_ending(|text| text),
-        "b=2 is lost. c2 was told it was saved, but c1 was told that there is no b. n5 was elected without it."
+        "b=2 is lost. c2 was told it was saved, but c1 was told that there is no b. n5 became the leader without it."
     );
 }
 
@@ -156,7 +156,7 @@ fn figure_8_ends_with_an_acknowledged_write_and_a_read_that_misses_it() {
 fn an_ending_states_a_commit_that_no_client_was_told_about() {
     assert_eq!(
         figure_8_ending(|text| text.replace("try deliver ClientReply n1->c2", "try drop ClientReply n1->c2")),
-        "b=2 was committed, and now it's gone. c1 was told that there is no b. n5 was elected without it."
+        "b=2 was committed, and now it's gone. c1 was told that there is no b. n5 became the leader without it."
     );
 }
 

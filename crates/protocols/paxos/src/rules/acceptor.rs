@@ -93,10 +93,8 @@ rule!(
     }
 
     const WORDING: Wording = Wording {
-        held: "{me} accepts ballot {ballot} without having promised it, so it will refuse lower ballots from \
-               now on",
-        overridden: "{me} accepts ballot {ballot} but doesn't promise it, so it may still accept a lower \
-                     ballot",
+        held: "{me} accepts ballot {ballot}, which counts as promising it",
+        overridden: "{me} accepts ballot {ballot} but doesn't promise it",
         ..Wording::NONE
     };
 );

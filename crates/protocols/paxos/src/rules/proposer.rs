@@ -54,8 +54,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} picks ballot {ballot}, which ends in its own number so that no other server can use it",
-        overridden: "{me} picks ballot {round} without adding its own number, so another server may pick the \
-                     same one",
+        overridden: "{me} picks ballot {round} without adding its own number",
         ..Wording::NONE
     };
 );

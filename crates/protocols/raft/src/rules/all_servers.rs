@@ -27,7 +27,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} saves term {term} to disk.",
-        overridden: "{me} doesn't save term {term}, so a crash would send it back to term {booted_term}.",
+        overridden: "{me} doesn't save term {term}, so its disk still has term {booted_term}.",
         ..Wording::NONE
     };
 );
@@ -51,7 +51,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} saves its vote for {candidate} to disk.",
-        overridden: "{me} doesn't save its vote for {candidate}, so it would forget the vote in a crash.",
+        overridden: "{me} doesn't save its vote for {candidate} to disk.",
         ..Wording::NONE
     };
 
@@ -63,7 +63,7 @@ rule!(
 /// The wording of [`VOTE_SURVIVES_CRASH`] for a candidate's own vote.
 const OWN_VOTE_SURVIVES_CRASH: Wording = Wording {
     held: "{me} saves its vote for itself to disk.",
-    overridden: "{me} doesn't save its vote for itself, so it would forget the vote in a crash.",
+    overridden: "{me} doesn't save its vote for itself to disk.",
     ..VoteSurvivesCrash::WORDING
 };
 
@@ -84,7 +84,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} waits for the disk write to finish before telling anyone.",
-        overridden: "{me} doesn't wait for its disk. If it crashed now, it would forget what it just said.",
+        overridden: "{me} doesn't wait for its disk before telling the others.",
         ..Wording::NONE
     };
 );

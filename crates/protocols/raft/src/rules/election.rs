@@ -43,8 +43,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} picks a new random timeout, so that candidates rarely clash.",
-        overridden: "{me} waits exactly as long as every other server, so candidates that clash once will \
-                     clash again.",
+        overridden: "{me} waits exactly as long as every other server.",
         ..Wording::NONE
     };
 );
@@ -149,8 +148,8 @@ rule!(
     }
 
     const WORDING: Wording = Wording {
-        held: "{me} becomes a follower because {leader} has won term {term}.",
-        overridden: "{me} stays a candidate, even though {leader} has won term {term}.",
+        held: "{me} becomes a follower because {leader} has said that it leads term {term}.",
+        overridden: "{me} stays a candidate, even though {leader} has said that it leads term {term}.",
         ..Wording::NONE
     };
 

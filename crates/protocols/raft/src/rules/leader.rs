@@ -48,8 +48,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} starts term {term} with a no-op, an entry that changes nothing.",
-        overridden: "{me} starts term {term} without a no-op, so it can't commit anything until the next \
-                     command arrives.",
+        overridden: "{me} starts term {term} without a no-op.",
         ..Wording::NONE
     };
 

@@ -72,8 +72,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{client}'s read must wait until {me} commits an entry from its own term.",
-        overridden: "{me} doesn't wait to commit an entry from term {term}, so {client}'s read may miss some \
-                     writes.",
+        overridden: "{me} doesn't wait to commit an entry from term {term} before it handles {client}'s read.",
         ..Wording::NONE
     };
 );
@@ -187,8 +186,7 @@ rule!(
     }
 
     const WORDING: Wording = Wording {
-        held: "{me} gives up its lease because {successor} may take over soon. It will now check with the \
-               others before answering reads.",
+        held: "{me} gives up its lease because {successor} may take over soon.",
         overridden: "{me} keeps its lease, even though {successor} may take over soon.",
         ..Wording::NONE
     };

@@ -244,8 +244,7 @@ rule!(
     }
 
     const WORDING: Wording = Wording {
-        held: "{me} forwards {client}'s sync to {leader}, whose reply will arrive after all of its earlier \
-               commits.",
+        held: "{me} forwards {client}'s sync to {leader} and waits for the reply.",
         overridden: "{me} tells {client} that the sync is done, although it has not asked {leader}.",
         ..Wording::NONE
     };

@@ -121,7 +121,7 @@ rule!(
     }
 
     const WORDING: Wording = Wording {
-        held: "{me} accepts {leader}'s epoch {epoch}, and will no longer follow a leader of an earlier one.",
+        held: "{me} accepts {leader}'s epoch {epoch} and agrees not to follow a leader of an earlier one.",
         refused: "{me} does not follow {leader}, whose epoch {epoch} comes before epoch {accepted}, which \
                   {me} has accepted.",
         overridden: "{me} follows {leader} in epoch {epoch}, although it has accepted epoch {accepted}.",

@@ -45,7 +45,7 @@ rule!(
 /// NEWLEADER.
 const TRUNCATE_WHAT_IS_NOT_COMMITTED: Wording = Wording {
     held: "{me} sends {follower} a TRUNC, because {follower} has reported {theirs}, which {me} has not \
-           committed. {me} will propose it again.",
+           committed yet.",
     overridden: "{me} sends {follower} only a DIFF, although {follower} has reported {theirs}, which {me} \
                  has not committed.",
     ..TruncateWhatTheLeaderLacks::WORDING

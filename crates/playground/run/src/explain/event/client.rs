@@ -5,7 +5,9 @@
 //! actually said instead of guessing it from what the client did next.
 
 use super::{EventSummary, LEADING, SEEKING};
-use protocol::{Answer, Op, Reply, RoleKind};
+use crate::explain::in_general;
+use crate::explain::words::answer_text;
+use protocol::{Answer, Reply, RoleKind};
 use sim::{Fate, MessageRow, Operation, Outcome};
 
 /// Returns true for a client's command or registration.
@@ -43,7 +45,7 @@ impl<'a> EventSummary<'a> {
                 format!("{server} answers {client}'s read from its local state.")
             }
             (Some(_), _) => {
-                format!("{server} already knows the outcome, so it answers {client} immediately.")
+                format!("{server} answers {client} immediately.")
             }
             (None, Some(leader)) => format!("{server} forwards {client}'s request to {leader}."),
             (None, None) => String::new(),
@@ -61,7 +63,7 @@ impl<'a> EventSummary<'a> {
         let server = &self.name;
         let client = self.lane(row.from);
         let spec = self.spec();
-        Some(if self.role() == SEEKING {
+        let reason = if self.role() == SEEKING {
             format!(
                 "{client} has to wait until {server} has {}s from a {}.",
                 spec.support,
@@ -74,7 +76,11 @@ impl<'a> EventSummary<'a> {
             format!("{server} is still working on an earlier copy of the request, so {client} has to wait.")
         } else {
             format!("{server} queues the request until it can handle it, so {client} has to wait.")
-        })
+        };
+        Some(
+            in_general(self.session, reason)
+                .unwrap_or_else(|| format!("{client} has to wait for its answer.")),
+        )
     }
 
     /// Describes the expiry of a client's timer, which ends either a timeout or the back-off after a refusal.
@@ -95,7 +101,7 @@ impl<'a> EventSummary<'a> {
         }
     }
 
-    /// Describes a reply's arrival at a client.
+    /// Describes a reply's arrival. The client is the subject, because the server may have changed since it replied.
     pub(super) fn reply(&self, row: &MessageRow) -> String {
         let client = &self.name;
         let server = self.lane(row.from);
@@ -109,26 +115,23 @@ impl<'a> EventSummary<'a> {
         let op = operation.command.op();
         let retry = |cause: String| match self.giving_up(row.to) {
             Some(giving_up) => format!("{cause}. {giving_up}"),
-            None => format!("{cause}, so {client} tries {}.", self.next_server()),
+            None => format!("{cause}, so it tries {}.", self.next_server()),
         };
         let asked = self.last_request(row.to).map_or(row.from, |request| request.to);
 
+        let gets = |outcome| format!("{client} gets {server}'s answer: {}.", answer_text(op, &outcome));
+        let refusal = || format!("{client} hears that {}", self.refusal(row.from, row.sent_in));
+
         match answer {
-            Answer::Done(reply) => match (op, reply) {
-                (Op::Set { key, value }, Reply::Stored) => {
-                    format!("{server} tells {client}: {key}={value} is saved.")
-                }
-                (_, Reply::Stored | Reply::Synced) => format!("{server} tells {client}: {op} is done."),
-                _ => format!("{server} answers {client}'s {op}: {reply}."),
-            },
-            Answer::Failed => format!("{server} tells {client}: {op} has failed."),
-            Answer::Registered(_) => {
-                format!("{server} has opened a session for {client}, which now sends its command.")
-            }
+            Answer::Done(reply) => gets(Outcome::Done(reply.clone())),
+            Answer::Failed => gets(Outcome::Failed),
+            Answer::Registered(_) => format!("{client} gets a session from {server} and sends its command."),
             Answer::Expired => format!(
-                "{server} tells {client} that its session has expired. {client} can't know whether {op} took effect."
+                "{client} hears from {server} that its session has expired. It can't know whether {op} took effect."
             ),
-            Answer::Unknown => retry(format!("{server} can't tell {client} whether {op} will take effect")),
+            Answer::Unknown => {
+                retry(format!("{client} hears that {server} can't tell whether {op} will take effect"))
+            }
             // Every remaining answer is a refusal.
             _ if asked != row.from => {
                 format!(
@@ -137,13 +140,13 @@ impl<'a> EventSummary<'a> {
                 )
             }
             Answer::Behind => {
-                format!("{} is behind what {client} has seen, so {client} backs off.", self.lane(row.from))
+                format!("{client} hears that {server} is behind what it has seen, so it backs off.")
             }
             Answer::NotLeader { hint: Some(hint) } if hint.0 != row.from + 1 => {
-                retry(format!("{} and points to {hint}", self.refusal(row.from, row.sent_in)))
+                retry(format!("{} and points to {hint}", refusal()))
             }
             _ => {
-                format!("{}, so {client} backs off for a moment.", self.refusal(row.from, row.sent_in))
+                format!("{}, so it backs off for a moment.", refusal())
             }
         }
     }

@@ -14,8 +14,11 @@ use super::sentence::{Sentence, say, unemphasised};
 use super::views::{CauseView, CausesView};
 use crate::explain::caption::{self, cite};
 use crate::explain::event::lane_name;
+use crate::explain::in_general;
 use crate::explain::rules::OptionSetting;
-use crate::play::journal::{Entry, Happening, KeyEvent, Reach, Retry, RunPosition, Start, StepDown, Style};
+use crate::play::journal::{
+    Behind, Entry, Happening, KeyEvent, Reach, Retry, RunPosition, Start, StepDown, Style,
+};
 use crate::text::stopped;
 use protocol::{Denial, Firing, NodeId, NodeSet, Quorums, RuleId, Term, Topic, Verdict};
 use sim::{Fate, MessageRow};
@@ -51,9 +54,10 @@ fn topic(what: &Happening, quorums: Quorums) -> Option<Topic> {
         Happening::CannotCommit { .. } | Happening::Committed { .. } => Topic::Commit,
         Happening::FromEarlierTerm { .. } => Topic::EarlierTerm,
         Happening::Discarded(_) => Topic::Discard,
-        Happening::Retried { reason: Retry::Timeout, .. } => Topic::Retry,
+        Happening::Retried { reason: Retry::Timeout, .. } | Happening::RetrySucceeded { .. } => Topic::Retry,
         Happening::Retried { reason: Retry::Unknown, .. } => Topic::UnknownOutcome,
         Happening::Retried { .. } => Topic::Rejection,
+        Happening::CaughtUp { behind, .. } if behind.snapshot.is_some() => Topic::SnapshotChunk,
         Happening::CaughtUp { .. } => Topic::CatchUp,
         Happening::SteppedDown { .. }
         | Happening::Acted(_)
@@ -106,8 +110,6 @@ struct Why<'a> {
 impl<'a> Why<'a> {
     /// Adds the causes, starting with the most important.
     fn collect(&mut self) {
-        let narrator = self.narrator;
-        let now = self.event.moment;
         match &self.event.what {
             Happening::Acted(_) | Happening::Configured(_) | Happening::Departed { .. } => {}
             Happening::Campaigned { node, start, .. } => self.campaign(*node, *start),
@@ -130,7 +132,7 @@ impl<'a> Why<'a> {
             Happening::FromEarlierTerm { node, entry, .. } => {
                 self.created(entry);
                 self.election_of(*node);
-                self.add(now, say("A majority has it, but a later leader could still overwrite it.", &[]));
+                self.usual_rule();
             }
             Happening::Committed { node, entry, quorum, on_disk, is_retry } => {
                 self.created(entry);
@@ -146,24 +148,9 @@ impl<'a> Why<'a> {
             Happening::Answered { command, server, outcome, sent, is_timeout } => {
                 self.answer(command, *server, outcome, *sent, *is_timeout);
             }
-            Happening::Stalled { running } => {
-                let template = if running.is_quorum() {
-                    "Progress takes {0} that can all reach one server."
-                } else {
-                    "Progress takes {0}."
-                };
-                self.add(now, say(template, &[&running.needed()]));
-                self.faults(running.voters(), running.members.counted());
-            }
-            Happening::CaughtUp { node, returned, restarted, .. } => {
-                let template = if *restarted {
-                    "{0} restarted with only what was on its disk."
-                } else {
-                    "{0} could reach a {1} again."
-                };
-                self.add(*returned, say(template, &[node, &narrator.quorum()]));
-                self.arrival();
-            }
+            Happening::RetrySucceeded { command, server, .. } => self.retry_succeeded(command, *server),
+            Happening::Stalled { running } => self.faults(running.voters(), running.members.counted()),
+            Happening::CaughtUp { node, behind, .. } => self.caught_up(*node, *behind),
             Happening::Violated(number) => self.violation(*number),
         }
     }
@@ -175,6 +162,11 @@ impl<'a> Why<'a> {
             // Causes are added from the most immediate to the most remote, so a tie goes to the newcomer.
             self.causes.insert(self.causes.partition_point(|other| other.position < position), cause);
         }
+    }
+
+    /// Adds a note about how the unmodified protocol works.
+    fn note_in_general(&mut self, note: &'static str) {
+        self.note = self.narrator.in_general(note).unwrap_or_default();
     }
 
     fn add_event(&mut self, event: &KeyEvent) {
@@ -233,6 +225,15 @@ impl<'a> Why<'a> {
         Some(firing.rule)
     }
 
+    /// Adds the protocol's own sentence for the rule that usually explains the event. Returns false if it didn't apply.
+    fn usual_rule(&mut self) -> bool {
+        let event = self.event.moment.position - 1;
+        let mut firings = self.narrator.session.trace.firings_of(event).iter();
+        let Some(fired) = firings.rfind(|(_, firing)| Some(firing.rule) == self.rule) else { return false };
+        self.add_firing(event, fired);
+        true
+    }
+
     /// Adds the protocol's own sentence for a firing in an event of the trace.
     fn add_firing(&mut self, event: u32, (node, firing): &(NodeId, Firing)) {
         let sentence = stopped(firing.sentence(*node));
@@ -256,6 +257,22 @@ impl<'a> Why<'a> {
         Some((RunPosition { position: event + 1, at }, fate))
     }
 
+    fn caught_up(&mut self, node: NodeId, behind: Behind) {
+        let template = if behind.restarted {
+            "{0} restarted with only what was on its disk."
+        } else {
+            "{0} could reach a {1} again."
+        };
+        self.add(behind.returned, say(template, &[&node, &self.narrator.quorum()]));
+
+        match behind.snapshot {
+            Some((sender, moment)) => {
+                self.add(moment, say("{0} installed {1}'s snapshot.", &[&node, &sender]))
+            }
+            None => self.arrival(),
+        }
+    }
+
     fn recovered(&mut self, node: NodeId, entry: &Entry, found_on: NodeSet) {
         let index = self.narrator.index(entry.index);
         if found_on.is_empty() {
@@ -265,7 +282,7 @@ impl<'a> Why<'a> {
 
         let chip = self.narrator.chip(entry);
         self.add(entry.created, say("{0} accepted {1} first.", &[&entry.author, &chip]));
-        let template = "{0} had accepted it, so for all {1} knows, it may already be chosen.";
+        let template = "{0} had accepted it, and {1} proposed it again in case it was already chosen.";
         self.add(self.event.moment, say(template, &[&names(found_on), &node]));
     }
 
@@ -274,17 +291,16 @@ impl<'a> Why<'a> {
         let Reach { count, unheard } = reach;
         let others = count.voters().without(node);
         let template = match (others.is_empty(), unheard.is_empty()) {
-            (true, true) => "{0} can't reach any other member, and it needs {2}.",
-            (false, true) => "{0} can only reach {1}, and it needs {2}.",
-            (true, false) => "{0}'s messages get to {3}, but no reply gets back, and it needs {2}.",
-            (false, false) => {
-                "{0}'s messages get to {3} too, but it only hears back from {1}, and it needs {2}."
-            }
+            (true, true) => "{0} can't reach any other member{2}.",
+            (false, true) => "{0} can only reach {1}{2}.",
+            (true, false) => "{0} doesn't hear back from any other member{2}.",
+            (false, false) => "{0} only hears back from {1}{2}.",
         };
         let is_joint = count.members.is_joint();
         let needed =
             if is_joint { format!("a majority of each group but only has {count}") } else { count.needed() };
-        self.add(self.event.moment, say(template, &[&node, &names(others), &needed, &names(unheard)]));
+        let needs = in_general(self.narrator.session, format!(", and it needs {needed}")).unwrap_or_default();
+        self.add(self.event.moment, say(template, &[&node, &names(others), &needs]));
 
         if is_joint {
             let [old, new] = [count.members.old_voters, count.members.voters].map(NodeSet::listed);

@@ -103,6 +103,13 @@ impl<'a> Draft<'a> {
         self.body.push((say(template, values), false));
     }
 
+    /// Adds a detail about how the unmodified protocol works.
+    fn detail_in_general(&mut self, template: &'static str, values: &[&dyn Value]) {
+        if let Some(template) = self.narrator.in_general(template) {
+            self.detail(template, values);
+        }
+    }
+
     /// Adds a sentence that always stays.
     fn state(&mut self, template: &'static str, values: &[&dyn Value]) {
         self.body.push((say(template, values), true));
@@ -285,7 +292,7 @@ impl<'a> Draft<'a> {
         // Some protocols write what a rule needs as a sentence of its own.
         let needs = rule.needs.trim_end_matches('.').replace('`', "");
         if let Some((first, rest)) = needs.split_at_checked(1).filter(|_| count == 1 && !has_option) {
-            self.state("It only matters with {0}.", &[&(first.to_ascii_lowercase() + rest)]);
+            self.state("Try it with {0}.", &[&(first.to_ascii_lowercase() + rest)]);
         }
         self.body.extend(rest);
         self.hint = "";

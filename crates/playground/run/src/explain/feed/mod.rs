@@ -20,7 +20,7 @@ use crate::frame::ImpactView;
 use crate::play::journal::{CommitStatus, Entry, Journal, KeyEvent, Style};
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
-use protocol::{Index, ProtocolSpec, Term, Topic};
+use protocol::{Answer, Index, ProtocolSpec, Term, Topic};
 use sentence::{Chip, Tense};
 
 /// How many events past the cursor are computed to find out how long a feed stays valid.
@@ -60,6 +60,16 @@ impl<'a> Narrator<'a> {
     /// Returns a narrator that knows nothing of what happened after an event.
     fn at(self, event: &KeyEvent) -> Narrator<'a> {
         Narrator { position: event.moment.position, ..self }
+    }
+
+    fn in_general(&self, template: &'static str) -> Option<&'static str> {
+        super::in_general(self.session, template)
+    }
+
+    /// Returns the answer that a client received in an event.
+    fn answer_in(&self, event: &KeyEvent) -> Option<&'a Answer> {
+        let (_, answer) = self.session.trace.answer_in(event.message? as usize)?;
+        Some(answer)
     }
 
     fn commit_status(&self, entry: &Entry) -> CommitStatus {

@@ -9,11 +9,11 @@ use crate::explain::words::{answer_text, capitalise};
 use crate::frame::{ContentKind, OpName};
 use crate::play::action_text::ActionText;
 use crate::play::journal::{
-    Count, Discard, Entry, Happening, KeyEvent, Reach, Retry, Setting, Start, StepDown, Style, UserAction,
-    server_of,
+    Behind, Count, Discard, Entry, Happening, KeyEvent, Reach, Retry, Setting, Start, StepDown, Style,
+    UserAction, server_of,
 };
 use crate::text::stopped;
-use protocol::{Command, Content, Denial, Firing, NodeId, NodeSet, Op, Term, Topic, Verdict};
+use protocol::{Answer, Command, Content, Denial, Firing, Index, NodeId, NodeSet, Op, Term, Topic, Verdict};
 use sim::Outcome;
 
 /// How many events are searched for the vote that decided an election.
@@ -38,6 +38,7 @@ impl Narrator<'_> {
                 .map(|entry| ContentKind::of(&entry.content))
                 .or(command.map(|command| ContentKind::of_op(command.op()))),
             index: entry.map(|entry| entry.index),
+            attempt: if let Happening::Retried { attempt, .. } = event.what { Some(attempt) } else { None },
         }
     }
 
@@ -49,7 +50,9 @@ impl Narrator<'_> {
                     self.runner.cluster.clients().get(client.slot())?.operations.iter().rev();
                 Some(&operations.find(|operation| operation.invoked_in + 1 == event.moment.position)?.command)
             }
-            Happening::Retried { command, .. } | Happening::Answered { command, .. } => Some(command),
+            Happening::Retried { command, .. }
+            | Happening::Answered { command, .. }
+            | Happening::RetrySucceeded { command, .. } => Some(command),
             what => entry_of(what)?.content.command(),
         }
     }
@@ -57,7 +60,9 @@ impl Narrator<'_> {
     /// Describes an event in the present tense, which the sentences about single messages use too.
     fn caption(&self, event: &KeyEvent) -> String {
         let position = event.moment.position;
-        if let Happening::Acted(_) = event.what {
+        if let Happening::Acted(action) = &event.what
+            && !matches!(action, UserAction::Snapshot(..))
+        {
             let summary = EventSummary::of(self.session, position - 1);
             return summary.head() + &summary.trigger();
         }
@@ -111,7 +116,9 @@ impl Narrator<'_> {
             Happening::Committed { quorum, .. } => (KeyEventKind::Committed, quorum.servers),
             Happening::Discarded(discard) => (KeyEventKind::Truncated, one(&discard.node)),
             Happening::Retried { from, to, .. } => (KeyEventKind::Retried, one(from).with(*to)),
-            Happening::Answered { server, .. } => (KeyEventKind::Answered, one(server)),
+            Happening::Answered { server, .. } | Happening::RetrySucceeded { server, .. } => {
+                (KeyEventKind::Answered, one(server))
+            }
             Happening::Stalled { running } => (KeyEventKind::Stalled, running.servers),
             Happening::CaughtUp { node, .. } => (KeyEventKind::CaughtUp, one(node)),
             Happening::Violated(number) => {
@@ -140,7 +147,7 @@ impl Narrator<'_> {
             }
             Happening::SplitVote { term, votes } => {
                 let needed = votes.first().map(|(_, count)| count.needed()).unwrap_or_default();
-                self.say("*Split vote* in {0}: nobody [got|gets] {1}.", &[&self.term(*term), &needed])
+                self.say("*Split vote* in {0}: nobody [got|has] {1}.", &[&self.term(*term), &needed])
             }
             Happening::Denied { voters, candidate, term, reason } => {
                 self.denied(*voters, *candidate, *term, *reason)
@@ -151,7 +158,8 @@ impl Narrator<'_> {
                 self.stepped_down(*node, *term, *led, *reason)
             }
             Happening::CannotCommit { node, entry, reach } => self.say(
-                "{0} *can't {1}* {2}: it {3} only {4}.",
+                self.in_general("{0} *can't {1}* {2}: it {3} only {4}.")
+                    .unwrap_or("{0} has {2}, but it *{3} only {4}*."),
                 &[node, &self.commit(), &self.chip(entry), &reach.verb(), &reach.count],
             ),
             Happening::FromEarlierTerm { node, entry, .. } => self.say(
@@ -166,24 +174,20 @@ impl Narrator<'_> {
                 self.retried(command, [*from, *to], *attempt, *reason)
             }
             Happening::Answered { command, server, outcome, is_timeout, .. } => {
-                self.answered(command, *server, outcome, *is_timeout)
+                self.answered(event, command, *server, outcome, *is_timeout)
             }
-            Happening::Stalled { running } => stalled(*running, self.quorum()),
-            Happening::CaughtUp { node, index, restarted, .. } => {
-                let template = match self.style {
-                    Style::Decree => "{0} *[learned|learns]* the chosen value.",
-                    _ if *restarted => "{0} *[caught|catches] up* to {1} after its restart.",
-                    _ => "{0} *[caught|catches] up* to {1}.",
-                };
-                self.say(template, &[node, &self.index(*index)])
+            Happening::RetrySucceeded { command, server, outcome, executions } => {
+                self.retry_succeeded(command, *server, outcome, *executions)
             }
+            Happening::Stalled { running } => self.stalled(*running),
+            Happening::CaughtUp { node, index, behind } => self.caught_up(*node, *index, *behind),
             Happening::Violated(number) => self.violated(*number),
         }
     }
 
     /// Describes an action without saying who performed it. A scenario doesn't record that, and the same feed
-    /// is shown to whoever opens its link. Only requests and partitions are worded here, because the journal
-    /// knows how they turned out.
+    /// is shown to whoever opens its link. Only requests, partitions and snapshots are worded here, because the
+    /// journal knows how they turned out.
     fn action(&self, event: &KeyEvent, action: &UserAction) -> Sentence {
         match action {
             UserAction::Submit { client, op, is_queued: true, .. } => {
@@ -192,6 +196,10 @@ impl Narrator<'_> {
             UserAction::Submit { client, to: Some(to), op, .. } => {
                 say("{0} submitted {1} to {2}.", &[client, &op_label(op), to])
             }
+            UserAction::Snapshot(node, index) => self.say(
+                "{0} [took|takes] a snapshot, which [replaced|replaces] its log up to {1}.",
+                &[node, &self.index(*index)],
+            ),
             UserAction::Partition(Some(side)) if side.len() == 1 => say("{0} was isolated.", &[side]),
             UserAction::Partition(Some(side)) => {
                 say("{0} were partitioned from the rest.", &[&side.listed()])
@@ -215,7 +223,7 @@ impl Narrator<'_> {
         let state = if rule.is_extra() { "on" } else { "off" };
         let effect = stopped(firing.sentence(node));
         // The server has departed from the protocol, but the state may well be the same either way.
-        say("With “{1}” *switched {0}*: {2}", &[&state, &rule.key, &effect])
+        say("With a rule *switched {0}*: {1}", &[&state, &effect])
     }
 
     fn configured(&self, setting: Setting) -> Sentence {
@@ -223,11 +231,13 @@ impl Narrator<'_> {
             Setting::Rule(rule) => {
                 let rule = self.spec.rule(rule);
                 let template = if rule.is_extra() {
-                    "The extra rule “{0}” is *switched on* for this run."
+                    "An extra rule is *switched on*: “{0}”"
                 } else {
-                    "The rule “{0}” is *switched off* for this run."
+                    "A rule is *switched off*: “{0}”"
                 };
-                say(template, &[&rule.key])
+                // Any further sentence gives the rule's reason.
+                let requirement = rule.words.split_inclusive(". ").next().unwrap_or_default();
+                say(template, &[&requirement.trim_end()])
             }
             Setting::Option { index, value } => {
                 let option = &self.spec.options[index];
@@ -243,7 +253,10 @@ impl Narrator<'_> {
 
     fn campaigned(&self, node: NodeId, term: Term, start: Start) -> Sentence {
         let template = match (start, self.style) {
-            (_, Style::Syncs) => "{0} *[won|wins] the vote* and [proposed|proposes] {1}.",
+            (Start::Voted(votes), _) if votes.is_quorum() => {
+                "{0} *[won|wins] the vote* and [proposed|proposes] {1}."
+            }
+            (Start::Voted(_), _) => "{0} *[proposed|proposes]* {1}.",
             (Start::Timeout, Style::Program) => "{0} *[timed|times] out* and [entered|enters] {1}.",
             (_, Style::Program) => "{0} *[entered|enters]* {1}.",
             (Start::Poll, _) => "{0} *[timed|times] out* and [asked|asks] for pre-votes.",
@@ -263,10 +276,7 @@ impl Narrator<'_> {
             Style::Votes => "{0} [was|is] *elected* leader of {1} with {2}.",
             Style::Promises => "{0} *[became|becomes] the leader* of {1} with {2}.",
             Style::Decree => "{0} *[got|gets] {2}* for {1}.",
-            Style::Syncs => {
-                "{0} [*established* {1} and synced its followers|becomes the leader of {1} after syncing its followers]."
-            }
-            Style::Program => "{0} *[became|becomes] the leader* of {1}.",
+            Style::Syncs | Style::Program => "{0} *[became|becomes] the leader* of {1}.",
         };
         self.say(template, &[&node, &self.term(term), &votes.support(self.spec.support)])
     }
@@ -275,7 +285,7 @@ impl Narrator<'_> {
         let template = match self.style {
             _ if found_on.is_empty() => "{0} *[filled|fills] the gap* in {2} with a {1}.",
             Style::Decree => {
-                "{0} *[adopted|adopts]* {1}, which {3} [had |]already accepted[|, because it may have been chosen]."
+                "{0} *[adopted|adopts]* {1}, which {3} [had |]already accepted[|, in case it has been chosen]."
             }
             _ => "{0} *[found|finds]* {1} in {2} and [proposed|proposes] it again.",
         };
@@ -286,10 +296,11 @@ impl Narrator<'_> {
         let template = match new_term {
             None => "{0} *can't win* an election: it {4} only {1}.",
             Some(_) if self.spec.slots => {
-                "{0} *can't get a {3}*[. It|, but it keeps trying and] has reached {2}."
+                "{0} *can't get a {3}*[. It|, but it tries again and] has reached {2}."
             }
-            Some(_) => "{0} *can't win* an election[. It|, but it keeps trying and] has reached {2}.",
+            Some(_) => "{0} *can't win* an election[. It|, but it tries again and] has reached {2}.",
         };
+        let template = self.in_general(template).unwrap_or("{0} is trying to win, but it *{4} only {1}*.");
         let term = self.term(new_term.unwrap_or_default());
         self.say(template, &[&node, &reach.count, &term, &self.quorum(), &reach.verb()])
     }
@@ -297,13 +308,15 @@ impl Narrator<'_> {
     fn denied(&self, voters: NodeSet, candidate: NodeId, term: Term, reason: Denial) -> Sentence {
         let is_one = voters.len() == 1;
         let template = match reason {
-            Denial::LogBehind => "{0} *[denied|refuse{5}]* {1} {2}: {1}'s log is behind.",
+            Denial::LogBehind => self
+                .in_general("{0} *[denied|refuse{5}]* {1} {2}: {1}'s log is behind.")
+                .unwrap_or("{0} *[denied|refuse{5}]* {1} {2} after comparing logs."),
             Denial::AlreadyVoted => "{0} *[denied|refuse{5}]* {1} {2}: {3} already voted in {4}.",
             Denial::OldTerm if self.spec.slots => {
                 "{0} *[refused|refuse{5}]* {1}'s {4}: {3} promised a higher one."
             }
             Denial::OldTerm => "{0} *[denied|refuse{5}]* {1} {2}: {4} is over.",
-            Denial::HasLeader => "{0} *[denied|refuse{5}]* {1} {2}: {3} heard from a leader recently.",
+            Denial::HasLeader => "{0} *[denied|refuse{5}]* {1} {2}: there may still be a leader.",
         };
         let (votes, they) = if is_one { ("its vote", "it") } else { ("their votes", "they") };
         self.say(
@@ -351,10 +364,10 @@ impl Narrator<'_> {
             _ if entry.content == Content::Noop => "{0} *[committed|commits]* a {1} (an empty entry) at {2}.",
             (Style::Program, _) if quorum.have == 0 => "{0} *[committed|commits]* {1} at {2}.",
             (Style::Program, _) => "{0} *[committed|commits]* {1} at {2}, with copies in {3} logs.",
-            _ if !quorum.servers.less(on_disk).is_empty() => {
-                "{0} *[committed|commits]* {1} at {2} after counting {3}."
-            }
-            _ => "{0} *[committed|commits]* {1} at {2}, acknowledged by {3}.",
+            _ => self
+                .in_general("{0} *[committed|commits]* {1} at {2}, acknowledged by {3}.")
+                .filter(|_| quorum.servers.less(on_disk).is_empty())
+                .unwrap_or("{0} *[committed|commits]* {1} at {2} after counting {3}."),
         };
 
         self.say(
@@ -364,10 +377,10 @@ impl Narrator<'_> {
     }
 
     fn discarded(&self, discard: &Discard) -> Sentence {
-        let Discard { node, from, count, ref entry, is_lost, .. } = *discard;
+        let Discard { node, from, count, ref entry, was_committed, .. } = *discard;
         let template = match self.style {
-            _ if is_lost && self.spec.slots => "*Chosen value lost.* {0} [overwrote|overwrites] {1}{3}.",
-            _ if is_lost => "*Committed entry lost.* {0} [dropped|drops] {1}{3}.",
+            _ if was_committed && self.spec.slots => "{0} *[dropped|drops] the chosen value* {1}{3}.",
+            _ if was_committed => "{0} *[dropped|drops] the committed entry* {1}{3}.",
             Style::Decree => "{0} *[replaced|replaces]* {1} with another value.",
             Style::Promises => "{0} *[replaced|replaces]* {1} in {4}{3}.",
             Style::Votes | Style::Syncs | Style::Program => {
@@ -387,26 +400,51 @@ impl Narrator<'_> {
         say("*Invariant violated* ({0}): {1}", &[&name, &stopped(violation.text.clone())])
     }
 
-    fn answered(&self, command: &Command, server: NodeId, outcome: &Outcome, is_timeout: bool) -> Sentence {
+    /// Makes the client the subject, because the server may have crashed or stepped down since it answered.
+    fn answered(
+        &self,
+        event: &KeyEvent,
+        command: &Command,
+        server: NodeId,
+        outcome: &Outcome,
+        is_timeout: bool,
+    ) -> Sentence {
         let is_read = matches!(command.op(), Op::Get { .. });
+        let plain = "{0} *[got|gets] {2}'s answer*: {3}.";
         let template = match outcome {
-            Outcome::Done(_) if is_read => "{2} *[answered|answers]* {0}[|'s read]: {3}.",
-            Outcome::Done(_) => "{2} *[answered|answers]* {0}: {3}.",
-            Outcome::Failed if self.style == Style::Decree && is_read => {
-                "{0}'s [{1} *failed* and had no effect|read fails, because the cluster only ever chooses one command]."
+            Outcome::Failed if !matches!(self.answer_in(event), Some(Answer::Failed)) => {
+                "{0} *[gave|gives] up* on {1} after being turned away."
             }
-            Outcome::Failed if self.style == Style::Decree => {
-                "{0}'s {1} [*failed* and had no effect|fails, because another value has been chosen]."
-            }
-            Outcome::Failed => "{0}'s {1} *[failed|fails]* and [had|has] no effect.",
+            Outcome::Failed if self.style == Style::Decree => self
+                .in_general("{0} *[got|gets] {2}'s answer*: {3}, because the cluster has already chosen its one command.")
+                .unwrap_or(plain),
+            Outcome::Done(_) | Outcome::Failed => plain,
             _ if is_timeout && is_read => {
                 "{0} *[timed|times] out*[: the outcome of {1} is unknown| without an answer to its read]."
             }
             _ if is_timeout => "{0} *[timed|times] out*: the outcome of {1} is unknown.",
             Outcome::Unknown | Outcome::Pending => "{0} *[gave|gives] up*: the outcome of {1} is unknown.",
         };
-        let answer = shortened(answer_text(command.op(), outcome));
-        self.say(template, &[&command.client(), &op_label(command.op()), &server, &answer])
+        self.say(
+            template,
+            &[&command.client(), &op_label(command.op()), &server, &short_answer(command, outcome)],
+        )
+    }
+
+    fn retry_succeeded(
+        &self,
+        command: &Command,
+        server: NodeId,
+        outcome: &Outcome,
+        executions: u32,
+    ) -> Sentence {
+        let template = match executions {
+            0 => "{0} *[got|gets] {1}'s answer* after retrying: {2}.",
+            1 => "{0} *[got|gets] {1}'s answer* after retrying: {2}. The command was applied only once.",
+            2 => "{0} *[got|gets] {1}'s answer* after retrying: {2}. The command was applied twice.",
+            _ => "{0} *[got|gets] {1}'s answer* after retrying: {2}. The command was applied {3} times.",
+        };
+        self.say(template, &[&command.client(), &server, &short_answer(command, outcome), &executions])
     }
 
     fn retried(&self, command: &Command, [from, to]: [NodeId; 2], attempt: u32, reason: Retry) -> Sentence {
@@ -415,22 +453,46 @@ impl Narrator<'_> {
             Retry::Unknown => {
                 "{0} *[retried|retries]* with {2} after {1} [replied|replies] “outcome unknown”."
             }
-            Retry::Redirect => "{1} *[redirected|redirects]* {0} to {2}.",
+            Retry::Redirect => "{0} [was|is] *redirected* from {1} to {2}.",
             Retry::Refused => "{0} *[retried|retries]* with {2} after {1} [turned|turns] it away{3}.",
         };
         let attempt = if attempt > 2 { format!(" (attempt {attempt})") } else { String::new() };
         self.say(template, &[&command.client(), &from, &to, &attempt])
     }
+
+    fn caught_up(&self, node: NodeId, index: Index, behind: Behind) -> Sentence {
+        let template = match self.style {
+            Style::Decree => "{0} *[learned|learns]* the chosen value.",
+            _ if behind.snapshot.is_some() => {
+                "{0} *[caught|catches] up* to {1} after receiving {2}'s snapshot."
+            }
+            _ if behind.restarted => "{0} *[caught|catches] up* to {1} after its restart.",
+            _ => "{0} *[caught|catches] up* to {1}.",
+        };
+        let (sender, _) = behind.snapshot.unwrap_or_default();
+        self.say(template, &[&node, &self.index(index), &sender])
+    }
+
+    pub(super) fn stalled(&self, running: Count) -> Sentence {
+        let template = match running.have {
+            _ if running.is_quorum() => "The cluster has *{2}*: no server can reach a {1}.",
+            0 => "The cluster has *{2}*: no server is running.",
+            1 => "The cluster has *{2}*: only {0} is running.",
+            _ => "The cluster has *{2}*: only {0} are running.",
+        };
+        say(template, &[&running.share(), &self.quorum(), &self.stall_verb()])
+    }
+
+    /// Says what a cluster has done when no server reaches a quorum. With a rule off, it may carry on regardless.
+    pub(super) fn stall_verb(&self) -> &'static str {
+        self.in_general("stalled").unwrap_or("lost its quorum")
+    }
 }
 
-pub(super) fn stalled(running: Count, quorum: &str) -> Sentence {
-    let template = match running.have {
-        _ if running.is_quorum() => "The cluster has *stalled*: no server can reach a {1}.",
-        0 => "The cluster has *stalled*: no server is running.",
-        1 => "The cluster has *stalled*: only {0} is running.",
-        _ => "The cluster has *stalled*: only {0} are running.",
-    };
-    say(template, &[&running.share(), &quorum])
+/// Formats an outcome as its client sees it, with any long key or value shortened.
+fn short_answer(command: &Command, outcome: &Outcome) -> String {
+    let answer = answer_text(command.op(), outcome);
+    answer.split(' ').map(|word| shortened(word.to_owned())).collect::<Vec<_>>().join(" ")
 }
 
 /// Lists a few servers by name, or counts them if there are many.
@@ -468,6 +530,6 @@ fn targets(action: &UserAction) -> NodeSet {
         UserAction::Cut { from, to } | UserAction::Restore(from, to) => {
             NodeSet::of([*from, *to].into_iter().filter_map(server_of))
         }
-        UserAction::Heal | UserAction::Other => NodeSet::default(),
+        UserAction::Heal | UserAction::Snapshot(..) | UserAction::Other => NodeSet::default(),
     }
 }

@@ -82,7 +82,7 @@ pub enum KeyEventKind {
     Truncated,
     /// A client sent its request again.
     Retried,
-    /// A client got the result of a read, or an operation ended without success.
+    /// A client got the result of a read or a retry, or an operation ended without success.
     Answered,
     /// No server can reach a majority.
     Stalled,
@@ -122,6 +122,10 @@ pub struct KeyEventView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub index: Option<u64>,
+    /// For a retry, how many times the client has now sent its request.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub attempt: Option<u32>,
 }
 
 /// The subject of a headline, from the most important to the least.

@@ -8,30 +8,32 @@ use check::Violation;
 use protocol::{ProtocolSpec, Quorums};
 
 /// Three templates for each invariant: what the first witness had established, if that is worth a sentence,
-/// what has gone wrong, and why it matters. See [`inner_sentences`] for the placeholders.
-const SENTENCES: [(&str, [&str; 3]); 19] = [
+/// what has gone wrong, and what that means or which requirement it breaks. See [`inner_sentences`] for the
+/// placeholders.
+const SENTENCES: [(&str, [&str; 3]); 20] = [
     (
         "learned-is-chosen",
-        ["", "$a has applied $x before a $q stored it.", "Another value could still replace it."],
+        ["", "$a has applied $x before a $q stored it.", "A server may only apply a chosen value."],
     ),
     (
-        "commit-on-",
-        ["", "$a has treated $x as committed too early.", "A server that lacks it could still be elected."],
+        "commit-on-majority",
+        [
+            "",
+            "$a has treated $x as committed too early.",
+            "A $q has to save the log up to an entry from $a's term first.",
+        ],
     ),
+    ("commit-on-quorum", ["", "$a has treated $x as committed too early.", "A $q has to save it first."]),
     (
         "quorum-durability",
-        [
-            "$a commits $x.",
-            "$b has lost $x, which was committed.",
-            "The next leader may be elected without it.",
-        ],
+        ["$a commits $x.", "$b has lost $x, which was committed.", "A committed entry has to stay on a $q."],
     ),
     (
         "same-state",
         [
             "",
             "$a and $b have applied the same commands but have different data.",
-            "They may give different answers.",
+            "The same commands have to give the same data.",
         ],
     ),
     (
@@ -39,7 +41,7 @@ const SENTENCES: [(&str, [&str; 3]); 19] = [
         [
             "$a learns how much of its log is committed.",
             "$a has forgotten that some of its entries are committed.",
-            "It could now let them be overwritten.",
+            "A running server's commit index may only go up.",
         ],
     ),
     ("validity", ["", "$a has settled on a value that nobody sent.", "The clients asked for other values."]),
@@ -108,21 +110,14 @@ const SENTENCES: [(&str, [&str; 3]); 19] = [
         [
             "$a proposes $x in $t, which a $q has accepted or may still accept.",
             "$b has proposed $y in $u, although $x may be chosen.",
-            "Both could end up being chosen.",
+            "A later proposal has to keep such a value.",
         ],
     ),
     (
         "one-value-a-",
-        [
-            "$a proposes $x in $t.",
-            "Both $x and $y have been proposed in $t.",
-            "There's no way to know which one to adopt.",
-        ],
+        ["$a proposes $x in $t.", "Both $x and $y have been proposed in $t.", "Only one of them is allowed."],
     ),
-    (
-        "vote-once-a-",
-        ["$a votes in $t.", "$a has voted twice in $t.", "That could elect two leaders at once."],
-    ),
+    ("vote-once-a-", ["$a votes in $t.", "$a has voted twice in $t.", "It only has one vote."]),
     (
         "promise-never-goes-back",
         [
@@ -136,7 +131,7 @@ const SENTENCES: [(&str, [&str; 3]); 19] = [
         [
             "",
             "$a has sent a message before saving its state to disk.",
-            "A crash would make it forget what it said.",
+            "What a server says has to survive a crash.",
         ],
     ),
 ];

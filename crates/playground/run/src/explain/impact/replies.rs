@@ -83,14 +83,15 @@ impl<'a> Scene<'a> {
         let (Some(Subject::Command(op)), Some(answer)) = (&last.command, &last.answer) else {
             return Account { impact: violation.text.clone(), ..Account::default() };
         };
-        let reply = if let Outcome::Done(reply) = answer { reply.to_string() } else { String::new() };
 
         if let Some(twice) = self.broken("exactly-once")
             && let Some(Subject::Command(changed)) = &twice.witnesses[0].command
             && changed.key() == op.key()
         {
-            let sentence =
-                format!("It was only requested once, but {reader} was told that {} is {reply}.", op.key());
+            let sentence = format!(
+                "It was only requested once, but {reader} was told that {}.",
+                answer_text(op, answer)
+            );
             return Account { clients: Some(sentence), ..self.ran_twice(twice) };
         }
 
@@ -183,7 +184,7 @@ impl<'a> Scene<'a> {
             |node: &&&NodeFrame| self.server(&node.name).and_then(|server| server.value_of(key)) == value;
         let found: Vec<&&NodeFrame> = leaders.iter().filter(has_it).collect();
         let [leader] = found[..] else {
-            return ("The server that answered was out of date.".to_owned(), Vec::new());
+            return ("The answer was out of date.".to_owned(), Vec::new());
         };
 
         let name = leader.name.clone();
@@ -212,7 +213,7 @@ impl<'a> Scene<'a> {
             };
             let command = witness.command.as_ref().map(ToString::to_string).unwrap_or_default();
             let who = client_name(&witness.place?.to_string(), self.frame).to_owned();
-            Some((who, format!("told “{reply}” for “{command}”")))
+            Some((who, format!("told “{}” for “{command}”", reply.in_prose())))
         };
         let [one, other] = violation.witnesses.each_ref().map(describe);
 

@@ -36,7 +36,7 @@ impl<'a> Chain<'a> {
         let op = operation.command.op();
         match (op, &operation.outcome) {
             (Op::Append { .. } | Op::Cas { .. } | Op::Incr { .. }, Outcome::Done(reply)) => {
-                format!("{client} gets “{reply}” for “{op}”")
+                format!("{client} gets “{}” for “{op}”", reply.in_prose())
             }
             (_, outcome) => format!("{client} is told that {}", answer_text(op, outcome)),
         }

@@ -3,7 +3,7 @@
 use super::event::{Happening, UserAction};
 use super::{Context, Journal};
 use crate::play::cluster::{Cluster, Server};
-use protocol::{NodeId, NodeSet};
+use protocol::{Fact, NodeId, NodeSet};
 use sim::{Action, Addr, Place};
 
 impl Journal {
@@ -44,6 +44,10 @@ fn resolved(cx: &Context<'_>, action: &Action) -> Option<UserAction> {
         Action::Cut { from, to, .. } => UserAction::Cut { from: addr(from)?, to: addr(to)? },
         Action::Mend { a, b } => UserAction::Restore(addr(a)?, addr(b)?),
         Action::Fire { .. } => UserAction::Fire(cx.node()?),
+        Action::Snapshot(_) => cx.seen.facts.iter().find_map(|(node, fact)| match fact {
+            Fact::Compacted { index } => Some(UserAction::Snapshot(*node, *index)),
+            _ => None,
+        })?,
         _ => return None,
     })
 }

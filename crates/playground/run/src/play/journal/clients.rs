@@ -3,7 +3,7 @@
 use super::event::{Happening, Retry, RunPosition};
 use super::log::Entry;
 use super::{Context, Journal};
-use protocol::{Answer, NodeId};
+use protocol::{Answer, Fact, Index, NodeId};
 use sim::{Operation, Outcome, What};
 
 /// A client's most recent request.
@@ -17,9 +17,26 @@ pub(super) struct Attempt {
     is_rejected: bool,
     /// The position at which the client first sent the command again without knowing its outcome.
     doubted: Option<u32>,
+    /// The number of log entries from which the command has taken effect, and the index of the last.
+    executions: u32,
+    executed_at: Index,
 }
 
 impl Journal {
+    /// Counts how often each client's current command has taken effect.
+    pub(super) fn follow_executions(&mut self, cx: &Context<'_>) {
+        for (_, fact) in &cx.seen.facts {
+            if let Fact::Ran { index, client, seq } = *fact
+                && let Some(attempt) = self.attempts.get_mut(client.slot())
+                && attempt.seq == seq
+                && index > attempt.executed_at
+            {
+                attempt.executions += 1;
+                attempt.executed_at = index;
+            }
+        }
+    }
+
     pub(super) fn follow_clients(&mut self, cx: &Context<'_>) {
         let Some(client) = cx.client() else { return };
         let last = self.attempts[client.slot()];
@@ -35,18 +52,26 @@ impl Journal {
         if let Some(operation) = &cx.seen.concluded {
             self.has_changed = true;
             let Operation { command, outcome, .. } = operation.clone();
+            let server = sender.unwrap_or(last.server);
             if !command.op().writes() || !matches!(outcome, Outcome::Done(_)) {
-                let server = sender.unwrap_or(last.server);
                 let is_timeout = matches!(cx.seen.what, Some(What::Waited(_))) && !last.is_rejected;
                 self.push(Happening::Answered { command, server, outcome, sent: last.sent, is_timeout });
+            } else if last.doubted.is_some() && !self.is_told_by_commit(operation) {
+                self.push(Happening::RetrySucceeded {
+                    command,
+                    server,
+                    outcome,
+                    executions: last.executions,
+                });
             }
         }
 
         let operation = cx.cluster.clients()[client.slot()].busy_with();
         let (Some(to), Some(operation)) = (cx.seen.requested, operation) else { return };
 
-        let mut attempt =
-            Attempt { seq: operation.command.seq(), server: to, sent: self.now, ..Attempt::default() };
+        let seq = operation.command.seq();
+        let earlier = if seq == last.seq { last } else { Attempt::default() };
+        let mut attempt = Attempt { seq, server: to, sent: self.now, is_rejected: false, ..earlier };
         if operation.tries > 1 && matches!(cx.seen.what, Some(What::Action(_))) && answer.is_none() {
             // The retry was asked for, so it's already reported as an action.
             attempt.doubted = last.doubted.or(Some(self.now.position));
@@ -71,6 +96,16 @@ impl Journal {
 
         self.has_changed = true;
         self.attempts[client.slot()] = attempt;
+    }
+
+    /// Whether a write's only commit was reported as that of its retry, so that the answer would add nothing.
+    fn is_told_by_commit(&self, write: &Operation) -> bool {
+        let since = self.events.iter().rev().take_while(|event| event.moment.position > write.invoked_in);
+        let commits = since.filter_map(|event| match &event.what {
+            Happening::Committed { entry, is_retry, .. } if entry.is_for(&write.command) => Some(*is_retry),
+            _ => None,
+        });
+        commits.eq([true])
     }
 
     /// Whether an entry was created after its client had already sent the command again.

@@ -5,7 +5,7 @@ use super::{Context, Journal, ServerState, Style, server_of};
 use crate::play::cluster::Server;
 use check::Checker;
 use protocol::{Denial, Fact, Family, NodeId, NodeSet, RoleKind, Term, Topic, Verdict};
-use sim::{Addr, Kind};
+use sim::Addr;
 
 /// The votes cast in the newest term.
 #[derive(Clone, Debug, Default)]
@@ -77,12 +77,13 @@ impl Journal {
     pub(super) fn follow_role(&mut self, cx: &Context<'_>, node: NodeId, before: Before) {
         let Some(role) = self.server(node).role else { return };
         let term = self.server(node).term();
-        let is_same = role == before.role && term == before.term;
+        let has_counted = cx.facts_of(node).any(|fact| matches!(fact, Fact::Counted { index: 0, .. }));
 
-        if !is_same {
+        if role != before.role {
             self.note_step_down(cx, node, before);
         }
-        if role == RoleKind::Leading && !is_same {
+        // With a rule off, a leader can move to a term that it never won.
+        if role == RoleKind::Leading && (role != before.role || has_counted) {
             let votes = self.mandate(node, self.now.position).unwrap_or_default();
             self.push(Happening::Elected { node, term, votes });
             if self.spec.slots {
@@ -152,6 +153,14 @@ impl Journal {
             return;
         }
 
+        // A candidate can also time out or change its term without asking anybody for a vote.
+        let has_started = |topic| {
+            [Verdict::Held, Verdict::Overridden].iter().any(|verdict| cx.has_fired(node, topic, *verdict))
+        };
+        if self.style() == Style::Votes && !has_started(Topic::NewTerm) && !has_started(Topic::Poll) {
+            return;
+        }
+
         let has_tried = self.recent().any(|event| match event.what {
             Happening::Campaigned { node: other, .. } | Happening::CannotWin { node: other, .. } => {
                 other == node
@@ -170,7 +179,7 @@ impl Journal {
                 Start::Poll
             }
             _ if cx.is_timeout => Start::Timeout,
-            Some(Addr::Server(_)) if was_seeking && !self.spec.slots => Start::Backed,
+            _ if cx.family() == Some(Family::Support) && !self.spec.slots => Start::Backed,
             Some(Addr::Server(_)) if self.spec.slots => Start::Other,
             Some(sender) => Start::Asked(sender),
             None => Start::Other,
@@ -202,12 +211,9 @@ impl Journal {
 
     fn note_denial(&mut self, cx: &Context<'_>, voter: NodeId) {
         let (Some(arrival), Some(Addr::Server(candidate))) = (&cx.seen.arrival, cx.sender()) else { return };
-        let Kind::Protocol(kind) = arrival.kind else { return };
 
         // Refusals don't matter to a candidate that can't reach a majority anyway.
-        if self.spec.kinds[usize::from(kind)].family != Family::Solicit
-            || self.lacks_quorum(&self.servers[candidate.slot()])
-        {
+        if cx.family() != Some(Family::Solicit) || self.lacks_quorum(&self.servers[candidate.slot()]) {
             return;
         }
 
@@ -240,7 +246,7 @@ impl Journal {
     fn note_split_vote(&mut self) {
         let Election { term, votes, reported } = &self.election;
         let voted = votes.iter().fold(NodeSet::default(), |all, (_, voters)| all.and(*voters));
-        if voted.len() == *reported || votes.len() < 2 || !self.needs_majority {
+        if voted.len() == *reported || votes.len() < 2 {
             return;
         }
 

@@ -116,12 +116,24 @@ pub(crate) enum Happening {
     /// A client got the result of a read, or an operation ended without success. `is_timeout` is set if the
     /// client stopped waiting for a reply to the request that it `sent`.
     Answered { command: Command, server: NodeId, outcome: Outcome, sent: RunPosition, is_timeout: bool },
+    /// A retried write succeeded. `executions` is the number of log entries from which it has taken effect, or 0 if the
+    /// servers don't report that.
+    RetrySucceeded { command: Command, server: NodeId, outcome: Outcome, executions: u32 },
     /// No member can reach a majority any more.
     Stalled { running: Count },
     /// A server that was down or cut off has learned everything that has been committed.
-    CaughtUp { node: NodeId, index: Index, returned: RunPosition, restarted: bool },
+    CaughtUp { node: NodeId, index: Index, behind: Behind },
     /// An invariant was violated. The number is an index into the checker's violations.
     Violated(usize),
+}
+
+/// How a server that is behind came back to the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Behind {
+    pub(crate) returned: RunPosition,
+    pub(crate) restarted: bool,
+    /// The sender of the last snapshot that the server has installed since, and when it did.
+    pub(crate) snapshot: Option<(NodeId, RunPosition)>,
 }
 
 /// The entries that a server removed or replaced in one event.
@@ -139,7 +151,7 @@ pub(crate) struct Discard {
     /// The entry that is now at that index, if any.
     pub(crate) replacement: Option<Entry>,
     /// True if that entry was committed and a guarantee is broken.
-    pub(crate) is_lost: bool,
+    pub(crate) was_committed: bool,
 }
 
 /// A way in which a run differs from the protocol's defaults.
@@ -176,6 +188,8 @@ pub(crate) enum UserAction {
     },
     Restore(Addr, Addr),
     Fire(NodeId),
+    /// The server took a snapshot up to this index.
+    Snapshot(NodeId, Index),
     /// Any other action.
     Other,
 }

@@ -208,10 +208,10 @@ impl Journal {
         let Some(first) = gone.first().filter(|_| before.is_some()) else { return };
         // A correct protocol may discard one copy of a committed entry, because a majority still has it.
         let has_failed = !cx.checker.violations().is_empty() || cx.checker.certain_hints().next().is_some();
-        let lost = gone.iter().find(|entry| is_committed(entry) && has_failed);
+        let committed = gone.iter().find(|entry| is_committed(entry) && has_failed);
         let write = gone.iter().find(|entry| entry.write().is_some());
         let command = gone.iter().find(|entry| entry.content.command().is_some());
-        let entry = lost.or(write).or(command).unwrap_or(first);
+        let entry = committed.or(write).or(command).unwrap_or(first);
 
         self.push(Happening::Discarded(Discard {
             node,
@@ -221,7 +221,7 @@ impl Journal {
             entry: entry.clone(),
             replacement: entry_at(&current, entry.index).cloned(),
             spread: self.spread(node, entry),
-            is_lost: lost.is_some(),
+            was_committed: committed.is_some(),
         }));
     }
 
@@ -367,7 +367,7 @@ impl Journal {
     /// Reports an entry that a majority has, but that a rule keeps the leader from committing.
     pub(super) fn note_earlier_terms(&mut self, cx: &Context<'_>) {
         for (node, firing) in &cx.seen.firings {
-            if firing.verdict != Verdict::Refused || !self.spec.rule(firing.rule).keeps_from_committing {
+            if firing.verdict != Verdict::Refused || !self.spec.is_about(firing.rule, Topic::EarlierTerm) {
                 continue;
             }
 

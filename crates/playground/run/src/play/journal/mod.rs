@@ -17,8 +17,8 @@ mod log;
 mod settings;
 
 pub(crate) use event::{
-    Count, Discard, Happening, KeyEvent, Mandate, Reach, Retry, RunPosition, Setting, Start, StepDown,
-    UserAction,
+    Behind, Count, Discard, Happening, KeyEvent, Mandate, Reach, Retry, RunPosition, Setting, Start,
+    StepDown, UserAction,
 };
 pub(crate) use log::{CommitStatus, Entry};
 
@@ -31,7 +31,7 @@ use clients::Attempt;
 use elections::{Before, Election};
 use lag::Lag;
 use protocol::{
-    Answer, ClientId, Fact, Firing, Index, Members, NodeId, NodeSet, ProtocolSpec, Quorums, RoleKind,
+    Answer, ClientId, Fact, Family, Firing, Index, Members, NodeId, NodeSet, ProtocolSpec, Quorums, RoleKind,
     RuleSet, Span, Status, Term, Time, Topic, Verdict,
 };
 use scenario::Scenario;
@@ -130,6 +130,12 @@ impl Context<'_> {
         self.seen.arrival.as_ref().map(|arrival| arrival.from)
     }
 
+    /// Returns the purpose of the message that another server delivered.
+    fn family(&self) -> Option<Family> {
+        let Kind::Protocol(kind) = self.seen.arrival.as_ref()?.kind else { return None };
+        Some(self.cluster.spec().kinds.get(usize::from(kind))?.family)
+    }
+
     fn facts_of(&self, node: NodeId) -> impl Iterator<Item = Fact> {
         self.seen.facts.iter().filter(move |(at, _)| *at == node).map(|(_, fact)| *fact)
     }
@@ -173,12 +179,6 @@ pub(crate) struct ServerState {
     behind: Option<Behind>,
     /// Set while the leader reaches this server and has committed more.
     lag: Option<Lag>,
-}
-
-#[derive(Clone, Copy, Debug)]
-struct Behind {
-    returned: RunPosition,
-    restarted: bool,
 }
 
 impl ServerState {
@@ -240,8 +240,6 @@ pub(crate) struct Journal {
     highest_commit: Index,
     /// Every server that has been in a committed configuration.
     ever_members: NodeSet,
-    /// False for a user's program, and if a rule about [`Topic::Counting`] is off.
-    needs_majority: bool,
     now: RunPosition,
     message: Option<u32>,
     has_changed: bool,
@@ -251,7 +249,6 @@ impl Journal {
     /// Creates a journal for a cluster that hasn't booted yet.
     fn new(cluster: &dyn Cluster) -> Journal {
         let spec = cluster.spec();
-        let mut off = cluster.config().off.iter();
         let quorums = cluster.quorums();
         let state = |server: &dyn Server| ServerState { id: server.id(), quorums, ..ServerState::default() };
 
@@ -273,7 +270,6 @@ impl Journal {
             violations: 0,
             highest_commit: 0,
             ever_members: NodeSet::default(),
-            needs_majority: !spec.is_program() && !off.any(|rule| spec.is_about(rule, Topic::Counting)),
             now: RunPosition::default(),
             message: None,
             has_changed: false,
@@ -302,9 +298,9 @@ impl Journal {
         mandates.find(|mandate| mandate.node == node && mandate.position <= position).map(|found| found.votes)
     }
 
-    /// Whether a server is unable to win an election or commit, because it reaches too few others.
+    /// Whether a server reaches fewer servers than its next quorum. A program's quorums are unknown.
     pub(crate) fn lacks_quorum(&self, server: &ServerState) -> bool {
-        self.needs_majority && !server.reached().is_quorum()
+        !self.spec.is_program() && !server.reached().is_quorum()
     }
 
     /// Returns the running servers, counted against the given configuration.
@@ -360,6 +356,7 @@ impl Journal {
         self.note_earlier_terms(&cx);
         self.note_unrepaired(&cx);
         self.follow_lags(&cx);
+        self.follow_executions(&cx);
         self.follow_clients(&cx);
 
         if self.has_changed {
@@ -394,8 +391,11 @@ impl Journal {
         state.earlier_members = std::mem::replace(&mut state.members, members);
 
         if old_status.is_none() {
-            state.behind =
-                (self.highest_commit > 0).then_some(Behind { returned: self.now, restarted: true });
+            state.behind = (self.highest_commit > 0).then_some(Behind {
+                returned: self.now,
+                restarted: true,
+                snapshot: None,
+            });
         }
 
         self.follow_votes(cx, server);
@@ -408,11 +408,16 @@ impl Journal {
 
     fn note_catch_up(&mut self, cx: &Context<'_>, node: NodeId) {
         let state = &mut self.servers[node.slot()];
-        let (Some(status), Some(Addr::Server(_))) = (state.status, cx.sender()) else { return };
+        let (Some(status), Some(Addr::Server(sender))) = (state.status, cx.sender()) else { return };
+        if let Some(behind) = &mut state.behind
+            && cx.facts_of(node).any(|fact| matches!(fact, Fact::Restored { .. }))
+        {
+            behind.snapshot = Some((sender, self.now));
+        }
+
         let Some(behind) = state.behind.take_if(|_| status.commit >= self.highest_commit) else { return };
         if state.role != Some(RoleKind::Leading) {
-            let Behind { returned, restarted } = behind;
-            self.push(Happening::CaughtUp { node, index: status.commit, returned, restarted });
+            self.push(Happening::CaughtUp { node, index: status.commit, behind });
         }
     }
 
@@ -439,7 +444,7 @@ impl Journal {
 
             let is_behind = state.status.is_some_and(|status| status.commit < self.highest_commit);
             if was_cut_off && is_behind && state.reached().is_quorum() {
-                state.behind.get_or_insert(Behind { returned: self.now, restarted: false });
+                state.behind.get_or_insert(Behind { returned: self.now, restarted: false, snapshot: None });
             }
         }
     }
@@ -456,7 +461,9 @@ impl Journal {
             voters.less(removed).has(server.id)
         };
 
-        let is_stalled = self.needs_majority && self.servers.iter().filter(is_member).all(is_stuck);
+        let has_finished = self.style() == Style::Decree && self.commits > 0;
+        let is_stalled =
+            !self.spec.is_program() && !has_finished && self.servers.iter().filter(is_member).all(is_stuck);
         if is_stalled && !self.is_stalled {
             self.push(Happening::Stalled { running: self.running(cx.checker.members()) });
         }

@@ -23,9 +23,11 @@ const SYNONYMS: [(&str, &str); 5] =
 const ACTIONS: &[(&str, Check)] = &[
     ("{} submitted {} to {}.", |c| c.has_asked(0, 1, 2)),
     ("{} is queued, because {} is still busy.", |c| c.operation(1, 0).is_some_and(|op| op.tries == 0)),
+    ("{} asks again to set x to {}.", |c| c.operations(0).iter().any(|op| op.tries > 1)),
     ("{} crashed.", |c| !c.node(0).up),
     ("{} restarted.", |c| c.node(0).up && !c.earlier(0).up),
-    ("{} is told to take a snapshot.", |c| c.node(0).up),
+    ("{} took a snapshot, which replaced its log up to index {}.", |c| snapshot_of(c.node(0)) == c.number(1)),
+    ("{} is told to take a snapshot.", |c| snapshot_of(c.node(0)) == snapshot_of(c.earlier(0))),
     ("{} paused for {}.", |c| c.node(0).paused),
     ("{} was isolated.", |c| c.reach(0).len() <= 1),
     ("{} were partitioned from the rest.", |c| c.now().groups.iter().any(|side| is_side(side, &c.names(0)))),
@@ -39,6 +41,7 @@ const ELECTIONS: &[(&str, Check)] = &[
     ("{} timed out and asked for votes in term {}.", |c| c.is_in_term(0, 1)),
     ("{} asked for votes in term {}.", |c| c.is_in_term(0, 1)),
     ("{} won the vote and proposed term {}.", |c| c.is_in_term(0, 1)),
+    ("{} proposed term {}.", |c| c.is_in_term(0, 1)),
     ("{} stopped following {} and started an election.", |c| {
         c.names(0).iter().all(|name| c.ever(name, |node| node.note == format!("follows {}", c.values[1])))
     }),
@@ -66,17 +69,15 @@ const ELECTIONS: &[(&str, Check)] = &[
         c.were_asked(0, 1) && c.names(0).iter().all(|name| c.ever(name, voted))
     }),
     ("{} denied {} {}: term {} is over.", |c| c.were_asked(0, 1) && c.has_sent_in_term(1, 3)),
-    ("{} denied {} {}: {} heard from a leader recently.", |c| c.were_asked(0, 1)),
+    ("{} denied {} {}: there may still be a leader.", |c| c.were_asked(0, 1)),
+    ("{} denied {} {} after comparing logs.", |c| c.were_asked(0, 1)),
     ("{} refused {}'s term {}: {} promised a higher one.", |c| {
         c.were_asked(0, 1) && c.has_sent_in_term(1, 2)
     }),
     ("{} was elected leader of term {} with {} votes.", |c| c.is_in_term(0, 1) && c.is_counted(2)),
     ("{} became the leader of term {} with {} votes.", |c| c.is_in_term(0, 1) && c.is_counted(2)),
     ("{} got {} votes for term {}.", |c| c.is_counted(1) && c.has_sent_in_term(0, 2)),
-    ("{} established term {} and synced its followers.", |c| {
-        c.is_in_term(0, 1) && c.node(0).kind == "leading"
-    }),
-    ("A majority has now saved {}'s history.", |c| c.node(0).kind == "leading"),
+    ("{} became the leader of term {}.", |c| c.is_in_term(0, 1) && c.node(0).kind == "leading"),
     ("{} counted the votes of {}, and {} is a majority.", |c| {
         let voted = |name: &&str| c.ever(name, |node| node.voted_for.as_deref() == Some(c.values[0]));
         let is_exact = if c.node(0).kind == "leading" {
@@ -85,6 +86,9 @@ const ELECTIONS: &[(&str, Check)] = &[
             c.names(1).iter().all(voted)
         };
         is_exact && c.is_count(2, c.names(1).len()) && c.is_majority(c.names(1).len())
+    }),
+    ("{} only counted {}, and {} isn't a majority.", |c| {
+        c.is_count(2, c.names(1).len()) && !c.is_majority(c.names(1).len())
     }),
     ("{} stepped down after seeing term {} from {}.", |c| {
         c.earlier(0).kind == "leading" && c.saw_term(0, 1, 2)
@@ -104,19 +108,27 @@ const MINORITIES: &[(&str, Check)] = &[
     ("{} can only reach {}, and it needs {}.", |c| {
         c.is_with_itself(0, 1, &c.recipients(0)) && c.is_majority_size(2)
     }),
-    ("{}'s messages get to {}, but no reply gets back, and it needs {}.", |c| {
-        c.is_with_itself(0, 1, &c.recipients(0)) && c.reach(0).len() == 1 && c.is_majority_size(2)
+    ("{} doesn't hear back from any other member, and it needs {}.", |c| {
+        c.reach(0).len() == 1 && c.is_majority_size(1)
     }),
-    ("{}'s messages get to {} too, but it only hears back from {}, and it needs {}.", |c| {
-        c.is_with_itself(0, 2, &c.reach(0)) && c.recipients(0).len() == c.reach(0).len() + c.names(1).len()
+    ("{} only hears back from {}, and it needs {}.", |c| {
+        c.is_with_itself(0, 1, &c.reach(0)) && c.is_majority_size(2)
     }),
-    ("The cluster has stalled: only {} servers {} running.", |c| {
-        c.is_count(0, c.now().nodes.iter().filter(|node| is_running(node)).count())
+    ("{} can't reach any other member.", |c| c.recipients(0).len() == 1),
+    ("{} can only reach {}.", |c| c.is_with_itself(0, 1, &c.recipients(0))),
+    ("{} is trying to win, but it {} only {}.", |c| c.node(0).kind == "seeking" && c.is_stranded(0, 1, 2)),
+    ("{} has {}, but it {} only {}.", |c| c.cell(0, 1).is_some() && c.is_stranded(0, 2, 3)),
+    ("The cluster has {}: only {} servers {} running.", |c| {
+        c.is_count(1, c.now().nodes.iter().filter(|node| is_running(node)).count())
     }),
-    ("Progress takes {} that can all reach one server.", |c| c.is_majority_size(0)),
-    ("Progress takes {}.", |c| c.is_majority_size(0)),
     ("{} could reach a majority again.", |c| c.is_majority(c.reach(0).len())),
     ("{} restarted with only what was on its disk.", |c| c.node(0).up && !c.earlier(0).up),
+    ("{} caught up to index {} after receiving {}'s snapshot.", |c| {
+        c.node(0).commit == c.number(1) && snapshot_of(c.node(0)) > 0
+    }),
+    ("{} installed {}'s snapshot.", |c| {
+        c.arrived(1, 0).is_some() && snapshot_of(c.node(0)) > snapshot_of(c.earlier(0))
+    }),
     ("{} caught up to index {} after its restart.", |c| c.node(0).commit == c.number(1)),
     ("{} caught up to index {}.", |c| c.node(0).commit == c.number(1)),
     ("{} learned the chosen value.", |c| c.node(0).commit == 1),
@@ -135,16 +147,17 @@ const ENTRIES: &[(&str, Check)] = &[
     ("{} accepted {} for index {}.", |c| c.has_entry(0, 1, 2)),
     ("{} accepted {} first.", |c| c.cell(0, 1).is_some()),
     ("{} committed {} at index {}, acknowledged by {}.", |c| c.has_committed(0, 1, 2) && c.is_counted(3)),
+    ("{} committed {} at index {} after counting {}.", |c| c.has_committed(0, 1, 2) && c.is_counted(3)),
     ("{} committed {}'s retry of {} at index {}.", |c| c.has_committed(0, 2, 3) && c.was_retried(1, 2)),
     ("{} committed a {} (an empty entry) at index {}.", |c| c.has_committed(0, 1, 2)),
-    ("{} knew that {} had it, and {} is a majority. It's also from {}'s current term, {}.", |c| {
+    ("{} counted the copies on {}, and {} is a majority. It's also from {}'s current term, {}.", |c| {
         let has_committed = c.node(0).commit > c.earlier(0).commit;
         c.names(1) == c.counted() && c.is_counted(2) && has_committed && c.has_term(c.earlier(3), 4)
     }),
-    ("{} knew that {} had it, and {} is a majority.", |c| {
+    ("{} counted the copies on {}, and {} is a majority.", |c| {
         c.names(1) == c.counted() && c.is_counted(2) && c.node(0).commit > c.earlier(0).commit
     }),
-    ("{} knew that {} had a later entry from its own term, {}.", |c| c.names(1) == c.counted()),
+    ("{} counted the copies of a later term's entry on {}, which {}.", |c| c.names(1) == c.counted()),
     ("{}'s retry of {} was chosen for index {} in term {}.", |c| c.was_retried(0, 1) && c.is_chosen(1, 3)),
     ("A {} was chosen for index {} in term {}.", |c| c.is_chosen(0, 2)),
     ("{} was chosen for index {} in term {}, accepted by {}.", |c| c.is_chosen(0, 2) && c.is_accepted_by(3)),
@@ -170,21 +183,16 @@ const ENTRIES: &[(&str, Check)] = &[
         c.arrived(0, 3).is_some()
     }),
     ("{} sends {} a TRUNC, because {}.", |c| c.ever(c.values[0], leads_or_syncs)),
-    ("{} sent its whole log, which doesn't have that entry.", |c| c.ever(c.values[0], leads_or_syncs)),
-    ("{} has {} from term {} at index {}, and the leader's log wins.", |c| {
-        c.ever(c.values[0], leads_or_syncs)
-    }),
-    ("{} sent {} for index {} in term {}, which is higher than term {}.", |c| {
+    ("The replacement, {}, is from term {}, which is higher than term {}.", |c| {
         let ballot =
             |gap: usize| c.values[gap].split('.').map(|part| part.parse::<u64>().ok()).collect::<Vec<_>>();
-        ballot(3) > ballot(4)
+        ballot(1) > ballot(2)
     }),
-    ("{} told {} that a different value was chosen for index {}.", |c| c.arrived(0, 1).is_some()),
     ("{} filled the gap in index {} with a no-op.", |c| c.node(0).kind == "leading"),
     ("The votes to {} reported nothing in index {}, {}.", |c| c.node(0).kind == "leading"),
     ("{} found {} in index {} and proposed it again.", |c| c.is_held_at(1, 2)),
     ("{} adopted {}, which {} had already accepted.", |c| c.names(2).iter().all(|name| c.ever_held(name, 1))),
-    ("{} had accepted it, so for all {} knows, it may already be chosen.", |c| {
+    ("{} had accepted it, and {} proposed it again in case it was already chosen.", |c| {
         c.names(0).iter().all(|name| c.counted().contains(name))
     }),
 ];
@@ -204,7 +212,7 @@ const CLIENTS: &[(&str, Check)] = &[
         c.last_asked(0, 2) && c.is_attempt(0, 3)
     }),
     ("{} retried with {} after {} turned it away.", |c| c.is_asking(0, 1) && c.last_asked(0, 2)),
-    ("{} redirected {} to {}.", |c| c.arrived(0, 1).is_some() && c.is_asking(1, 2)),
+    ("{} was redirected from {} to {}.", |c| c.arrived(1, 0).is_some() && c.is_asking(0, 2)),
     ("{} isn't {}, so it turns {} away.", |c| c.arrived(2, 0).is_some()),
     ("{} isn't {}, so it redirects {} to {}.", |c| c.arrived(2, 0).is_some() && c.values[0] != c.values[3]),
     ("{} couldn't tell whether {} would take effect.", |c| c.node(0).up),
@@ -212,20 +220,26 @@ const CLIENTS: &[(&str, Check)] = &[
         c.operations(0).iter().any(|op| op.invoked_at + 500_000 <= c.now().at)
     }),
     ("{} has no retries left.", |c| c.operations(0).iter().any(|op| op.ended_at == Some(c.now().at))),
-    ("The request was lost, because the link to {} is cut.", |c| {
-        c.now().cuts.iter().any(|cut| cut.to == c.values[0])
+    ("The request was lost, because the link to {} was cut.", |c| {
+        c.then.iter().flat_map(|frame| &frame.cuts).any(|cut| cut.to == c.values[0])
     }),
-    ("The request was lost, because {} is down.", |c| !c.node(0).up),
+    ("The request was lost, because {} was down.", |c| !c.node(0).up),
     ("The request was lost on its way to {}.", |c| {
         c.before().messages.iter().any(|one| one.to == c.values[0])
     }),
-    ("{} answered {}: {}.", |c| c.arrived(0, 1).is_some()),
-    ("{} answered after applying everything up to index {}.", |c| c.node(0).applied == c.number(1)),
+    ("{} got {}'s answer after retrying: {} is saved{}.", |c| {
+        c.arrived(1, 0).is_some() && c.was_retried(0, 2)
+    }),
+    ("{} got {}'s answer: {}.", |c| c.arrived(1, 0).is_some()),
+    ("{} answers {} immediately.", |c| c.arrived(1, 0).is_some()),
+    ("{} answered after applying entries up to index {}.", |c| c.node(0).applied == c.number(1)),
     ("{} answered before it had applied anything.", |c| c.node(0).applied == 0),
     ("{} answered from its own state, but it hadn't applied {} yet.", |c| {
         c.cell(0, 1).is_none_or(|cell| !cell.applied)
     }),
-    ("{}'s {} failed and had no effect.", |c| c.operation(0, 1).is_some_and(|op| op.outcome == "failed")),
+    ("{} gave up on {} after being turned away.", |c| {
+        c.operation(0, 1).is_some_and(|op| op.outcome == "failed")
+    }),
     ("{} {}: the outcome of {} is unknown.", |c| c.operation(0, 2).is_some_and(|op| op.outcome == "unknown")),
 ];
 
@@ -258,6 +272,11 @@ pub(super) fn is_running(node: &NodeFrame) -> bool {
 
 fn leads_or_syncs(node: &NodeFrame) -> bool {
     ["leading", "syncing"].contains(&node.kind)
+}
+
+/// Returns the last index of a server's snapshot, or 0 if it has none.
+fn snapshot_of(node: &NodeFrame) -> u64 {
+    node.cells.iter().find(|cell| cell.snapshot_from.is_some()).map_or(0, |cell| cell.index)
 }
 
 fn is_cut(frame: &Frame, from: &str, to: &str) -> bool {

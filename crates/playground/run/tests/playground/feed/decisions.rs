@@ -39,8 +39,8 @@ fn after_a_heal_the_headline_says_which_write_survived() {
              only 2 of 5, so it wasn't. c1 doesn't know the outcome. n5 stepped down.",
             "x=2 survived. x=1 was discarded. 3 of 5 servers accepted x=2, so it was chosen. x=1 reached \
              only 2 of 5, so it wasn't. c1 doesn't know the outcome. n5 stepped down.",
-            "x=2 survived the partition. 3 of 5 servers stored x=2, so it was committed. n5 stepped down \
-             as soon as it was cut off, so it couldn't take x=1.",
+            "x=2 survived the partition. 3 of 5 servers stored x=2, so it was committed. n5 couldn't get a \
+             majority for x=1. c1 doesn't know the outcome.",
             "x=2 survived the partition. 3 of 5 servers accepted x=2, so it was chosen. n5 couldn't get a \
              majority for x=1. c1 doesn't know the outcome.",
         ]
@@ -59,7 +59,7 @@ fn the_headline_says_when_a_retry_has_overwritten_the_survivor() {
             "x=2 survived, but c1's retry of x=1 overwrote it. 3 of 5 servers accepted x=2, so it was \
              chosen. The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
             "x=2 survived, but c1's retry of x=1 overwrote it. 3 of 5 servers stored x=2, so it was \
-             committed. n5 stepped down as soon as it was cut off, so it couldn't take x=1.",
+             committed. n5 couldn't get a majority for x=1.",
             "x=2 survived the partition. 3 of 5 servers accepted x=2, so it was chosen. n5 couldn't get a \
              majority for x=1. c1's request failed.",
         ]
@@ -81,8 +81,7 @@ fn a_zab_leader_is_said_to_step_down_at_once() {
     let mut run = played("zab\nservers 5\nseed 16", "run 1s\npartition n4 n5\nrun 50ms");
     assert_eq!(
         headline(run.as_mut()),
-        "n5 stepped down. A ZAB leader steps down as soon as it loses its majority, so a minority can't \
-         take writes. The majority needs a new leader."
+        "n5 stepped down. It lost contact with a majority. The majority needs a new leader."
     );
 }
 
@@ -95,11 +94,11 @@ fn a_leader_that_can_only_send_is_not_said_to_reach_nobody() {
         [vec![headline(run.as_mut())], why(run.as_mut(), KeyEventKind::CannotCommit)].concat(),
         [
             "n1 can send, but can't hear a majority. The replies from n2, n3, n4 and n5 are lost, so n1 \
-             can't commit. Its heartbeats still arrive, so nobody takes over.",
+             can't commit.",
             "n1 can't commit x=1: it hears back from only 1 of 5.",
             "The link from n4 to n1 was cut.",
             "The link from n5 to n1 was cut.",
-            "n1's messages get to n2, n3, n4 and n5, but no reply gets back, and it needs 3 of 5.",
+            "n1 doesn't hear back from any other member, and it needs 3 of 5.",
             "more-than-half"
         ]
     );
@@ -115,7 +114,7 @@ fn a_commit_is_explained_by_the_acknowledgements_that_the_leader_had() {
         [
             "n1 committed x=1 at index 1, acknowledged by 3 of 5.",
             "n1 appended x=1 at index 1, in term 1.",
-            "n1 knew that n1, n4 and n5 had it, and 3 of 5 is a majority. It's also from n1's current term, 1.",
+            "n1 counted the copies on n1, n4 and n5, and 3 of 5 is a majority. It's also from n1's current term, 1.",
             "commit-own-term-only"
         ]
     );
@@ -190,7 +189,7 @@ fn a_stale_read_is_explained_by_what_its_server_had_not_applied() {
     assert_eq!(
         [stale, why(run.as_mut(), KeyEventKind::Retried)].concat(),
         [
-            "n1 answered c2: there is no x.",
+            "c2 got n1's answer: there is no x.",
             "n3 committed x=1 at index 1, acknowledged by 2 of 3.",
             "c2 sent get x to n1.",
             "n1 answered from its own state, but it hadn't applied x=1 yet.",
@@ -218,11 +217,12 @@ fn a_switched_rule_or_option_leaves_a_mark() {
     assert_eq!(
         said,
         [
-            "The rule “more-than-half” is switched off for this run.",
+            "A rule is switched off: “A majority is more than half of all the servers, including any that \
+             aren't responding.”",
             "The option “pre-vote” is on for this run.",
-            "n5 is the leader of term 1. Switching the rule off hasn't made a difference yet. It only \
-             matters with an even number of servers. n5 won with 3 of 5 votes.",
-            "With “more-than-half” switched off: n2 has 2 of 4 votes. That's only half, but \
+            "n5 is the leader of term 1. Switching the rule off hasn't made a difference yet. Try it \
+             with an even number of servers. n5 won with 3 of 5 votes.",
+            "With a rule switched off: n2 has 2 of 4 votes. That's only half, but \
              n2 treats it as a majority."
         ]
     );

@@ -58,7 +58,7 @@ fn a_follower_has_not_caught_up_while_it_needs_another_snapshot() {
 
     let later = Time(run.at().0 + 5_000_000);
     run.run(later);
-    assert_eq!(rows(run.as_mut())[0], "n3 caught up to index 43 after its restart.");
+    assert_eq!(rows(run.as_mut())[0], "n3 caught up to index 43 after receiving n1's snapshot.");
 }
 
 #[test]

@@ -35,7 +35,7 @@ fn nothing_follows_the_reply_to_a_client() {
 fn the_headline_has_no_keys_of_rules() {
     let one = "zab\nwithout accepted-epoch-survives-crash";
     let said = headline(played(one, "run 1s").as_mut());
-    assert!(said.contains("yet. It only matters with a server that crashes and restarts."), "{said}");
+    assert!(said.contains("yet. Try it with a server that crashes and restarts."), "{said}");
 
     let said = headline(played(&format!("{one}\nwithout current-epoch-survives-crash"), "run 1s").as_mut());
     assert!(said.contains("The switched rules haven't made a difference yet."), "{said}");
@@ -59,7 +59,7 @@ fn a_crashed_server_starts_no_election() {
 fn a_zab_server_does_not_redirect_because_it_is_a_follower() {
     let script = "run 1500ms\npartition leader follower.1\nsubmit c1 -> leader set x=1\nrun 2s";
     let said = rows(played("zab\nservers 5\nclients 2", script).as_mut(), KeyEventKind::Retried);
-    assert!(said.iter().any(|row| row == "n2 redirected c1 to n4."), "{said:?}");
+    assert!(said.iter().any(|row| row == "c1 was redirected from n2 to n4."), "{said:?}");
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn a_zab_server_that_refuses_its_leader_is_not_said_to_have_lost_it() {
 fn the_headline_only_asks_for_an_option_that_is_off() {
     let asks = |value: &str| {
         let settings = format!("raft\noption pre-vote {value}\nwithout ask-before-standing");
-        headline(played(&settings, "run 10ms").as_mut()).contains("It only matters with")
+        headline(played(&settings, "run 10ms").as_mut()).contains("Try it with")
     };
     assert_eq!(["off", "on"].map(asks), [true, false]);
 }

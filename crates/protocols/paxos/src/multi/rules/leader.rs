@@ -24,7 +24,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} fills the hole in slot {slot} with a no-op",
-        overridden: "{me} leaves a hole in slot {slot}, so nothing after it can be executed",
+        overridden: "{me} leaves a hole in slot {slot}",
         ..Wording::NONE
     };
 );

@@ -213,10 +213,8 @@ rule!(
     }
 
     const WORDING: Wording = Wording {
-        held: "{me} accepts ballot {ballot} in slot {slot} without having promised it, so it will refuse \
-               lower ballots from now on",
-        overridden: "{me} accepts ballot {ballot} in slot {slot} but doesn't promise it, so it may still \
-                     accept a lower ballot",
+        held: "{me} accepts ballot {ballot} in slot {slot}, which counts as promising it",
+        overridden: "{me} accepts ballot {ballot} in slot {slot} but doesn't promise it",
         ..Wording::NONE
     };
 );

@@ -6,14 +6,14 @@ use crate::explain::feed::sentence::{op_label, say};
 use crate::explain::why::at;
 use crate::play::cluster::Server;
 use crate::play::journal::{Entry, Happening, Retry, RunPosition, Style, UserAction};
-use protocol::{Command, NodeId, Topic, Verdict};
+use protocol::{Answer, Command, NodeId, Topic, Verdict};
 use sim::{Fate, Loss, MessageRow, Outcome};
 
 impl<'a> Why<'a> {
     pub(super) fn retry(&mut self, command: &Command, server: NodeId, sent: RunPosition, reason: Retry) {
         match reason {
             Retry::Unknown => self.unknown(command, server),
-            Retry::Redirect | Retry::Refused => self.rejection(command, server),
+            Retry::Redirect | Retry::Refused => self.response(command, server),
             Retry::Timeout => self.timeout(command, server, sent),
         }
         self.request(command, server, sent);
@@ -28,18 +28,27 @@ impl<'a> Why<'a> {
         is_timeout: bool,
     ) {
         let narrator = self.narrator;
-        match outcome {
+        match (outcome, narrator.answer_in(self.event)) {
             _ if is_timeout => self.timeout(command, server, sent),
             _ if narrator.style == Style::Decree && self.add_choice() => {}
-            Outcome::Done(_) => self.read(command, server),
-            _ if self.is_unknown_reply() => self.unknown(command, server),
+            (Outcome::Done(_), _) => self.read(command, server),
+            (_, Some(Answer::Unknown | Answer::Expired)) => self.unknown(command, server),
+            (_, Some(Answer::Failed)) => self.response(command, server),
             _ => {
                 self.add(self.event.moment, say("{0} has no retries left.", &[&command.client()]));
-                self.rejection(command, server);
+                self.response(command, server);
             }
         }
 
         self.request(command, server, sent);
+    }
+
+    pub(super) fn retry_succeeded(&mut self, command: &Command, server: NodeId) {
+        self.response(command, server);
+        let commits = self.history().filter(
+            |event| matches!(&event.what, Happening::Committed { entry, .. } if entry.is_for(command)),
+        );
+        commits.for_each(|commit| self.add_event(commit));
     }
 
     /// Adds the retry that led to an entry.
@@ -73,13 +82,6 @@ impl<'a> Why<'a> {
         self.narrator.message(self.event).or_else(delivered).map(|row| row.sent_in)
     }
 
-    /// Whether this event delivered a reply saying that the outcome can't be known.
-    fn is_unknown_reply(&self) -> bool {
-        let trace = &self.narrator.session.trace;
-        let answer = self.event.message.and_then(|id| trace.answer_in(id as usize));
-        matches!(answer, Some((_, protocol::Answer::Unknown | protocol::Answer::Expired)))
-    }
-
     /// Adds the choice of the one value, which decides every request. Returns false if there is none yet.
     fn add_choice(&mut self) -> bool {
         let Some(choice) = self.history().find(|event| matches!(event.what, Happening::Committed { .. }))
@@ -87,7 +89,6 @@ impl<'a> Why<'a> {
             return false;
         };
         self.add_event(choice);
-        self.note = "Only one value is ever chosen, so every request is answered with that one.";
         true
     }
 
@@ -115,7 +116,7 @@ impl<'a> Why<'a> {
                 &[&server, &narrator.chip(entry)],
             ),
             _ if status.applied == 0 => say("{0} answered before it had applied anything.", &[&server]),
-            _ => say("{0} answered after applying everything up to {1}.", &[&server, &applied]),
+            _ => say("{0} answered after applying entries up to {1}.", &[&server, &applied]),
         };
         self.add(self.after(replied), answer);
         last_write.into_iter().for_each(|(event, _)| self.add_event(event));
@@ -138,8 +139,8 @@ impl<'a> Why<'a> {
         self.rule = self.narrator.spec.rule_about(Topic::UnknownOutcome);
     }
 
-    /// Explains why a server turned a request away, by the rule that it applied if there is one.
-    fn rejection(&mut self, command: &Command, server: NodeId) {
+    /// Explains how a server responded to a request, by its reason for turning it away if it had one.
+    fn response(&mut self, command: &Command, server: NodeId) {
         let Narrator { session, spec, .. } = self.narrator;
         let Some(replied) = self.reply_event(command, server) else { return };
 
@@ -159,13 +160,13 @@ impl<'a> Why<'a> {
     fn timeout(&mut self, command: &Command, server: NodeId, sent: RunPosition) {
         let timeout = self.narrator.session.scenario.config.client_timeout;
         self.add(self.event.moment, say("{0} had no result after {1}.", &[&command.client(), &timeout]));
-        self.note = "A client that times out can't know whether its command took effect.";
+        self.note_in_general("A client that times out can't know whether its command took effect.");
 
         if let Some((moment, Fate::Lost(loss))) = self.request_sent_at(sent).and_then(|row| self.end_of(row))
         {
             let template = match loss {
-                Loss::Cut | Loss::Closed => "The request was lost, because the link to {0} is cut.",
-                Loss::Down => "The request was lost, because {0} is down.",
+                Loss::Cut | Loss::Closed => "The request was lost, because the link to {0} was cut.",
+                Loss::Down => "The request was lost, because {0} was down.",
                 Loss::Dropped | Loss::Chance => "The request was lost on its way to {0}.",
             };
             return self.add(moment, say(template, &[&server]));

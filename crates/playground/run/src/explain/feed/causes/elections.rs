@@ -53,7 +53,7 @@ impl<'a> Why<'a> {
             (None, Some((moment, row))) => {
                 let leader = NodeId(row.from + 1);
                 self.add(moment, say("{0} last heard from a leader, {1}.", &[&node, &leader]));
-                self.leader_faults(NodeSet::of([node]), leader);
+                self.leader_faults(node, leader);
             }
             (None, None) => {
                 let start = RunPosition { position: 1, ..RunPosition::default() };
@@ -72,7 +72,9 @@ impl<'a> Why<'a> {
     fn last_heard(&self, node: NodeId) -> Option<(RunPosition, &'a MessageRow)> {
         let is_from_leader = |row: &&MessageRow| {
             let family = self.narrator.spec.kinds.get(usize::from(row.kind)).map(|kind| kind.family);
-            row.to + 1 == node.0 && matches!(family, Some(Family::Propose | Family::Commit))
+            // With slots, any server can ask another for the decisions that it has missed.
+            let is_snapshot = family == Some(Family::Synchronise) && !row.reply && !self.narrator.spec.slots;
+            row.to + 1 == node.0 && (is_snapshot || matches!(family, Some(Family::Propose | Family::Commit)))
         };
         self.messages().filter(is_from_leader).find_map(|row| match self.end_of(row)? {
             (moment, Fate::Delivered) => Some((moment, row)),
@@ -131,18 +133,23 @@ impl<'a> Why<'a> {
 
     pub(super) fn elected(&mut self, node: NodeId, votes: Count) {
         let narrator = self.narrator;
-        let template = match narrator.style {
-            _ if !votes.is_quorum() => "{0} only counted {1}, and {2} isn't a {3}.",
-            Style::Syncs => "A majority has now saved {0}'s history.",
-            _ if votes.members.is_joint() => "{0} counted the {4}s of {1}. That's {2}, a majority of each.",
-            _ if votes.voters() == NodeSet::of([node]) => "{0} counted its own {4}, and {2} is a {3}.",
-            _ => "{0} counted the {4}s of {1}, and {2} is a {3}.",
-        };
-        let voters = votes.voters().listed();
-        self.add(
-            self.event.moment,
-            say(template, &[&node, &voters, &votes, &narrator.quorum(), &narrator.spec.support]),
-        );
+        if narrator.style == Style::Syncs {
+            self.usual_rule();
+        } else {
+            let template = match votes.voters() {
+                _ if !votes.is_quorum() => "{0} only counted {1}, and {2} isn't a {3}.",
+                _ if votes.members.is_joint() => {
+                    "{0} counted the {4}s of {1}. That's {2}, a majority of each."
+                }
+                voters if voters == NodeSet::of([node]) => "{0} counted its own {4}, and {2} is a {3}.",
+                _ => "{0} counted the {4}s of {1}, and {2} is a {3}.",
+            };
+            let voters = votes.voters().listed();
+            self.add(
+                self.event.moment,
+                say(template, &[&node, &voters, &votes, &narrator.quorum(), &narrator.spec.support]),
+            );
+        }
 
         self.campaign_of(node);
         let previous = self.history().find_map(|event| match event.what {
@@ -150,15 +157,13 @@ impl<'a> Why<'a> {
             _ => None,
         });
         if let Some(previous) = previous.filter(|_| narrator.spec.has_leader) {
-            self.leader_faults(votes.servers.with(node), previous);
+            self.leader_faults(node, previous);
         }
     }
 
     /// Explains why a follower left its leader: it either refused the leader's message, or lost contact.
     pub(super) fn lost_leader(&mut self, nodes: NodeSet, leader: Option<NodeId>) {
-        let firings = self.narrator.session.trace.firings_of(self.event.moment.position - 1);
-        if firings.iter().any(|(_, firing)| Some(firing.rule) == self.rule) {
-            self.fired_rule(Verdict::Held);
+        if self.usual_rule() {
             self.faults(nodes, NodeSet::of(leader));
         } else {
             self.rule = self.fired_rule(Verdict::Refused);
@@ -174,22 +179,31 @@ impl<'a> Why<'a> {
             _ => false,
         });
         if let Some(removal) = removal {
-            let template = "{0} is no longer a member. The leader stopped sending to it, so it never learned of its removal.";
+            let template = "{0} is no longer a member, but it never learned of its removal.";
             self.add(removal.moment, say(template, &[&outsider]));
         }
         self.campaign_of(outsider);
         self.arrival();
 
         self.remedy = self.narrator.option_for(Topic::RemovedServer);
-        self.note = "A removed server keeps timing out. Shut it down, or have the members ignore candidates while they have a leader.";
+        self.note_in_general(
+            "Shut a removed server down, or have the members ignore candidates while they have a leader.",
+        );
     }
 
     pub(super) fn step_down(&mut self, node: NodeId, reason: StepDown) {
-        let StepDown::NewerTerm(newer, _) = reason else {
+        let StepDown::NewerTerm(newer, sender) = reason else {
             self.rule = self.fired_rule(Verdict::Held).or(self.rule);
             if reason == StepDown::NoQuorum {
                 let servers = NodeSet::of(self.narrator.journal.servers.iter().map(|server| server.id));
                 self.faults(NodeSet::of([node]), servers.without(node));
+
+                // The server was elected in spite of any earlier faults.
+                let election = self.history().find(
+                    |event| matches!(event.what, Happening::Elected { node: leader, .. } if leader == node),
+                );
+                self.causes
+                    .retain(|cause| election.is_none_or(|event| cause.position > event.moment.position));
             }
             return;
         };
@@ -208,16 +222,20 @@ impl<'a> Why<'a> {
             self.add_event(outcast);
             self.remedy = self.narrator.option_for(Topic::Poll);
             if self.remedy.is_some() {
-                self.note = "The pre-vote option would prevent this: a server only starts a new term if it could win.";
+                self.note_in_general(
+                    "With pre-vote, a server that times out first asks whether it could win.",
+                );
             }
             self.earlier(&is_heal);
             return self.causes.retain(|cause| cause.position >= outcast.moment.position);
         }
 
         let origin = self.history().find(|event| match event.what {
-            Happening::Elected { term, .. }
-            | Happening::Campaigned { term, .. }
-            | Happening::CannotWin { term, .. } => term == newer,
+            Happening::Elected { term, .. } => term == newer,
+            // Several candidates can share a term, unless it has an owner.
+            Happening::Campaigned { node, term, .. } | Happening::CannotWin { node, term, .. } => {
+                term == newer && node == newer.owner().unwrap_or(sender)
+            }
             _ => false,
         });
         let Some(origin) = origin else { return };

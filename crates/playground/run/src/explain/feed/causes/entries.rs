@@ -2,6 +2,8 @@
 
 use super::Why;
 use crate::explain::feed::sentence::{Sentence, Value, append, say};
+use crate::explain::why::at;
+use crate::play::cluster::Server;
 use crate::play::journal::{CommitStatus, Count, Discard, Entry, Happening, Style};
 use protocol::{Content, Firing, NodeId, NodeSet, Topic, Verdict};
 
@@ -34,10 +36,12 @@ impl<'a> Why<'a> {
             false if !quorum.is_quorum() => "{0} only counted {1}, and {2} isn't a {3}.",
             false if is_indirect => {
                 self.rule = narrator.spec.rule_about(Topic::EarlierTerm);
-                "{0} knew that {1} had a later entry from its own term, which commits this one too."
+                "{0} counted the copies of a later term's entry on {1}, which commits this one too."
             }
-            false if quorum.members.is_joint() => "{0} knew that {1} had it. That's {2}, a majority of each.",
-            false => "{0} knew that {1} had it, and {2} is a {3}.",
+            false if quorum.members.is_joint() => {
+                "{0} counted the copies on {1}. That's {2}, a majority of each."
+            }
+            false => "{0} counted the copies on {1}, and {2} is a {3}.",
         };
 
         let values: [&dyn Value; 5] =
@@ -49,24 +53,22 @@ impl<'a> Why<'a> {
         self.add(self.event.moment, sentence);
 
         if entry.content == Content::Noop {
-            self.note = if narrator.spec.slots {
+            self.note_in_general(if narrator.spec.slots {
                 "A no-op is a command that does nothing. It fills an empty slot, so that later slots can be applied."
             } else {
                 "A no-op changes no data. A new leader writes one because it can only commit older entries by \
                  committing one from its own term."
-            };
+});
         } else if !narrator.spec.slots && quorum.is_quorum() && quorum.have < quorum.of {
-            self.note = "The leader doesn't wait for the other servers.";
+            self.note_in_general("The leader doesn't wait for the other servers.");
         }
     }
 
     /// Returns the second half of the commit rule, which compares the entry's term with the leader's.
     fn term_condition(&mut self, leader: NodeId, entry: &Entry) -> Sentence {
         let narrator = self.narrator;
-        let own_term = self.history().find_map(|event| match event.what {
-            Happening::Elected { node, term, .. } if node == leader => Some(term),
-            _ => None,
-        });
+        let then = at(narrator.session, self.event.moment.position);
+        let own_term = then.cluster.server(leader).and_then(Server::status).map(|status| status.term);
         let Some(own_term) = own_term else { return Sentence::new() };
 
         if self.rule == narrator.spec.rule_about(Topic::Commit) {
@@ -97,12 +99,12 @@ impl<'a> Why<'a> {
 
         let sender = narrator.message(self.event).map(|row| NodeId(row.from + 1));
         let sender = sender.filter(|sender| sender.0 <= narrator.session.trace.servers);
-        match (self.rule_behind_discard(*node), sender) {
+        match (self.rule_behind_discard(*node), &discard.replacement) {
             (Some((event, fired @ (_, firing))), _) => {
                 self.rule = Some(firing.rule);
                 self.add_firing(event, fired);
             }
-            (None, Some(sender)) => self.replaced(sender, discard),
+            (None, Some(new)) => self.replaced(entry, new),
             (None, None) => self.arrival(),
         }
 
@@ -110,9 +112,6 @@ impl<'a> Why<'a> {
             self.earlier(&|what| matches!(what, Happening::Committed { entry: other, .. } if other.index == entry.index));
         } else if let Some(sender) = sender {
             self.election_of(sender);
-        }
-        if narrator.spec.slots {
-            self.note = "Until a value is chosen, a server may replace what it has accepted.";
         }
     }
 
@@ -137,26 +136,15 @@ impl<'a> Why<'a> {
             })
     }
 
-    /// Compares a discarded entry with what its server got from `sender` instead.
-    fn replaced(&mut self, sender: NodeId, Discard { node, entry, replacement, .. }: &Discard) {
+    /// Compares a discarded entry with its replacement.
+    fn replaced(&mut self, old: &Entry, new: &Entry) {
         let narrator = self.narrator;
-        let index = narrator.index(entry.index);
-
-        let sentence = match replacement {
-            Some(new) => {
-                let template = match narrator.spec.slots {
-                    true if new.term > entry.term => "{0} sent {1} for {2} in {3}, which is higher than {4}.",
-                    true => "{0} sent {1} for {2} in {3}.",
-                    false => "{0} has {1} from {3} at {2}, and the leader's log wins.",
-                };
-                let [new_term, old_term] = [new.term, entry.term].map(|term| narrator.term(term));
-                say(template, &[&sender, &narrator.chip(new), &index, &new_term, &old_term])
-            }
-            None if narrator.spec.slots => {
-                say("{0} told {1} that a different value was chosen for {2}.", &[&sender, node, &index])
-            }
-            None => say("{0} sent its whole log, which doesn't have that entry.", &[&sender]),
+        let template = if new.term > old.term {
+            "The replacement, {0}, is from {1}, which is higher than {2}."
+        } else {
+            "The replacement, {0}, is from {1}."
         };
-        self.add(self.event.moment, sentence);
+        let [new_term, old_term] = [new.term, old.term].map(|term| narrator.term(term));
+        self.add(self.event.moment, say(template, &[&narrator.chip(new), &new_term, &old_term]));
     }
 }

@@ -53,9 +53,9 @@ impl Why<'_> {
         }
     }
 
-    /// Adds the faults that took a leader away from `servers`. Its crash counts even if it has restarted, because it
+    /// Adds the faults that took a leader away from a server. Its crash counts even if it has restarted, because it
     /// doesn't come back as the leader.
-    pub(super) fn leader_faults(&mut self, servers: NodeSet, leader: NodeId) {
+    pub(super) fn leader_faults(&mut self, server: NodeId, leader: NodeId) {
         let since_election =
             self.history().take_while(|event| !matches!(event.what, Happening::Elected { .. }));
         let endings = since_election.filter(|event| match event.what {
@@ -66,7 +66,7 @@ impl Why<'_> {
             self.add_event(crash);
         }
 
-        self.faults(servers, NodeSet::of([leader]));
+        self.faults(NodeSet::of([server]), NodeSet::of([leader]));
     }
 
     fn is_down(&self, server: NodeId) -> bool {

@@ -26,21 +26,26 @@ impl Draft<'_> {
             }
             self.title(HeadlineKind::Request, "{0} is chosen.", &[&narrator.chip(entry)]);
             let values: [&dyn Value; 3] = [quorum, &narrator.chip(entry), &narrator.term(entry.term)];
-            let template = if is_safe {
-                "{0} servers accepted {1} in {2}, so no other value can be chosen."
+            self.state("{0} servers accepted {1} in {2}.", &values);
+            if is_safe {
+                self.detail_in_general("No other value may be chosen.", &[]);
             } else {
-                "{0} servers accepted {1} in {2}, but the quorums are too small to rule out a second value."
-            };
-            self.state(template, &values);
-            if let Some(event) = self.newest(|what| matches!(what, Happening::Answered { .. })) {
-                self.report(event, false);
+                self.state("The quorums are too small to rule out a second value.", &[]);
+            }
+            if let Some(event) = self
+                .newest(|what| matches!(what, Happening::Answered { .. } | Happening::RetrySucceeded { .. }))
+            {
+                self.report(event, true);
             }
         } else if narrator.journal.is_stalled {
             self.stall();
         } else if let Some(leader) = leaders.first() {
             self.title(HeadlineKind::Request, "{0} is proposing a value.", &[&leader.id]);
             let term = narrator.term(leader.term());
-            self.state("It's chosen once {0} accept it in {1}.", &[&leader.reached().needed(), &term]);
+            self.detail_in_general(
+                "It's chosen once {0} accept it in {1}.",
+                &[&leader.reached().needed(), &term],
+            );
             if let Some(event) = self.newest(|what| matches!(what, Happening::Recovered { .. })) {
                 self.report(event, false);
             }
@@ -48,21 +53,17 @@ impl Draft<'_> {
             self.campaign(candidate);
         } else if let Some(server) = preparing.first() {
             self.cut_off(server);
-            self.state(
-                "It {0} only {1}, so it can't get enough promises.",
-                &[&server.contact().verb(), &server.reached().share()],
-            );
+            self.state("It {0} only {1}.", &[&server.contact().verb(), &server.reached().share()]);
         } else if !self.request() {
             self.title(HeadlineKind::Steady, "Nothing has been chosen yet.", &[]);
             let template = if is_safe {
-                "The cluster chooses exactly one value and never changes it."
+                "The cluster has to choose exactly one value and never change it."
             } else {
                 "The quorums don't have to overlap, so two values could be chosen."
             };
-            self.detail(template, &[]);
+            self.detail_in_general(template, &[]);
             if is_safe && self.is_untouched() {
-                self.hint =
-                    "Submit a value to any server. The cluster chooses exactly one and never changes it.";
+                self.hint = "Submit a value to any server. The cluster has to choose exactly one and never change it.";
             }
         }
     }

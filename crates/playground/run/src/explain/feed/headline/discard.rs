@@ -16,19 +16,13 @@ impl Draft<'_> {
         );
         let remaining = narrator.journal.holders(entry);
         let status = narrator.commit_status(entry);
-        let is_held = remaining.iter().any(|node| narrator.journal.server(node).is_running);
 
-        let template = match (step_down, remaining.is_empty()) {
-            (_, false) if status == CommitStatus::Committed => "A copy of {1} was discarded.",
-            (_, false) if status == CommitStatus::Open && is_held => "{1} is being overwritten.",
-            (_, false) if status == CommitStatus::Open => "No running server has {1} any more.",
-            (Some(_), true) => "{0} stepped down. Its {2} was discarded.",
-            (Some(_), false) => "{0} stepped down. Its {2} is being replaced.",
-            (None, true) => "{0}'s {1} was discarded.",
-            (None, false) => "{0}'s {1} is being replaced.",
+        let template = match step_down {
+            _ if !remaining.is_empty() => "A copy of {1} was discarded.",
+            Some(_) => "{0} stepped down. Its {2} was discarded.",
+            None => "{0}'s {1} was discarded.",
         };
-
-        if status == CommitStatus::Conflicts || remaining.is_empty() {
+        if remaining.is_empty() {
             self.reported.extend(step_down.map(|event| event.id));
         }
 
@@ -45,7 +39,7 @@ impl Draft<'_> {
             _ => None,
         });
         let template = match (status, narrator.spec.slots) {
-            (CommitStatus::Committed, _) => "{0} dropped {1}, but a {3} still has it.",
+            (CommitStatus::Committed, _) => "{0} dropped {1}, which is {3}.",
             (_, true) if !spread.is_quorum() => {
                 "{0} replaced {1}, which reached only {4} and was never chosen."
             }
@@ -57,13 +51,17 @@ impl Draft<'_> {
         };
         self.state(
             template,
-            &[&names(NodeSet::of(droppers)), &chip, &narrator.index(entry.index), &narrator.quorum(), spread],
+            &[
+                &names(NodeSet::of(droppers)),
+                &chip,
+                &narrator.index(entry.index),
+                &narrator.decided(),
+                spread,
+            ],
         );
 
-        if status != CommitStatus::Committed {
-            self.add_holders(entry);
-            self.detail("No acknowledged write is lost.", &[]);
-        }
+        self.add_holders(entry);
+        entry.write().into_iter().for_each(|write| self.add_client(write));
     }
 
     /// Names the servers that haven't discarded an entry yet.

@@ -24,11 +24,10 @@ impl<'a> Draft<'a> {
                     .map(|(node, count)| format!("{node} has {}", count.voters().len()))
                     .collect();
                 let needed = votes.first().map(|(_, count)| count.needed()).unwrap_or_default();
-                self.state(
-                    "A candidate needs {0} to vote for it, but {1}.",
-                    &[&needed, &crate::text::listed(&shares)],
-                );
-                self.detail("The next server to time out will start a new election.", &[]);
+                let template = narrator
+                    .in_general("A candidate needs {0} to vote for it, but {1}.")
+                    .unwrap_or("Of the votes so far, {1}.");
+                self.state(template, &[&needed, &crate::text::listed(&shares)]);
             }
             _ if narrator.style == Style::Syncs => self.syncing_election(campaign),
             (_, Some(candidate)) => self.campaign(candidate),
@@ -48,10 +47,7 @@ impl<'a> Draft<'a> {
                     }
                     None => self.title(HeadlineKind::Election, "There's no leader yet.", &[]),
                 }
-                self.detail(
-                    "The first server whose election timer expires will try to become the leader.",
-                    &[],
-                );
+                self.detail_in_general("The servers are waiting for an election timer to expire.", &[]);
             }
         }
     }
@@ -65,10 +61,10 @@ impl<'a> Draft<'a> {
         {
             let term = self.narrator.term(*term);
             self.title(HeadlineKind::Election, "{0} is establishing {1}.", &[node, &term]);
-            self.detail("It won the vote, but it can't take writes until a majority has its history.", &[]);
+            self.detail_in_general("It can't take writes until a majority has its history.", &[]);
         } else {
             self.title(HeadlineKind::Election, "The servers need to elect a leader.", &[]);
-            self.detail("They compare their logs and vote for the most up-to-date server.", &[]);
+            self.detail_in_general("The leader has to have the most up-to-date log in its majority.", &[]);
         }
         self.add_absent(None);
     }
@@ -93,7 +89,7 @@ impl<'a> Draft<'a> {
             Style::Decree => "It needs {0} before it can propose a value in {1}.",
             _ => "It needs {0} to become the leader of {1}.",
         };
-        self.state(template, &[&candidate.reached().needed(), &narrator.term(candidate.term())]);
+        self.detail_in_general(template, &[&candidate.reached().needed(), &narrator.term(candidate.term())]);
 
         let denial = self.news.iter().find(|event| match event.what {
             Happening::Denied { candidate: node, term, .. } => {
@@ -120,7 +116,7 @@ impl<'a> Draft<'a> {
                     &[&candidate.id, &self.narrator.spec.support, &term],
                 );
             }
-            None => self.detail("The next server to time out will try to take over.", &[]),
+            None => self.detail_in_general("The others are waiting for an election timer to expire.", &[]),
         }
     }
 
@@ -134,8 +130,10 @@ impl<'a> Draft<'a> {
         let Some(outsider) = narrator.journal.outsiders(&narrator.runner.checker).next() else { return };
 
         self.state("{0} never learned of its removal, so it keeps starting elections.", &[&outsider.id]);
-        if let Some(setting) = narrator.option_for(Topic::RemovedServer) {
-            self.state("With “{0}” on, a leader would ignore it.", &[&setting.option]);
+        if let Some(setting) = narrator.option_for(Topic::RemovedServer)
+            && let Some(template) = narrator.in_general("With “{0}” on, a leader would ignore it.")
+        {
+            self.state(template, &[&setting.option]);
         }
     }
 }

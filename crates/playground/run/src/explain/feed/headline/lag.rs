@@ -9,14 +9,11 @@ use protocol::{NodeSet, RoleKind};
 impl Draft<'_> {
     /// Makes the servers that aren't catching up the title. Returns false if there are none.
     pub(super) fn lagging(&mut self, leader: &ServerState) -> bool {
-        let unrepaired = self.unrepaired(leader);
-        let stuck = self.narrator.journal.stuck_behind(leader.id);
-
-        let (template, servers) = match (unrepaired.len(), stuck.len()) {
-            (0, 0) => return false,
-            (0, 1) => ("{0} isn't catching up.", stuck),
-            (0, _) => ("{0} aren't catching up.", stuck),
-            _ => ("{0} can't catch up.", unrepaired),
+        let servers = self.unrepaired(leader).and(self.narrator.journal.stuck_behind(leader.id));
+        let template = match servers.len() {
+            0 => return false,
+            1 => "{0} isn't catching up.",
+            _ => "{0} aren't catching up.",
         };
         self.title(HeadlineKind::Steady, template, &[&names(servers)]);
         true
@@ -30,7 +27,7 @@ impl Draft<'_> {
         let unrepaired = self.unrepaired(leader);
         if !unrepaired.is_empty() {
             self.state(
-                "{0} won't resend the entries that {1} lost, because the rule for that is switched off.",
+                "{0} didn't resend the entries that {1} lost, because the rule for that is switched off.",
                 &[&leader.id, &names(unrepaired)],
             );
         }
@@ -49,7 +46,7 @@ impl Draft<'_> {
         self.state(template, &[&names(stuck), &leader.id, &seconds]);
     }
 
-    /// Returns the running followers whose lost entries the leader won't send again.
+    /// Returns the running followers whose lost entries the leader has declined to send again.
     fn unrepaired(&self, leader: &ServerState) -> NodeSet {
         let last = |server: &ServerState| server.status.map(|status| status.last);
         let is_lacking = |server: &&ServerState| {

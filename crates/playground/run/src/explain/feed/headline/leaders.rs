@@ -22,12 +22,12 @@ impl Draft<'_> {
 
         let election = news
             .iter()
-            .find(|event| matches!(event.what, Happening::Elected { node, .. } if node == leader.id));
+            .find(|event| matches!(event.what, Happening::Elected { node, term, .. } if (node, term) == (leader.id, leader.term())));
         if let Some(Happening::Elected { votes, .. }) = election.map(|event| &event.what) {
             self.name_leader(leader.id);
             match self.narrator.style {
                 Style::Syncs => {
-                    self.detail("A majority has {0}'s history, so it can take writes.", &[&leader.id])
+                    self.detail_in_general("A majority has acknowledged {0}'s history.", &[&leader.id])
                 }
                 _ => self
                     .detail("{0} won with {1}.", &[&leader.id, &votes.support(self.narrator.spec.support)]),
@@ -39,10 +39,7 @@ impl Draft<'_> {
                 &[&rival.id, &self.narrator.term(rival.term())],
             );
         } else {
-            self.detail(
-                "{0} {1} {2}, so it can {3}.",
-                &[&leader.id, &leader.contact().verb(), &leader.reached().share(), &self.narrator.commit()],
-            );
+            self.detail("{0} {1} {2}.", &[&leader.id, &leader.contact().verb(), &leader.reached().share()]);
         }
     }
 
@@ -88,12 +85,20 @@ impl Draft<'_> {
         let able = NodeSet::of(leaders.iter().filter(|one| !self.lacks_quorum(one)).map(|one| one.id));
 
         let template = match able.len() {
-            0 => "{0} leaders, but none can {2}.",
-            1 if able.has(newest.id) => "{0} leaders, but only {1} can {2}.",
+            0 => narrator
+                .in_general("{0} leaders, but none can {2}.")
+                .unwrap_or("{0} leaders, but none reaches a {3}."),
+            1 if able.has(newest.id) => narrator
+                .in_general("{0} leaders, but only {1} can {2}.")
+                .unwrap_or("{0} leaders, but only {1} reaches a {3}."),
             _ => "{0} servers think they're the leader.",
         };
         let count = if count == 2 { "Two".to_owned() } else { count.to_string() };
-        self.title(HeadlineKind::TwoLeaders, template, &[&count, &newest.id, &narrator.commit()]);
+        self.title(
+            HeadlineKind::TwoLeaders,
+            template,
+            &[&count, &newest.id, &narrator.commit(), &narrator.quorum()],
+        );
 
         self.add_stale_leader(stale);
         self.add_leader(newest);
@@ -130,10 +135,6 @@ impl Draft<'_> {
                     &[&narrator.term(term), &from],
                 );
             }
-            StepDown::NoQuorum if narrator.style == Style::Syncs => self.state(
-                "A {0} leader steps down as soon as it loses its majority, so a minority can't take writes.",
-                &[&narrator.spec.name],
-            ),
             StepDown::NoQuorum => self.state("It lost contact with a majority.", &[]),
             StepDown::Other => {}
         }

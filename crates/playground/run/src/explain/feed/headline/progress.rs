@@ -5,7 +5,7 @@ use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{CommitStatus, Entry, Happening, KeyEvent, ServerState, UserAction};
 use protocol::{Command, Content};
-use sim::Outcome;
+use sim::{Operation, Outcome};
 
 impl<'a> Draft<'a> {
     /// Describes a cluster with one leader that can reach a majority.
@@ -19,6 +19,7 @@ impl<'a> Draft<'a> {
                         | Happening::CaughtUp { .. }
                         | Happening::CannotWin { .. }
                         | Happening::Answered { .. }
+                        | Happening::RetrySucceeded { .. }
                 )
         };
 
@@ -45,13 +46,15 @@ impl<'a> Draft<'a> {
                 "{0} is replicating {1}.",
                 &[&leader.id, &narrator.chip(entry)],
             );
-            self.state(
-                "{0} is on {1}. {2} can {3} it once it knows that {4} have it.",
-                &[&narrator.chip(entry), &holders.share(), &leader.id, &narrator.commit(), &holders.needed()],
+            self.state("{0} is on {1}.", &[&narrator.chip(entry), &holders.share()]);
+            self.detail_in_general(
+                "{0} can {1} it once it knows that {2} have it.",
+                &[&leader.id, &narrator.commit(), &holders.needed()],
             );
         } else if !self.lagging(leader)
             && !event.is_some_and(|event| self.title_from_event(leader, event))
             && !self.request()
+            && !self.snapshot(leader)
         {
             self.leadership(leader);
         }
@@ -69,46 +72,36 @@ impl<'a> Draft<'a> {
                 let template = if narrator.spec.slots { "{0} is chosen." } else { "{0} is committed." };
                 self.title(HeadlineKind::Request, template, &[&narrator.chip(entry)]);
 
-                if *is_retry || !quorum.servers.less(*on_disk).is_empty() {
-                    self.report(event, true);
+                let template = if narrator.spec.slots {
+                    Some("{0} accepted {1} for {2}.")
                 } else {
-                    let template = if narrator.spec.slots {
-                        "{0} accepted {1} for {2}."
-                    } else {
-                        "{0} acknowledged {1} at {2}."
-                    };
+                    narrator.in_general("{0} acknowledged {1} at {2}.")
+                };
+                if let Some(template) =
+                    template.filter(|_| !is_retry && quorum.servers.less(*on_disk).is_empty())
+                {
                     self.state(
                         template,
                         &[&quorum.share(), &narrator.chip(entry), &narrator.index(entry.index)],
                     );
                     self.reported.push(event.id);
                 }
+                self.report(event, true);
                 self.add_acknowledgement(entry);
             }
-            Happening::CaughtUp { node, index, .. } => {
+            Happening::CaughtUp { node, index, behind } => {
                 self.title(HeadlineKind::Steady, "{0} has caught up.", &[node]);
+                if let Some((sender, _)) = behind.snapshot {
+                    self.state("It received {0}'s snapshot.", &[&sender]);
+                }
                 self.state("It has everything up to {0}.", &[&narrator.index(*index)]);
                 self.add_leader(leader);
             }
-            Happening::CannotWin { node, .. } => {
-                let server = narrator.journal.server(*node);
-                if !self.lacks_quorum(server) {
-                    return false;
-                }
-
-                self.title(HeadlineKind::Election, "{0} keeps trying, but can't win.", &[node]);
-                let template = if server.term() > leader.term() {
-                    "It {2} only {0}, and it's already in {1}."
-                } else {
-                    "It {2} only {0}."
-                };
-                self.state(
-                    template,
-                    &[&server.reached().share(), &narrator.term(server.term()), &server.contact().verb()],
-                );
-                self.add_leader(leader);
+            Happening::CannotWin { node, .. } if self.lacks_quorum(narrator.journal.server(*node)) => {
+                self.cannot_win(narrator.journal.server(*node), leader);
             }
-            Happening::Answered { command, outcome, .. } => {
+            Happening::Answered { command, outcome, .. }
+            | Happening::RetrySucceeded { command, outcome, .. } => {
                 self.title(HeadlineKind::Request, answer_title(outcome), &[&command.client()]);
                 self.report(event, true);
             }
@@ -121,8 +114,8 @@ impl<'a> Draft<'a> {
                     &[node, &narrator.chip(entry)],
                 );
                 self.state(
-                    "A majority has {0}, but it's from {1}, so a later leader could still overwrite it.",
-                    &[&narrator.chip(entry), &narrator.term(entry.term)],
+                    "{0} is from {1}, and {2} only counts the copies of entries from its own term.",
+                    &[&narrator.chip(entry), &narrator.term(entry.term), node],
                 );
                 self.add_leader(leader);
             }
@@ -131,10 +124,43 @@ impl<'a> Draft<'a> {
         true
     }
 
+    fn cannot_win(&mut self, server: &ServerState, leader: &ServerState) {
+        let narrator = self.narrator;
+        let template =
+            narrator.in_general("{0} is trying again, but can't win.").unwrap_or("{0} is trying to win.");
+        self.title(HeadlineKind::Election, template, &[&server.id]);
+
+        let template = if server.term() > leader.term() {
+            "It {2} only {0}, and it's already in {1}."
+        } else {
+            "It {2} only {0}."
+        };
+        self.state(
+            template,
+            &[&server.reached().share(), &narrator.term(server.term()), &server.contact().verb()],
+        );
+        self.add_leader(leader);
+    }
+
+    /// Makes a snapshot the title. Returns false unless taking one is the latest key event.
+    fn snapshot(&mut self, leader: &ServerState) -> bool {
+        let latest = self.latest.first().map(|event| &event.what);
+        let Some(Happening::Acted(UserAction::Snapshot(node, index))) = latest else { return false };
+
+        self.title(HeadlineKind::Steady, "{0} took a snapshot.", &[node]);
+        self.state("It replaces {0}'s log up to {1}.", &[node, &self.narrator.index(*index)]);
+        self.add_leader(leader);
+        true
+    }
+
     /// Returns what a command's client knows about its outcome.
     pub(super) fn outcome_of(&self, command: &Command) -> Option<&'a Outcome> {
+        Some(&self.operation_of(command)?.outcome)
+    }
+
+    pub(super) fn operation_of(&self, command: &Command) -> Option<&'a Operation> {
         let client = self.narrator.runner.cluster.clients().get(command.client().slot())?;
-        Some(&client.operations.get((command.seq() as usize).checked_sub(1)?)?.outcome)
+        client.operations.get((command.seq() as usize).checked_sub(1)?)
     }
 
     /// Says whether the client that sent an entry's command knows that it succeeded.
@@ -165,10 +191,16 @@ impl<'a> Draft<'a> {
         if let Some(server) =
             server.filter(|server| op.writes() && server.is_running && self.lacks_quorum(server))
         {
-            self.detail("{0} can't take a write without a {1}.", &[&server.id, &self.narrator.quorum()]);
+            self.detail_in_general(
+                "{0} can't complete a write without a {1}.",
+                &[&server.id, &self.narrator.quorum()],
+            );
         } else if op.writes() {
             let quorum = self.narrator.quorum();
-            self.detail("A write only succeeds once a {0} of the servers has stored it.", &[&quorum]);
+            self.detail_in_general(
+                "A write only succeeds once a {0} of the servers has stored it.",
+                &[&quorum],
+            );
         }
         true
     }

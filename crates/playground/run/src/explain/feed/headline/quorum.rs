@@ -1,13 +1,13 @@
 //! The headline's sentences about servers that are missing, and about a leader or cluster that can't make progress.
 
 use super::Draft;
-use crate::explain::feed::rows::{names, stalled};
+use crate::explain::feed::rows::names;
 use crate::explain::feed::sentence::unemphasised;
 use crate::explain::feed::views::HeadlineKind;
 use crate::explain::words::connected_clause;
 use crate::play::journal::ServerState;
 use check::{Group, LONG};
-use protocol::{NodeSet, Quorums};
+use protocol::{Channel, NodeSet, Quorums};
 
 impl Draft<'_> {
     pub(super) fn cut_off(&mut self, server: &ServerState) {
@@ -19,7 +19,9 @@ impl Draft<'_> {
     }
 
     pub(super) fn stranded(&mut self, leader: &ServerState) {
-        if leader.copies(leader.reach.and(leader.unheard)).is_quorum() {
+        // A connection closes even if its link is only cut one way.
+        let can_send = matches!(self.narrator.spec.channel, Channel::Reorderable);
+        if can_send && leader.copies(leader.reach.and(leader.unheard)).is_quorum() {
             return self.unanswered(leader);
         }
 
@@ -37,15 +39,14 @@ impl Draft<'_> {
             "{0} can send, but can't hear a {1}.",
             &[&leader.id, &narrator.quorum()],
         );
-        self.state(
-            "The replies from {0} are lost, so {1} can't {2}.",
-            &[&names(leader.unheard), &leader.id, &narrator.commit()],
-        );
-        self.detail("Its heartbeats still arrive, so nobody takes over.", &[]);
+        let template = narrator
+            .in_general("The replies from {0} are lost, so {1} can't {2}.")
+            .unwrap_or("The replies from {0} are lost.");
+        self.state(template, &[&names(leader.unheard), &leader.id, &narrator.commit()]);
     }
 
     pub(super) fn stall(&mut self) {
-        self.title(HeadlineKind::NoQuorum, "The cluster has stalled.", &[]);
+        self.title(HeadlineKind::NoQuorum, "The cluster has {0}.", &[&self.narrator.stall_verb()]);
         let running = self.narrator.journal.running(self.narrator.runner.checker.members());
 
         if let Quorums::Flexible { lead, commit } = self.narrator.journal.quorums {
@@ -61,18 +62,18 @@ impl Draft<'_> {
 
         let template = match running.have {
             _ if running.is_quorum() => "No server can reach a majority of the members.",
-            0 => "No server is running, and it takes {2}.",
-            _ if running.members.is_joint() => "Only {0} are running, and it takes a majority of each.",
+            0 => "No server is running.",
+            _ if running.members.is_joint() => "Only {0} are running, which isn't a majority of each.",
             1 => "Only {0} is running, and a majority is {1}.",
             _ => "Only {0} are running, and a majority is {1}.",
         };
-        self.state(template, &[&running.share(), &running.need, &running.needed()]);
+        self.state(template, &[&running.share(), &running.need]);
 
         let removed = self.narrator.journal.removed(&self.narrator.runner.checker).common(running.servers);
         match removed.len() {
-            0 => self.detail("It refuses to make progress rather than risk a conflict.", &[]),
-            1 => self.state("{0} was removed, so it doesn't count.", &[&names(removed)]),
-            _ => self.state("{0} were removed, so they don't count.", &[&names(removed)]),
+            0 => self.detail_in_general("It refuses to make progress rather than risk a conflict.", &[]),
+            1 => self.detail_in_general("{0} was removed, so it doesn't count.", &[&names(removed)]),
+            _ => self.detail_in_general("{0} were removed, so they don't count.", &[&names(removed)]),
         }
     }
 
@@ -96,7 +97,7 @@ impl Draft<'_> {
 
     pub(super) fn add_stall(&mut self) {
         let running = self.narrator.journal.running(self.narrator.runner.checker.members());
-        self.body.push((unemphasised(stalled(running, self.narrator.quorum())), true));
+        self.body.push((unemphasised(self.narrator.stalled(running)), true));
     }
 
     /// Names the servers that aren't running, and those that `from` can't reach.

@@ -7,9 +7,7 @@
 use super::Draft;
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{
-    CommitStatus, Count, Discard, Entry, Happening, KeyEvent, StepDown, Style, UserAction,
-};
+use crate::play::journal::{CommitStatus, Count, Discard, Entry, Happening, KeyEvent, StepDown, UserAction};
 use protocol::{ClientId, Command, Content, NodeId, Op};
 use sim::Outcome;
 
@@ -128,14 +126,7 @@ impl<'a> Draft<'a> {
         }
         self.add_winner(winner);
 
-        let stepped_down = partition.iter().any(|event| {
-            matches!(event.what, Happening::SteppedDown { node, reason: StepDown::NoQuorum, .. } if node == server)
-        });
-        let template = if stepped_down && narrator.style == Style::Syncs {
-            "{0} stepped down as soon as it was cut off, so it couldn't take {1}."
-        } else {
-            "{0} couldn't get a {2} for {1}."
-        };
+        let template = "{0} couldn't get a {2} for {1}.";
         let state = if retry.is_some() { EntryState::Committed } else { EntryState::Uncommitted };
         self.state(template, &[&server, &Chip(&Content::Command(loser.clone()), state), &narrator.quorum()]);
 
@@ -168,23 +159,26 @@ impl<'a> Draft<'a> {
     /// Sets the title for a loser whose client has since got it committed.
     fn retried(&mut self, kind: HeadlineKind, winner: Option<Commit<'_>>, retry: Commit<'_>) {
         let narrator = self.narrator;
-        let client = retry.entry.write().map(|write| write.client().to_string()).unwrap_or_default();
+        let Some(write) = retry.entry.write() else { return };
+        // The network or a server may have kept the first request, without the client sending another.
+        let is_retry = self.operation_of(write).is_some_and(|operation| operation.tries > 1);
+        let whose = format!("{}'s{}", write.client(), if is_retry { " retry of" } else { "" });
         let chip = narrator.chip(retry.entry);
         self.reported.push(retry.event.id);
 
         let Some(winner) = winner else {
-            return self.title(kind, "{0}'s retry of {1} is {2}.", &[&client, &chip, &narrator.decided()]);
+            return self.title(kind, "{0} {1} is {2}.", &[&whose, &chip, &narrator.decided()]);
         };
 
         let overwrites = matches!(retry.op, Op::Set { .. })
             && retry.op.key() == winner.op.key()
             && retry.entry.index > winner.entry.index;
         let template = if overwrites {
-            "{0} survived, but {1}'s retry of {2} overwrote it."
+            "{0} survived, but {1} {2} overwrote it."
         } else {
-            "{0} survived, and so did {1}'s retry of {2}."
+            "{0} survived, and so did {1} {2}."
         };
-        self.title(kind, template, &[&narrator.chip(winner.entry), &client, &chip]);
+        self.title(kind, template, &[&narrator.chip(winner.entry), &whose, &chip]);
     }
 
     fn add_winner(&mut self, winner: Commit<'_>) {
@@ -198,9 +192,12 @@ impl<'a> Draft<'a> {
     }
 
     /// Says what the loser's client knows.
-    fn add_client(&mut self, loser: &Command) {
+    pub(super) fn add_client(&mut self, loser: &Command) {
         match self.outcome_of(loser) {
             _ if self.commit_of(loser).is_some() => {}
+            Some(Outcome::Done(_)) => {
+                self.state("{0} was told that its write had succeeded.", &[&loser.client()])
+            }
             Some(Outcome::Unknown) => self.detail("{0} doesn't know the outcome.", &[&loser.client()]),
             Some(Outcome::Failed) => self.detail("{0}'s request failed.", &[&loser.client()]),
             _ => {}
