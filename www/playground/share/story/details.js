@@ -58,11 +58,9 @@ export async function detailsOf(engine, keyEvents) {
  * @param {Detail[]} details
  */
 export function withDetails(selected, details) {
-  /** @type {(from: number, to: number, server?: string) => Detail[]} */
-  const oneOfEachCause = (from, to, server) => {
-    const between = details
-      .filter(({ position }) => position > from && position < to)
-      .filter(({ cause }) => cause && (!server || cause.from === server || cause.to === server));
+  /** @type {(from: number, to: number) => Detail[]} */
+  const oneOfEachCause = (from, to) => {
+    const between = details.filter(({ position, cause }) => cause && position > from && position < to);
     return between.filter((detail) => {
       const alike = between.filter(({ cause }) => cause?.kind === detail.cause?.kind);
       return detail === (alike.findLast(({ isDecisive }) => isDecisive) ?? alike.at(-1));
@@ -72,12 +70,13 @@ export function withDetails(selected, details) {
   // A story about a single action also shows how its election or commit works.
   const acts = actsOf(selected).length;
   const last = selected.at(-1);
-  const added = selected.slice(1).flatMap(({ kind, position, servers }, n) => {
-    const from = selected[n].position;
-    if (kind === "caught-up" && position === last?.position)
-      return oneOfEachCause(from, position, servers[0]);
-    return acts <= 1 && ["elected", "committed"].includes(kind) ? oneOfEachCause(from, position) : [];
-  });
+  const added = selected
+    .slice(1)
+    .flatMap(({ kind, position }, n) =>
+      acts <= 1 && ["elected", "committed"].includes(kind)
+        ? oneOfEachCause(selected[n].position, position)
+        : [],
+    );
   if (acts === 0) added.push(...details.filter(({ position }) => position === BOOT));
   if (acts === 1 && last?.kind === "committed")
     added.push(...oneOfEachCause(last.position, Infinity).slice(-AFTER_COMMIT));
