@@ -56,7 +56,7 @@ function storySteps(text) {
 async function automaticSteps(link) {
   const run = Run.fromLink(link);
   const player = { frame: run.frame(), at: 0 };
-  const steps = new FigureSteps({ engine: new DirectEngine(Run, run), player, story: { steps: [] } });
+  const steps = new FigureSteps({ run: new DirectEngine(Run, run), player, story: { steps: [] } });
   await steps.onRunOpened();
 
   const events = steps.events.map(({ position }) => {
