@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from "node:url";
 import { buildEngines } from "./build/engine.mjs";
-import { local, main, run, say } from "./tools.mjs";
+import { main, packageCommand, run, say } from "./tools.mjs";
 
 export async function build() {
   await buildEngines();
@@ -12,7 +12,7 @@ export async function build() {
 /** Bundles the page with the engines that have been built. */
 export async function bundle() {
   say("bundling the page");
-  await run([...local("vite", "bin", "vite.js"), "build", "--logLevel", "warn"]);
+  await run([...packageCommand("vite", "bin", "vite.js"), "build", "--logLevel", "warn"]);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) await main(build);

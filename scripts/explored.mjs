@@ -55,7 +55,7 @@ const TITLES = [
  * @param {Rule} rule
  * @param {number} seed
  */
-async function onCommandLine(program, rule, seed) {
+async function searchWithCli(program, rule, seed) {
   const args = ["explore", rule.protocol, "--without", rule.name, "--runs", RUNS, "--seed", seed, "--json"];
   const { line, cpu } = await lastLine(program, args.map(String));
   return { found: JSON.parse(line || "{}").found, cpu };
@@ -66,7 +66,7 @@ async function onCommandLine(program, rule, seed) {
  * @param {Rule} rule
  * @param {number} nth the number of this attempt, from 1
  */
-async function inPage(rule, nth) {
+async function searchLikePage(rule, nth) {
   const before = process.cpuUsage();
   const order = { protocol: rule.protocol, without: [rule.name], runs: PAGE_RUNS };
   const workers = Array.from({ length: WORKERS }, (_, n) => {
@@ -155,7 +155,7 @@ function childCpuSeconds() {
  * captions and expectations.
  * @param {Rule} rule
  */
-function writtenLength({ protocol, name }) {
+function storedCounterexampleLength({ protocol, name }) {
   const folder = at("tests", "data", "counterexamples");
   const files = listFiles(path.join(folder, protocol), ".scenario");
   const texts = files.map((file) => readText(path.join(folder, protocol, file)));
@@ -186,7 +186,9 @@ async function row(search, rule) {
   const verdict = isIntended ? (slowest <= MAX_SECONDS ? "found" : "SLOW") : "NOT FOUND";
   const figures = [of("seconds").toFixed(2), slowest.toFixed(2), of("run"), of("before"), of("after")];
   const cpu = [of("cpu"), maxOf("cpu")].map((seconds) => seconds.toFixed(2));
-  return [rule.protocol, rule.name, ...figures, writtenLength(rule), ...cpu, verdict].map(String);
+  return [rule.protocol, rule.name, ...figures, storedCounterexampleLength(rule), ...cpu, verdict].map(
+    String,
+  );
 }
 
 /**
@@ -201,12 +203,12 @@ function line(cells, widths) {
  * Searches for a counterexample to each safety rule, and prints the table.
  * @param {string[]} args the rules or protocols to search (all by default), and optionally `--page`
  */
-async function explored(args = []) {
+async function measureSearches(args = []) {
   const named = args.filter((word) => !word.startsWith("--"));
   const page = args.includes("--page");
   const program = await buildCli(["cargo", "build", "--release", ...locked, "-p", "cli"]);
   if (page) await buildEngines(["engine"]);
-  const search = page ? inPage : (rule, seed) => onCommandLine(program, rule, seed);
+  const search = page ? searchLikePage : (rule, seed) => searchWithCli(program, rule, seed);
   const rules = JSON.parse(output([program, "rules", "--json"]) ?? "[]").filter(
     ({ kind, protocol, name }) =>
       kind === "safety" && (named.length === 0 || named.includes(protocol) || named.includes(name)),
@@ -228,6 +230,6 @@ async function explored(args = []) {
 }
 
 await main(async (args) => {
-  const { failed } = await explored(args);
+  const { failed } = await measureSearches(args);
   process.exitCode = failed > 0 ? 1 : 0;
 });

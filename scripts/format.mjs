@@ -2,11 +2,11 @@
 
 import { prepare } from "./prepare.mjs";
 import { prepareCargoCommand } from "./toolchain.mjs";
-import { local, main, run } from "./tools.mjs";
+import { main, packageCommand, run } from "./tools.mjs";
 
 await main(async () => {
   await prepare();
   await prepareCargoCommand("fmt");
   await run(["cargo", "fmt", "--all"]);
-  await run([...local("@biomejs", "biome", "bin", "biome"), "check", "--write"]);
+  await run([...packageCommand("@biomejs", "biome", "bin", "biome"), "check", "--write"]);
 });

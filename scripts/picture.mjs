@@ -16,15 +16,15 @@ await main(async (args) => {
   keepOutputClean();
   await installPackages();
   const { readPicture } = await import("../www/package/cli/picture.js");
-  const { gifOf, here, openRun, pngOf, sourceOf, svgOf } = await import("./picture/stills.mjs");
+  const { gifOf, resolveUserPath, openRun, pngOf, sourceOf, svgOf } = await import("./picture/stills.mjs");
   const { run, file, where, appearance } = readPicture(args);
   await buildEngines(["engine"]);
 
   const source = sourceOf(run);
   const opened = await openRun(source);
-  if (file.endsWith(".gif")) return writeFileSync(here(file), await gifOf(opened, appearance));
+  if (file.endsWith(".gif")) return writeFileSync(resolveUserPath(file), await gifOf(opened, appearance));
 
   const svg = await svgOf(opened, where ?? source.step?.toString(), appearance);
   if (!file) process.stdout.write(svg);
-  else writeFileSync(here(file), file.endsWith(".png") ? await pngOf(svg) : svg);
+  else writeFileSync(resolveUserPath(file), file.endsWith(".png") ? await pngOf(svg) : svg);
 });

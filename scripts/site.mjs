@@ -31,7 +31,7 @@ function read(args) {
  * Writes the single-file build.
  * @param {import("./site/make.mjs").Site} site
  */
-async function writeOne({ address, out }) {
+async function writeSingleFile({ address, out }) {
   const { ONE_FILE, oneFile } = await import("./site/one-file/build.mjs");
   const file = path.join(out, ONE_FILE);
   const text = await oneFile(address);
@@ -42,7 +42,7 @@ async function writeOne({ address, out }) {
 await main(async (args) => {
   const { isOne, ...site } = read(args);
   await build();
-  if (isOne) return writeOne(site);
+  if (isOne) return writeSingleFile(site);
   say("generating a page for each lesson and each rule's question");
   // Imported late because it needs the npm packages, which the build installs.
   const { makeSite } = await import("./site/make.mjs");

@@ -18,7 +18,7 @@ import {
 import { checkNames, currentName, runSteps } from "./test/steps.mjs";
 import { NONE, runTests, startTests } from "./test/tally.mjs";
 import { prepareCargoCommand, prepareRust } from "./toolchain.mjs";
-import { local, locked, main, once, output, say } from "./tools.mjs";
+import { locked, main, once, output, packageCommand, say } from "./tools.mjs";
 
 /** @import { Step } from "./test/steps.mjs" */
 
@@ -59,8 +59,8 @@ function allChecks(needsAllEngines) {
   return {
     build: () => mainEngine().then(() => NONE),
     // The page's types include the declarations that are generated with the engine.
-    types: () => mainEngine().then(() => runTests(local("typescript", "bin", "tsc"))),
-    lint: () => runTests([...local("@biomejs", "biome", "bin", "biome"), "ci"]),
+    types: () => mainEngine().then(() => runTests(packageCommand("typescript", "bin", "tsc"))),
+    lint: () => runTests([...packageCommand("@biomejs", "biome", "bin", "biome"), "ci"]),
     // The other engines are built after this, so that CI notices if an everyday test needs one.
     unit: () => mainEngine().then(() => unitTests("everyday")),
     page: () => page().then(() => NONE),

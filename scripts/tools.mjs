@@ -57,7 +57,7 @@ const environment = () => ({
  * Returns the command for a script in node_modules.
  * @param {string[]} parts
  */
-export const local = (...parts) => [process.execPath, at("node_modules", ...parts)];
+export const packageCommand = (...parts) => [process.execPath, at("node_modules", ...parts)];
 
 /** npm's script: the one that started this process, or else the one that Node's Windows installer provides. */
 const npmScript = [

@@ -11,7 +11,7 @@ import { measureEditing } from "./editing.mjs";
 import { measureEngine } from "./engine.mjs";
 import { measureFaults } from "./faults.mjs";
 import { measureFigure } from "./figure.mjs";
-import { buildLoad, measureInBrowser, measureInNode } from "./load.mjs";
+import { buildWorkloads, measureInBrowser, measureInNode } from "./load.mjs";
 import { measureLoading } from "./loading.mjs";
 import { Table } from "./measure.mjs";
 import { OTHER_LIBRARIES } from "./other-libraries.mjs";
@@ -45,7 +45,7 @@ async function inBrowser(work) {
  * Serves the built site for the duration of `work`.
  * @param {(address: string) => Promise<void>} work
  */
-async function served(work) {
+async function withServer(work) {
   const { preview } = await import("vite");
   const server = await preview({ preview: { port: 0, open: false }, logLevel: "warn" });
   try {
@@ -58,7 +58,7 @@ async function served(work) {
 const measures = {
   "other-libraries": compareWithOthers,
   wasm: async () => {
-    const module = await buildLoad();
+    const module = await buildWorkloads();
     const table = new Table();
     measureInNode(table, module);
     await inBrowser((page) => measureInBrowser(table, module, page));
@@ -97,7 +97,7 @@ const measures = {
   },
   page: async () => {
     const table = new Table();
-    await served(async (address) => {
+    await withServer(async (address) => {
       await inBrowser((page) => measurePlaying(table, page, address));
       await inBrowser((page) => measurePage(table, page, address, process.env.BASELINE));
     });
@@ -105,17 +105,17 @@ const measures = {
   },
   diagram: async () => {
     const table = new Table();
-    await served((address) => inBrowser((page) => measureDiagram(table, page, address)));
+    await withServer((address) => inBrowser((page) => measureDiagram(table, page, address)));
     table.print("The Diagram tab, in main thread CPU time");
   },
   editing: async () => {
     const table = new Table();
-    await served((address) => inBrowser((page) => measureEditing(table, page, address)));
+    await withServer((address) => inBrowser((page) => measureEditing(table, page, address)));
     table.print("Write your own");
   },
   search: async () => {
     const table = new Table();
-    await served((address) => inBrowser((page) => measureRules(table, page, address)));
+    await withServer((address) => inBrowser((page) => measureRules(table, page, address)));
     await measureShards(table);
     table.print("The search");
   },

@@ -24,7 +24,7 @@ export async function measureEngine(table) {
     "ms",
   );
   run.free();
-  snapshot(table, Run);
+  measureFrame(table, Run);
 }
 
 /**
@@ -32,7 +32,7 @@ export async function measureEngine(table) {
  * @param {import("./measure.mjs").Table} table
  * @param {{ fromText(text: string): import("../../www/engine/types").Run }} Run
  */
-function snapshot(table, Run) {
+function measureFrame(table, Run) {
   const run = Run.fromText(crowded());
   run.seekTime(CROWDED_AT);
   const flights = run.frame().messages.length;

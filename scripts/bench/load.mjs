@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { WASM_OPT_PASSES } from "../build/engine.mjs";
 import { cargoOutput } from "../cargo.mjs";
 import { WASM_TARGET } from "../toolchain.mjs";
-import { local, locked, run, say } from "../tools.mjs";
+import { locked, packageCommand, run, say } from "../tools.mjs";
 import { atLeast, atMost, bestOf, TURNS } from "./measure.mjs";
 
 /** @import { Table } from "./measure.mjs" */
@@ -21,12 +21,18 @@ const PROTOCOLS = ["Raft", "Multi-Paxos", "ZAB"];
 const MAX_RATIO = 1.5;
 
 /** Compiles the workloads with the production engine's settings, and returns the module's path. */
-export async function buildLoad() {
+export async function buildWorkloads() {
   say("compiling the benchmark workloads to WebAssembly");
   await run(["cargo", "build", ...locked, "-p", "load", "--profile", "wasm", "--target", WASM_TARGET]);
   const compiled = cargoOutput(WASM_TARGET, "wasm", "load.wasm");
   const optimised = cargoOutput("load.wasm");
-  await run([...local("binaryen", "bin", "wasm-opt"), ...WASM_OPT_PASSES, compiled, "-o", optimised]);
+  await run([
+    ...packageCommand("binaryen", "bin", "wasm-opt"),
+    ...WASM_OPT_PASSES,
+    compiled,
+    "-o",
+    optimised,
+  ]);
   return optimised;
 }
 
@@ -39,7 +45,7 @@ export async function buildLoad() {
  * @param {number} seconds
  * @param {string[]} protocols
  */
-function timeLoads(loads, timer, events, seconds, protocols) {
+function timeWorkloads(loads, timer, events, seconds, protocols) {
   const tasks = protocols.flatMap((_, index) => [
     () => loads.unwatched(index, seconds),
     () => loads.checked(index, seconds),
@@ -59,7 +65,7 @@ function timeLoads(loads, timer, events, seconds, protocols) {
  * Adds the timings to the table.
  * @param {Table} table
  * @param {string} where
- * @param {ReturnType<typeof timeLoads>} timings
+ * @param {ReturnType<typeof timeWorkloads>} timings
  */
 function report(table, where, { bare, clusters }) {
   const [{ unwatched, checked, happened, sent }, ...others] = clusters;
@@ -91,16 +97,16 @@ function report(table, where, { bare, clusters }) {
 
 /**
  * @param {Table} table
- * @param {string} module the path returned by `buildLoad`
+ * @param {string} module the path returned by `buildWorkloads`
  */
 export function measureInNode(table, module) {
   const { exports } = new WebAssembly.Instance(new WebAssembly.Module(readFileSync(module)));
-  report(table, "in Node", timeLoads(exports, bestOf, EVENTS, SECONDS, PROTOCOLS));
+  report(table, "in Node", timeWorkloads(exports, bestOf, EVENTS, SECONDS, PROTOCOLS));
 }
 
 /**
  * @param {Table} table
- * @param {string} module the path returned by `buildLoad`
+ * @param {string} module the path returned by `buildWorkloads`
  * @param {import("@playwright/test").Page} page
  */
 export async function measureInBrowser(table, module, page) {
@@ -108,7 +114,7 @@ export async function measureInBrowser(table, module, page) {
     const TURNS = ${TURNS};
     const code = Uint8Array.from(atob(bytes), (letter) => letter.charCodeAt(0));
     const { instance } = await WebAssembly.instantiate(code);
-    return (${timeLoads})(instance.exports, ${bestOf}, events, seconds, protocols);
+    return (${timeWorkloads})(instance.exports, ${bestOf}, events, seconds, protocols);
   }`;
   const bytes = readFileSync(module).toString("base64");
   const ask = JSON.stringify({ bytes, events: EVENTS, seconds: SECONDS, protocols: PROTOCOLS });

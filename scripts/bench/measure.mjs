@@ -79,9 +79,9 @@ export function seededRandom(limit) {
 /** @typedef {{ label: string, met: (value: number) => boolean }} Target */
 
 /** @type {(limit: number) => Target} */
-export const atMost = (limit) => ({ label: `≤ ${digits(limit)}`, met: (value) => value <= limit });
+export const atMost = (limit) => ({ label: `≤ ${formatNumber(limit)}`, met: (value) => value <= limit });
 /** @type {(limit: number) => Target} */
-export const atLeast = (limit) => ({ label: `≥ ${digits(limit)}`, met: (value) => value >= limit });
+export const atLeast = (limit) => ({ label: `≥ ${formatNumber(limit)}`, met: (value) => value >= limit });
 
 /** A table of measurements, showing whether each one met its target. */
 export class Table {
@@ -95,7 +95,7 @@ export class Table {
    */
   row(name, value, unit = "", target = undefined) {
     const verdict = target ? (target.met(value) ? "met" : "MISSED") : "";
-    this.rows.push([name, `${digits(value)} ${unit}`.trim(), target?.label ?? "", verdict]);
+    this.rows.push([name, `${formatNumber(value)} ${unit}`.trim(), target?.label ?? "", verdict]);
   }
 
   /** @param {string} title */
@@ -111,5 +111,5 @@ export class Table {
 }
 
 /** @param {number} value */
-const digits = (value) =>
+const formatNumber = (value) =>
   value.toLocaleString("en", { maximumFractionDigits: Math.abs(value) < 100 ? 1 : 0 });

@@ -51,7 +51,7 @@ export async function measurePlaying(table, page, address) {
   await page.goto(address);
   await page.waitForFunction(() => document.querySelector("consensus-app")?.player?.frame);
 
-  const crowd = await runsOf(page, CROWDED, [...SCRIPT, ...LAYOUT]);
+  const crowd = await measureScene(page, CROWDED, [...SCRIPT, ...LAYOUT]);
   const flights = await page.evaluate(
     () => document.querySelector("consensus-app").player.frame.messages.length,
   );
@@ -60,7 +60,7 @@ export async function measurePlaying(table, page, address) {
   table.row(whole, bestOfP95s(crowd("wall")), "ms");
   table.row("  median", bestOfMedians(crowd("wall")), "ms");
 
-  const few = await runsOf(page, BUSY, SCRIPT);
+  const few = await measureScene(page, BUSY, SCRIPT);
   table.row("script per frame, 5 servers, p95", bestOfP95s(few("wall")), "ms", atMost(4));
   table.row("  CPU time", bestOfP95s(few("cpu")), "ms");
   table.row("  median", bestOfMedians(few("wall")), "ms");
@@ -72,7 +72,7 @@ export async function measurePlaying(table, page, address) {
  * @param {Scene} scene
  * @param {string[]} counted the names of the trace events to count
  */
-async function runsOf(page, scene, counted) {
+async function measureScene(page, scene, counted) {
   const runs = [];
   for (let run = 0; run < RUNS; run += 1) {
     await page.evaluate(open, scene);
@@ -148,11 +148,11 @@ function workOfFrames(events, counted) {
   const thread = ({ pid, tid }) => `${pid} ${tid}`;
   const drawn = events.filter(({ name }) => name === "FireAnimationFrame");
   const page = mostFrequent(drawn.map(thread));
-  const mine = (event) => event.ph === "X" && thread(event) === page;
-  const starts = [...new Set(drawn.filter(mine).map(({ ts }) => ts))].sort((a, b) => a - b);
+  const isOnPageThread = (event) => event.ph === "X" && thread(event) === page;
+  const starts = [...new Set(drawn.filter(isOnPageThread).map(({ ts }) => ts))].sort((a, b) => a - b);
   const frames = starts.map(() => ({ wall: 0, cpu: 0 }));
   for (const { ts, dur, tdur = dur } of outermost(
-    events.filter((event) => mine(event) && counted.includes(event.name)),
+    events.filter((event) => isOnPageThread(event) && counted.includes(event.name)),
   )) {
     const frame = frames[starts.findLastIndex((start) => start <= ts)];
     if (!frame) continue;

@@ -3,7 +3,7 @@
 import { escaped } from "../../www/ui/escape.js";
 import { writeAt } from "../../www/ui/urls.js";
 import { PROGRAM_ENTRIES, PROGRAMS_CHAPTER } from "../../www/workshop/editor/search-entries.js";
-import { claims, course, hour, isQuestion, readingHtml } from "./course.mjs";
+import { claims, course, essentialLessons, isQuestion, readingHtml } from "./course.mjs";
 import { canDraw, pictureOf, pictures } from "./pictures.mjs";
 import { listedQuestions, protocolLinks, questionList } from "./question-list.mjs";
 
@@ -113,7 +113,7 @@ export const coursePagePlugin = {
     if (!html.includes(COURSE_PLACEHOLDER)) return html;
     const chapters = course();
     const all = chapters.flatMap(({ lessons }) => lessons);
-    const cards = hour().flatMap(({ key }) => all.filter((one) => one.key === key));
+    const cards = essentialLessons().flatMap(({ key }) => all.filter((one) => one.key === key));
     const counts = countsOf(cards);
     // The programs follow the built-in protocols.
     const sections = chapters.flatMap((one) => [

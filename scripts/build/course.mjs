@@ -47,7 +47,7 @@ const SECONDS_PER_QUESTION = 10;
  * servers at that step, optionally with a client. A card without a step compares the protocols' failover
  * times.
  */
-export function hour() {
+export function essentialLessons() {
   const lines = read("hour.txt").trimEnd().split("\n");
   return lines.map((line) => {
     const [, key, shows, step] = /^([\w-]+) (?:(servers|client) (\d+)|protocols)$/.exec(line) ?? [];
@@ -213,7 +213,7 @@ export function claims() {
  * ones. The new key includes a step if the lesson was merged into another one rather than just renamed.
  * @returns {Record<string, string>}
  */
-export function moved() {
+export function movedLessons() {
   return Object.fromEntries(
     read("moved.txt")
       .trimEnd()
@@ -246,11 +246,11 @@ function courseModule() {
     title: chapter.title,
     lessons: chapter.lessons.map(({ key, title, minutes }) => ({ key, title, minutes })),
   });
-  const hourKeys = hour().map(({ key }) => key);
+  const hourKeys = essentialLessons().map(({ key }) => key);
   return `export const keyOf = ${keyOf};
 export const chapters = ${JSON.stringify(course().map(outlineOf))};
 export const unlisted = ${JSON.stringify(outlineOf(unlisted()))};
-export const moved = ${JSON.stringify(moved())};
+export const moved = ${JSON.stringify(movedLessons())};
 const lessons = chapters.flatMap((chapter) => chapter.lessons);
 export const hour = ${JSON.stringify(hourKeys)}.map((key) => lessons.find((lesson) => lesson.key === key));`;
 }

@@ -8,7 +8,7 @@ import { cargoOutput, cargoStatus, WITH_PROGRESS } from "../cargo.mjs";
 import { prepare } from "../prepare.mjs";
 import { clearProgress, print, showProgress } from "../progress.mjs";
 import { WASM_TARGET } from "../toolchain.mjs";
-import { at, cargoHome, hashOf, local, locked, readOr, run, runQuietly, say } from "../tools.mjs";
+import { at, cargoHome, hashOf, locked, packageCommand, readOr, run, runQuietly, say } from "../tools.mjs";
 
 /** @typedef {keyof typeof CRATES} EngineName */
 
@@ -182,7 +182,7 @@ async function install(name, profile, optimise, completion) {
   await make(bound, hash, ["cargo", "run", ...XTASK, "--", "bindgen", compiled, path.dirname(bound), name]);
   if (optimise) {
     await make(optimised, hash, [
-      ...local("binaryen", "bin", "wasm-opt"),
+      ...packageCommand("binaryen", "bin", "wasm-opt"),
       ...WASM_OPT_PASSES,
       bound,
       "-o",

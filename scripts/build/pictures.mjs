@@ -3,7 +3,7 @@
 import { card, gapsCard } from "../../www/playground/course/card.js";
 import { pictureFile } from "../../www/views/pictures/markup.js";
 import { momentOf, openRun, sourceOf } from "../picture/stills.mjs";
-import { course, hour } from "./course.mjs";
+import { course, essentialLessons } from "./course.mjs";
 import { isBuilt, loadEngine } from "./engine.mjs";
 
 /** Returns true once the engine that plays the lessons has been built. */
@@ -16,7 +16,7 @@ export const canDraw = () => isBuilt("engine");
 export async function pictures() {
   const all = new Map();
   const lessons = course().flatMap((chapter) => chapter.lessons);
-  for (const { key, shows, step } of hour()) {
+  for (const { key, shows, step } of essentialLessons()) {
     const name = lessons.find((lesson) => lesson.key === key)?.title ?? "";
     const picture = await (step ? momentCard(key, name, step, shows === "client") : crashCard(key, name));
     all.set(pictureOf(key), pictureFile(picture));

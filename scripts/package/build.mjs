@@ -26,7 +26,7 @@ const ELEMENT = "element/embed.js";
 export const folder = path.join(target, "package");
 
 /** Returns the contents of the package's package.json. */
-function description() {
+function packageJson() {
   const { name, version, description, keywords, license, repository, devDependencies } = JSON.parse(
     readFileSync(at("package.json"), "utf8"),
   );
@@ -77,7 +77,7 @@ function description() {
  * @param {string} from
  * @param {string} to relative to the package root
  */
-function put(from, to) {
+function copyIntoPackage(from, to) {
   const destination = path.join(folder, to);
   mkdirSync(path.dirname(destination), { recursive: true });
   copyFileSync(from, destination);
@@ -194,21 +194,22 @@ export async function writePackage() {
   rmSync(folder, { recursive: true, force: true });
   await writeElement();
   writeEngineEntry();
-  put(path.join(files, "engine.d.ts"), "engine/types.d.ts");
+  copyIntoPackage(path.join(files, "engine.d.ts"), "engine/types.d.ts");
   await writeCli();
   const { fontFiles, fontLicence } = await import("../picture/stills.mjs");
-  for (const file of [...fontFiles, fontLicence]) put(file, `bin/fonts/${path.basename(file)}`);
-  put(path.join(files, "README.md"), "README.md");
-  put(path.join(files, "react.d.ts"), "types/react.d.ts");
-  put(at("www", "workshop", "program", "globals.d.ts"), "types/program.d.ts");
+  for (const file of [...fontFiles, fontLicence]) copyIntoPackage(file, `bin/fonts/${path.basename(file)}`);
+  copyIntoPackage(path.join(files, "README.md"), "README.md");
+  copyIntoPackage(path.join(files, "react.d.ts"), "types/react.d.ts");
+  copyIntoPackage(at("www", "workshop", "program", "globals.d.ts"), "types/program.d.ts");
   const examples = readdirSync(at("www", "workshop", "examples")).filter((name) => /^[\w-]+\.js$/.test(name));
-  for (const name of examples) put(at("www", "workshop", "examples", name), `examples/${name}`);
-  put(at("www", "smallest.html"), "examples/smallest.html");
-  for (const file of ["engine/types.d.ts", "engine/answers.d.ts"]) put(path.join(www, file), `types/${file}`);
+  for (const name of examples) copyIntoPackage(at("www", "workshop", "examples", name), `examples/${name}`);
+  copyIntoPackage(at("www", "smallest.html"), "examples/smallest.html");
+  for (const file of ["engine/types.d.ts", "engine/answers.d.ts"])
+    copyIntoPackage(path.join(www, file), `types/${file}`);
   mkdirSync(path.join(folder, "types", "embed"));
   writeFileSync(path.join(folder, "types", "embed", "types.d.ts"), elementTypes());
-  for (const file of ["LICENSE", "LICENSE-APACHE", "LICENSE-MIT"]) put(at(file), file);
-  const json = { "package.json": description(), "custom-elements.json": manifest(ELEMENT) };
+  for (const file of ["LICENSE", "LICENSE-APACHE", "LICENSE-MIT"]) copyIntoPackage(at(file), file);
+  const json = { "package.json": packageJson(), "custom-elements.json": manifest(ELEMENT) };
   for (const [name, value] of Object.entries(json))
     writeFileSync(path.join(folder, name), `${JSON.stringify(value, null, 2)}\n`);
 }
@@ -217,7 +218,7 @@ export async function writePackage() {
 export async function pack() {
   await writePackage();
   await run([...npm, "pack", "--silent", "--pack-destination", target, folder]);
-  const { name, version } = description();
+  const { name, version } = packageJson();
   return path.join(target, `${name}-${version}.tgz`);
 }
 

@@ -25,7 +25,7 @@ const LESSONS = at("www", "lessons");
  * Resolves a path against the user's working directory, since npm runs scripts from the repository root.
  * @param {string} file
  */
-export const here = (file) => path.resolve(process.env.INIT_CWD ?? ".", file);
+export const resolveUserPath = (file) => path.resolve(process.env.INIT_CWD ?? ".", file);
 
 /**
  * Interprets an argument as a file, a lesson name, a rule's short link or any other link, in that order.
@@ -33,7 +33,7 @@ export const here = (file) => path.resolve(process.env.INIT_CWD ?? ".", file);
  * @returns {({ text: string } | { link: string }) & { step?: number }}
  */
 export function sourceOf(what) {
-  if (existsSync(here(what))) return { text: readFileSync(here(what), "utf8") };
+  if (existsSync(resolveUserPath(what))) return { text: readFileSync(resolveUserPath(what), "utf8") };
   const lesson = readdirSync(LESSONS, { recursive: true }).find(
     (file) => path.basename(String(file)) === `${what}.scenario`,
   );

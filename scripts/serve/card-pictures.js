@@ -3,7 +3,7 @@
 
 import { whenBuilt } from "./wasm-files.js";
 
-export async function followPictures() {
+export async function reloadPicturesWhenBuilt() {
   await whenBuilt("engine");
   for (const picture of document.querySelectorAll("img")) picture.src += "?drawn";
 }

@@ -11,7 +11,7 @@ import { cardsOf } from "../../www/views/pictures/story.js";
 import { storyMoments } from "../../www/views/pictures/story-moments.js";
 import { stepsOf } from "../../www/views/player/story/story.js";
 import { STORY } from "../../www/views/stage/presets.js";
-import { course, hour, moved, readingHtml, unlisted } from "../build/course.mjs";
+import { course, essentialLessons, movedLessons, readingHtml, unlisted } from "../build/course.mjs";
 import { loadEngine } from "../build/engine.mjs";
 import { momentOf, openRun } from "../picture/stills.mjs";
 import { at, readText } from "../tools.mjs";
@@ -41,13 +41,13 @@ export async function writeLessons(questions, site) {
       questions: questions.filter(({ answer }) => answer.lesson?.key === one.key),
     })),
   );
-  const cards = hour().flatMap(({ key }) => all.filter((one) => one.key === key));
+  const cards = essentialLessons().flatMap(({ key }) => all.filter((one) => one.key === key));
   for (const lesson of all) {
     const plan = cards.includes(lesson) ? cards : all;
     const next = plan.slice(plan.indexOf(lesson) + 1).find(({ chapter }) => chapter.title);
     await writeLesson(lesson, next, site);
   }
-  for (const [oldKey, destination] of Object.entries(moved())) {
+  for (const [oldKey, destination] of Object.entries(movedLessons())) {
     const [key, step] = destination.split("/");
     const { title } = all.find((one) => one.key === key) ?? { title: key };
     const about = {
@@ -78,7 +78,7 @@ async function writeLesson({ key, title, chapter, questions }, next, site) {
 
   const { Run } = await loadEngine();
   const moments = await storyMoments(new DirectEngine(Run, run));
-  const preset = { ...STORY, hasEverydayWords: key === hour()[0].key };
+  const preset = { ...STORY, hasEverydayWords: key === essentialLessons()[0].key };
   const pictures = cardsOf(moments, { width: WIDTH, preset, isBare: true });
   let first = title;
   const items = steps.map((step, n) => {

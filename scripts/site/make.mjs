@@ -9,7 +9,7 @@ import { writeHeaders } from "./headers.mjs";
 import { writeLessons } from "./lessons.mjs";
 import { writeNotFound } from "./not-found.mjs";
 import { notices } from "./notices.mjs";
-import { workOffline } from "./offline.mjs";
+import { addOfflineSupport } from "./offline.mjs";
 import { ONE_FILE, oneFile } from "./one-file/build.mjs";
 import { describeAppPages, writeStyles } from "./pages.mjs";
 import { allQuestions, writeQuestions } from "./questions.mjs";
@@ -59,6 +59,6 @@ export async function makeSite(site) {
   await describeAppPages(site);
   writeFileSync(path.join(site.out, "licences.md"), notices());
   writeHeaders(site);
-  workOffline(site); // precaches the files written so far
+  addOfflineSupport(site); // precaches the files written so far
   writeFileSync(path.join(site.out, ONE_FILE), file); // written last to keep it out of the offline cache
 }

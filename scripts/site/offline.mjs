@@ -16,7 +16,7 @@ const CACHED_ON_DEMAND =
   /^404\.html$|^rules\/|\/preview\.png$|^preview\.png$|\/\d+\.svg$|\.md$|^_headers$|^\./;
 
 /** @param {import("./make.mjs").Site} site */
-export function workOffline({ out }) {
+export function addOfflineSupport({ out }) {
   const source = (name) => readFileSync(at("scripts", "site", "files", name), "utf8");
   writeFileSync(path.join(out, STARTER), source(STARTER));
   const files = readdirSync(out, { recursive: true, withFileTypes: true })

@@ -28,7 +28,7 @@ const MAX_DESCRIPTION = 160;
 
 /**
  * A page's title, description and preview.
- * @typedef {object} About
+ * @typedef {object} PageMetadata
  * @property {string} title
  * @property {string} description
  * @property {string} file the page's path, relative to the site root
@@ -50,7 +50,7 @@ export const LESSON_PAGES = `<meta name="lesson-pages" content="./lessons/">`;
 
 /**
  * Returns the tags that search engines and link previews use.
- * @param {About} about
+ * @param {PageMetadata} about
  * @param {Site} site
  */
 export function previewTags({ title, description, file, picture }, { address }) {
@@ -80,7 +80,7 @@ function fontPath() {
 
 /**
  * Wraps a body in a complete HTML page.
- * @param {About} about
+ * @param {PageMetadata} about
  * @param {string} body
  * @param {string} up the path from the page to the site root
  * @param {Site} site

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { local, output, retry, runQuietly, say, UserError } from "../tools.mjs";
+import { output, packageCommand, retry, runQuietly, say, UserError } from "../tools.mjs";
 
 /**
  * @typedef {object} Browser
@@ -102,7 +102,7 @@ export async function provideChromium() {
   const fromApt = findBrowser(CHROMIUM);
   if (!fromApt) {
     say("downloading Chromium with Playwright");
-    await runQuietly([...local("@playwright", "test", "cli.js"), ...DOWNLOAD]).catch(() => {}); // reported below
+    await runQuietly([...packageCommand("@playwright", "test", "cli.js"), ...DOWNLOAD]).catch(() => {}); // reported below
   }
   return checkChromium(fromApt);
 }

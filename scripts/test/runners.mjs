@@ -1,6 +1,6 @@
 // The commands of the test runners, shared by `npm test`, `npm run golden` and `npm run verify:full`.
 
-import { local, locked } from "../tools.mjs";
+import { locked, packageCommand } from "../tools.mjs";
 
 export const CARGO_TEST = ["cargo", "test", ...locked, "--no-fail-fast"];
 
@@ -21,9 +21,9 @@ export const CARGO_TEST_TYPES = ["cargo", "test", ...locked, "--package", "types
 export const CARGO_CAMPAIGN = ["cargo", "test", "--profile", "campaign", "--features", "tests/stateright"];
 
 /** The reporter prints a line for each test, from which the progress is counted. */
-export const VITEST = [...local("vitest", "vitest.mjs"), "run", "--reporter=verbose"];
+export const VITEST = [...packageCommand("vitest", "vitest.mjs"), "run", "--reporter=verbose"];
 
-export const PLAYWRIGHT = [...local("@playwright", "test", "cli.js"), "test"];
+export const PLAYWRIGHT = [...packageCommand("@playwright", "test", "cli.js"), "test"];
 
 /** Tells Vitest and Playwright that what they need has just been built. Otherwise they build everything first. */
 export const IS_BUILT = { PLAYGROUND_IS_BUILT: "1" };

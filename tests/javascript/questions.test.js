@@ -1,7 +1,7 @@
 // Checks that a student can't answer the course's questions from the position or the length of the answers.
 
 import { expect, test } from "vitest";
-import { course, hour } from "../../scripts/build/course.mjs";
+import { course, essentialLessons } from "../../scripts/build/course.mjs";
 import { loadEngine } from "../../scripts/build/engine.mjs";
 import { lesson } from "../../www/content/scenarios.js";
 
@@ -36,7 +36,7 @@ function questionsOf(text) {
 }
 
 test.each([
-  ["the essential lessons", hour()],
+  ["the essential lessons", essentialLessons()],
   ["the whole course", course().flatMap(({ lessons }) => lessons)],
 ])("neither position nor length gives away the answers in %s", async (_, lessons) => {
   const texts = await Promise.all(lessons.map(({ key }) => lesson(key)));

@@ -1,6 +1,13 @@
 import { basename } from "node:path";
 import { expect, test } from "vitest";
-import { claims, course, hour, isQuestion, moved, unlisted } from "../../scripts/build/course.mjs";
+import {
+  claims,
+  course,
+  essentialLessons,
+  isQuestion,
+  movedLessons,
+  unlisted,
+} from "../../scripts/build/course.mjs";
 import { listFiles } from "../../scripts/files.mjs";
 import { lesson, lessonAfter, lessonNamed, START_TITLE } from "./scenarios.js";
 
@@ -29,7 +36,7 @@ test("each chapter ends with a question that is answered on the stage and shows 
 
 test("the essential hour leads from the first story through its lessons to the Rules page", () => {
   const titles = new Map(course().flatMap(({ lessons }) => lessons.map(({ key, title }) => [key, title])));
-  const names = hour().map(({ key }) => titles.get(key));
+  const names = essentialLessons().map(({ key }) => titles.get(key));
   const next = [START_TITLE, ...names].map((title) => lessonAfter(title ?? "").next?.title);
   expect(next).toEqual([...names, "Switch off any of Raft's rules"]);
   expect(lessonAfter("Who will lead?").next?.title).toBe("Rejoining after a partition");
@@ -68,7 +75,7 @@ test("a step cross-listed from another chapter mentions the report it's listed u
 
 test("a lesson's old key or title leads to its replacement", async () => {
   const keys = [...course(), unlisted()].flatMap(({ lessons }) => lessons.map(({ key }) => key));
-  for (const [former, target] of Object.entries(moved())) {
+  for (const [former, target] of Object.entries(movedLessons())) {
     expect(keys).not.toContain(former);
     expect(keys).toContain(target.split("/")[0]);
   }

@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { course, hour, moved, readingHtml } from "../../scripts/build/course.mjs";
+import { course, essentialLessons, movedLessons, readingHtml } from "../../scripts/build/course.mjs";
 import { PROGRAMS_CHAPTER } from "../workshop/editor/search-entries.js";
 import { loadGlossary } from "./glossary.js";
 import { lesson, lessonNamed, lessonWith } from "./scenarios.js";
@@ -28,7 +28,7 @@ const published = readFileSync(new URL("../../tests/data/frozen/links/lessons.tx
   .map((line) => ({ key: line.slice(0, line.indexOf(" ")), title: line.slice(line.indexOf(" ") + 1) }));
 
 test("the captions of the essential lessons use every term in Figures 2 and 3 of the Raft paper", async () => {
-  const texts = await Promise.all(hour().map(({ key }) => lesson(key)));
+  const texts = await Promise.all(essentialLessons().map(({ key }) => lesson(key)));
   const captions = texts.flatMap((text) => text.match(/^caption .*$/gm) ?? []).join("\n");
   expect(RAFT_TERMS.filter((term) => !new RegExp(`\\b${term}\\b`).test(captions))).toEqual([]);
 });
@@ -56,7 +56,7 @@ test("every lesson has search keywords", async () => {
 
 test("every published address and title leads to that lesson or its successor", async () => {
   expect(published.length).toBeGreaterThanOrEqual(108);
-  const successors = moved();
+  const successors = movedLessons();
   for (const { key, title } of published) {
     const [current] = (successors[key] ?? key).split("/");
     expect((await lessonNamed(key))?.key, key).toBe(current);
@@ -69,7 +69,7 @@ test("every current title leads to its own lesson", () => {
 });
 
 test("the address of a merged lesson opens a step that exists", async () => {
-  for (const [former, target] of Object.entries(moved())) {
+  for (const [former, target] of Object.entries(movedLessons())) {
     const [key, step = 1] = target.split("/");
     const steps = (await lesson(key)).match(/^(caption|ask|goal) /gm) ?? [];
     expect(Number(step), former).toBeLessThanOrEqual(steps.length);

@@ -65,7 +65,7 @@ async function bundled(entry) {
  * Escapes `<!--` and script tags, so that code can be inlined in a <script> element.
  * @param {string} code
  */
-const embedded = (code) => code.replaceAll(/<(?=!--|\/?script)/gi, "\\x3C");
+const escapeForScriptTag = (code) => code.replaceAll(/<(?=!--|\/?script)/gi, "\\x3C");
 
 /**
  * Rewrites links to the site's pages as query strings, in the same way as urls.js.
@@ -96,7 +96,7 @@ function bodyOf(file, drawn) {
  * Returns the body of the view that stands in for Write your own.
  * @param {string} address the URL of the hosted site, or an empty string
  */
-function writePage(address) {
+function editorPlaceholder(address) {
   const way = address
     ? `<a class="go" href="${escaped(address)}write.html">Open it online</a>`
     : "<p>Use a hosted copy of the playground, or run <code>npm start</code> in a clone of its repository.</p>";
@@ -113,7 +113,7 @@ function writePage(address) {
  * @param {string} address the URL of the hosted site, or an empty string
  */
 export async function oneFile(address) {
-  const [page, worker] = [await bundled("page.js"), await bundled("worker.js")].map(embedded);
+  const [page, worker] = [await bundled("page.js"), await bundled("worker.js")].map(escapeForScriptTag);
   const drawn = await pictures();
   const packed = (name) =>
     gzipSync(readFileSync(path.join(www, "wasm", `${name}_bg.wasm`)), { level: 9 }).toString("base64");
@@ -140,7 +140,7 @@ export async function oneFile(address) {
     <link rel="icon" href="data:image/svg+xml;base64,${icon}">
     <template id="page-playground">${bodyOf("index.html", drawn)}</template>
     ${LANDING_PAGES.map((name) => `<template id="page-${name}">${bodyOf(`${name}.html`, drawn)}</template>`).join("\n    ")}
-    <template id="page-write">${writePage(address)}</template>
+    <template id="page-write">${editorPlaceholder(address)}</template>
     <template id="page-licences">${withLocalLinks(headerOf())}<main><pre>${escaped(notices())}</pre></main></template>
     ${ENGINES.map((name) => `<script type="text/plain" id="wasm-${name}">${packed(name)}</script>`).join("\n    ")}
     <script type="text/plain" id="worker">${worker}</script>

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect } from "@playwright/test";
 import { beginSite } from "../../../scripts/site/make.mjs";
-import { workOffline } from "../../../scripts/site/offline.mjs";
+import { addOfflineSupport } from "../../../scripts/site/offline.mjs";
 import { server, step } from "../support/cluster.js";
 import { freshTest } from "../support/kept-page.js";
 import { settled } from "../support/playback.js";
@@ -34,7 +34,7 @@ function build(folder, name) {
       writeFileSync(full, readFileSync(full, "utf8").replace(HASHED_NAME, rename));
     renameSync(full, path.join(path.dirname(full), rename(path.basename(full))));
   }
-  workOffline(site);
+  addOfflineSupport(site);
   return site.out;
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "@playwright/test";
-import { course, moved, protocols, unlisted } from "../../../scripts/build/course.mjs";
+import { course, movedLessons, protocols, unlisted } from "../../../scripts/build/course.mjs";
 import { recordedStory, rulesWithStories } from "../../../scripts/build/rule-stories.mjs";
 import { beginSite, makeSite } from "../../../scripts/site/make.mjs";
 import { escaped } from "../../../www/ui/escape.js";
@@ -58,7 +58,7 @@ test("a lesson's page is set in the site's typeface, whose licence the site incl
 
 test("every lesson has a page with a picture of each step", () => {
   const lessons = path.join(folder, "some", "path", "lessons");
-  const former = Object.keys(moved()).map((key) => `${key}.html`); // these only redirect to moved lessons
+  const former = Object.keys(movedLessons()).map((key) => `${key}.html`); // these only redirect to moved lessons
   const pages = readdirSync(lessons).filter((file) => file.endsWith(".html") && !former.includes(file));
   expect(existsSync(path.join(lessons, former[0]))).toBe(true);
   const all = [...course(), unlisted()].flatMap(({ lessons }) => lessons.map(({ key }) => `${key}.html`));

@@ -5,7 +5,7 @@ import { chapters, hour, moved } from "virtual:course";
 import { courseProgress, moveProgress } from "../../content/progress.js";
 import { seenCards } from "../../content/rule-cards.js";
 import { playgroundAt } from "../../ui/urls.js";
-import { followPictures } from "./card-pictures.js";
+import { reloadPicturesWhenBuilt } from "./card-pictures.js";
 import { planLectures } from "./lecture.js";
 import { markLessons } from "./marks.js";
 import { nextStep } from "./next-lesson.js";
@@ -53,6 +53,6 @@ show();
 planLectures(chapters);
 enableSearch();
 hideAnswersUntilGuessed();
-followPictures();
+reloadPicturesWhenBuilt();
 // Refresh the progress when the page is restored from the back/forward cache.
 addEventListener("pageshow", ({ persisted }) => persisted && show());
