@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadEngine } from "../../scripts/build/engine.mjs";
-import { asWatched } from "../../www/content/comparisons.js";
+import { extendToWatchedTime } from "../../www/content/comparisons.js";
 
 const { Beside, Run } = await loadEngine();
 
@@ -12,7 +12,7 @@ test.each([
   const run = Run.fromText(`consensus 1\nprotocol ${own}\nservers 5\n`);
   run.run(at);
   const session = Beside.fromText(
-    Beside.lay(asWatched(run.text(), at, run.info().protocol.findsLeader), [other]),
+    Beside.lay(extendToWatchedTime(run.text(), at, run.info().protocol.findsLeader), [other]),
   );
   const { until } = session.comparison();
   expect(until).toBeGreaterThanOrEqual(at);

@@ -47,6 +47,6 @@ export function othersThan(key) {
  * @param {number} at how far the user had watched, in microseconds
  * @param {boolean} hasLeader false if the protocol's servers only lead when a client asks them
  */
-export function asWatched(text, at, hasLeader) {
+export function extendToWatchedTime(text, at, hasLeader) {
   return `${text}\nat ${Math.floor(at)}us\n${hasLeader ? "until leader within 5s\n" : ""}`;
 }

@@ -9,7 +9,7 @@ import {
   unlisted,
 } from "../../scripts/build/course.mjs";
 import { listFiles } from "../../scripts/files.mjs";
-import { lesson, lessonAfter, lessonNamed, START_TITLE } from "./scenarios.js";
+import { lesson, lessonAfter, parseLessonAddress, START_TITLE } from "./scenarios.js";
 
 test("every lesson is in the course once or is unlisted, and titles are unique", () => {
   const files = listFiles(new URL("../lessons", import.meta.url), ".scenario");
@@ -80,9 +80,9 @@ test("a lesson's old key or title leads to its replacement", async () => {
     expect(keys).toContain(target.split("/")[0]);
   }
   const same = { key: "a-single-server-is-a-single-point-of-failure", step: 3 };
-  expect(await lessonNamed("one-server-is-no-service-when-it-dies/3")).toEqual(same);
+  expect(await parseLessonAddress("one-server-is-no-service-when-it-dies/3")).toEqual(same);
   const another = { key: "the-lower-term-gives-way-when-a-cut-heals", step: 1 };
-  expect(await lessonNamed("an-isolated-server-cannot-stop-a-majority/3")).toEqual(another);
+  expect(await parseLessonAddress("an-isolated-server-cannot-stop-a-majority/3")).toEqual(another);
   expect(lessonAfter("One server is no service when it dies").ending).toContain("single point of failure");
 });
 
@@ -97,14 +97,14 @@ test("an address resolves to a lesson and step despite trailing punctuation", as
     "/1000": 1000,
     "/abc": Number.NaN,
   }))
-    expect(await lessonNamed(key + suffix), suffix).toEqual({ key, step });
+    expect(await parseLessonAddress(key + suffix), suffix).toEqual({ key, step });
   for (const other of [`${key}%20`, `text=${key}/4`, "134reaoOMj3AnPN", "a-title.134reaoOMj3AnPN"])
-    expect(await lessonNamed(other), other).toBe(null);
+    expect(await parseLessonAddress(other), other).toBe(null);
 });
 
 test("a mistyped lesson name gets a suggestion", async () => {
   for (const typo of ["a-split-vote-elect-nobody", "a-split-vote-elects", "a-spilt-vote-elects-no-body"]) {
-    const named = await lessonNamed(typo);
+    const named = await parseLessonAddress(typo);
     const meant = "there is no lesson with this name; did you mean “a-split-vote-elects-nobody”?";
     await expect(lesson(named.key), typo).rejects.toThrow(meant);
   }
@@ -113,7 +113,7 @@ test("a mistyped lesson name gets a suggestion", async () => {
 
 test("an unlisted lesson opens at any step under its own name, and no lesson leads to it", async () => {
   const key = "two-leaders-at-once-are-legal-in-two-terms";
-  expect(await lessonNamed(`${key}/10`)).toEqual({ key, step: 10 });
+  expect(await parseLessonAddress(`${key}/10`)).toEqual({ key, step: 10 });
   expect(await lesson(key)).toContain('title "Two leaders in different terms"');
 
   for (const { title } of [course().at(-1).lessons.at(-1), ...unlisted().lessons])

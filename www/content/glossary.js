@@ -45,7 +45,7 @@ export function glossaryOf(text) {
  * @param {Entry[]} [names] multi-word names, which are matched as a whole
  * @returns {{ text: string, entry: Entry | null }[]}
  */
-export function explained(text, glossary, known = new Set(), names = []) {
+export function splitAtTerms(text, glossary, known = new Set(), names = []) {
   /** @type {{ text: string, entry: Entry | null }[]} */
   const parts = [];
   /** @param {string} term */

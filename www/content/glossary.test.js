@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { listFiles } from "../../scripts/files.mjs";
-import { explained, glossaryOf, loadGlossary, SHARED } from "./glossary.js";
+import { glossaryOf, loadGlossary, SHARED, splitAtTerms } from "./glossary.js";
 import { PROTOCOLS } from "./protocols.js";
 
 /** The maximum number of words in a sentence. */
@@ -30,7 +30,7 @@ test("every explanation is one line of short sentences", () => {
 test("only the first mention of a term is marked, in any of its forms, and the text is unchanged", () => {
   const glossary = glossaryOf("term, terms: A time.\nAccept: A message.\naccept, accepted: To write.");
   const text = "Terms end. A term-like thing; n1 accepted it. Accept!";
-  const parts = explained(text, glossary);
+  const parts = splitAtTerms(text, glossary);
   expect(parts.map((part) => part.text).join("")).toBe(text);
   const marked = parts.filter(({ entry }) => entry);
   expect(marked.map((part) => [part.text, part.entry?.word])).toEqual([
@@ -39,9 +39,9 @@ test("only the first mention of a term is marked, in any of its forms, and the t
     ["Accept", "Accept"],
   ]);
   const known = new Set(marked.map(({ entry }) => /** @type {any} */ (entry)));
-  expect(explained("a term", glossary, known)).toEqual([{ text: "a term", entry: null }]);
+  expect(splitAtTerms("a term", glossary, known)).toEqual([{ text: "a term", entry: null }]);
   const invariant = { word: "Term Safety", says: "One leader a term." };
-  const named = explained("That breaks Term Safety in term 1.", glossary, new Set(), [invariant]);
+  const named = splitAtTerms("That breaks Term Safety in term 1.", glossary, new Set(), [invariant]);
   expect(named.flatMap(({ text, entry }) => (entry ? [[text, entry.says]] : []))).toEqual([
     ["Term Safety", "One leader a term."],
     ["term", "A time."],
@@ -50,7 +50,7 @@ test("only the first mention of a term is marked, in any of its forms, and the t
 
 test("a term of several words is explained as a whole", async () => {
   const sentence = "A state machine needs total order broadcast, not a two-phase commit.";
-  const parts = explained(sentence, await loadGlossary("raft"));
+  const parts = splitAtTerms(sentence, await loadGlossary("raft"));
   expect(parts.filter(({ entry }) => entry).map(({ text }) => text)).toEqual([
     "state machine",
     "total order broadcast",

@@ -39,7 +39,7 @@ export function progressError() {
 
 /** @returns {CourseProgress} */
 export function courseProgress() {
-  return checked(progressError() ? {} : stored());
+  return sanitiseProgress(progressError() ? {} : stored());
 }
 
 /**
@@ -54,7 +54,7 @@ function store(progress) {
  * @param {any} stored
  * @returns {CourseProgress}
  */
-function checked({ last, lessons }) {
+function sanitiseProgress({ last, lessons }) {
   const isCount = (/** @type {unknown} */ value) => Number.isInteger(value) && Number(value) > 0;
   const valid = Object.entries(lessons ?? {}).filter(([, one]) => isCount(one?.step) && isCount(one?.of));
 

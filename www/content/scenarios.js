@@ -16,7 +16,7 @@ const STORY_SERVERS = 3;
 const FIRST_CAPTION = /^caption /m;
 
 /** The scenario that the page opens with. */
-export function start() {
+export function openingScenario() {
   return opening;
 }
 
@@ -42,7 +42,7 @@ export async function firstStory(protocol) {
 }
 
 /** The title of the first scenario. */
-export const START_TITLE = /^title "(.*)"$/m.exec(start())?.[1] ?? "";
+export const START_TITLE = /^title "(.*)"$/m.exec(openingScenario())?.[1] ?? "";
 
 /**
  * Returns true for the question that ends a chapter, whose title makes no claim.
@@ -84,18 +84,18 @@ export function puzzleKeys() {
  * Finds a lesson by its current or former key or title.
  * @param {{ key?: string, title?: string }} what
  */
-export function lessonWith({ title = "", key = keyOf(title) }) {
+export function findLesson({ title = "", key = keyOf(title) }) {
   const [currentKey] = (moved[key] ?? key).split("/");
   // A lesson keeps the key that its first title gave it, so that title still finds it.
   return all.find((one) => one.key === currentKey || one.title === title);
 }
 
 /** Returns the lessons of the lecture in the URL, if there is one. */
-function planned() {
+function lectureLessons() {
   const options = globalThis.location?.search;
   if (!options) return [];
   const keys = new URLSearchParams(options).get("lessons")?.split(",") ?? [];
-  const chosen = keys.map((key) => lessonWith({ key })); // the link may be older than a lesson's current key
+  const chosen = keys.map((key) => findLesson({ key })); // the link may be older than a lesson's current key
   return all.filter((one) => chosen.includes(one));
 }
 
@@ -112,9 +112,9 @@ export const COURSE_PAGE = { key: "course", title: "The course", words: "Back to
  * lesson, or the next unfinished one in the essential hour, or else the next in course order.
  * @param {Lesson | undefined} lesson
  */
-function following(lesson) {
+function nextLesson(lesson) {
   const after = (/** @type {Lesson[]} */ plan) => plan.slice(lesson ? plan.indexOf(lesson) + 1 : 0);
-  const session = planned();
+  const session = lectureLessons();
   if (session.length > 0 && (!lesson || session.includes(lesson))) return after(session)[0] ?? null;
 
   const { lessons: seen } = courseProgress();
@@ -129,7 +129,7 @@ function following(lesson) {
  * @param {string} title
  */
 export function isBuiltIn(title) {
-  return title === START_TITLE || lessonWith({ title }) !== undefined;
+  return title === START_TITLE || findLesson({ title }) !== undefined;
 }
 
 /**
@@ -137,7 +137,7 @@ export function isBuiltIn(title) {
  * @param {string} title
  */
 export function usesEverydayWords(title) {
-  return title === START_TITLE || lessonWith({ title }) === all[0];
+  return title === START_TITLE || findLesson({ title }) === all[0];
 }
 
 /**
@@ -156,8 +156,8 @@ function endingOf(lesson) {
  * @param {string} title the run's title
  */
 export function lessonAfter(title) {
-  const lesson = lessonWith({ title });
-  const next = title === START_TITLE || lesson ? following(lesson) : null;
+  const lesson = findLesson({ title });
+  const next = title === START_TITLE || lesson ? nextLesson(lesson) : null;
   return { ending: endingOf(lesson), next };
 }
 
@@ -169,9 +169,9 @@ export function lessonAfter(title) {
  * hyphen. `lesson` then suggests the right name.
  * @param {string} fragment the part of the URL after the #
  */
-export async function lessonNamed(fragment) {
+export async function parseLessonAddress(fragment) {
   const [, key = "", step] = /^([a-z0-9-]+)(?:\/(.*?))?[^\w%=]*$/.exec(fragment) ?? [];
-  const lesson = lessonWith({ key });
+  const lesson = findLesson({ key });
   const [, first] = (moved[key] ?? "").split("/");
   return lesson || /^[a-z]+-/.test(key)
     ? { key: lesson?.key ?? key, step: Number(first || step || 1) }

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { course, essentialLessons, movedLessons, readingHtml } from "../../scripts/build/course.mjs";
 import { PROGRAMS_CHAPTER } from "../workshop/editor/search-entries.js";
 import { loadGlossary } from "./glossary.js";
-import { lesson, lessonNamed, lessonWith } from "./scenarios.js";
+import { findLesson, lesson, parseLessonAddress } from "./scenarios.js";
 
 /** The terms used in Figures 2 and 3 of the Raft paper. */
 const RAFT_TERMS = [
@@ -59,13 +59,13 @@ test("every published address and title leads to that lesson or its successor", 
   const successors = movedLessons();
   for (const { key, title } of published) {
     const [current] = (successors[key] ?? key).split("/");
-    expect((await lessonNamed(key))?.key, key).toBe(current);
-    expect(lessonWith({ title })?.key, title).toBe(current);
+    expect((await parseLessonAddress(key))?.key, key).toBe(current);
+    expect(findLesson({ title })?.key, title).toBe(current);
   }
 });
 
 test("every current title leads to its own lesson", () => {
-  for (const { key, title } of lessons) expect(lessonWith({ title })?.key, title).toBe(key);
+  for (const { key, title } of lessons) expect(findLesson({ title })?.key, title).toBe(key);
 });
 
 test("the address of a merged lesson opens a step that exists", async () => {

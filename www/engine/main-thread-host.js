@@ -64,7 +64,7 @@ export class MainThreadHost {
     try {
       for (const call of calls) {
         const [method] = call;
-        const result = LONG_METHODS.has(method) ? this.inSlices(run, call) : this.table.doAnywhere(run, call);
+        const result = LONG_METHODS.has(method) ? this.inSlices(run, call) : this.table.loadAndDo(run, call);
         results.push(await result);
       }
     } catch (error) {

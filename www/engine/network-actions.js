@@ -15,7 +15,7 @@ import { leadersOf } from "./leaders.js";
  * @param {string} to
  * @returns {Call[]}
  */
-export function toggled({ cuts }, from, to) {
+export function toggleLinkCalls({ cuts }, from, to) {
   /**
    * @param {string} a
    * @param {string} b
@@ -33,12 +33,12 @@ export function toggled({ cuts }, from, to) {
  * @param {string[][]} links
  * @returns {Call[]}
  */
-export function toggledAll(frame, links) {
+export function toggleLinksCalls(frame, links) {
   /** @param {string[]} link */
   const isCut = ([from, to]) => frame.cuts.some((cut) => cut.from === from && cut.to === to);
 
   const open = links.filter((link) => !isCut(link));
-  return (open.length ? open : links).flatMap(([from, to]) => toggled(frame, from, to));
+  return (open.length ? open : links).flatMap(([from, to]) => toggleLinkCalls(frame, from, to));
 }
 
 /**
@@ -134,7 +134,7 @@ export function networkLine(ends, { least, most, jitter, loss, duplicate, reorde
  * @param {[string, string][]} links the links that the line crosses
  * @returns {Call[]}
  */
-export function cutsOf({ nodes, cuts }, links) {
+export function cutCalls({ nodes, cuts }, links) {
   const closed = new Set([...links.map(([a, b]) => `${a}-${b}`), ...links.map(([a, b]) => `${b}-${a}`)]);
   for (const { from, to } of cuts) closed.add(`${from}-${to}`);
   const groups = components(

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { cutsOf, networkLine, presets, toggled } from "./network-actions.js";
+import { cutCalls, networkLine, presets, toggleLinkCalls } from "./network-actions.js";
 import { sampleRun } from "./testing/sample-run.js";
 
 const cut = (from, to) => ({ from, to });
 
 test("toggling a matrix cell changes one direction and leaves the other unchanged", () => {
-  expect(toggled({ cuts: [] }, "n1", "n2")).toEqual([["cut", ["n1", "n2", false]]]);
-  expect(toggled({ cuts: [cut("n1", "n2")] }, "n1", "n2")).toEqual([["mend", ["n1", "n2"]]]);
-  expect(toggled({ cuts: [cut("n1", "n2"), cut("n2", "n1")] }, "n1", "n2")).toEqual([
+  expect(toggleLinkCalls({ cuts: [] }, "n1", "n2")).toEqual([["cut", ["n1", "n2", false]]]);
+  expect(toggleLinkCalls({ cuts: [cut("n1", "n2")] }, "n1", "n2")).toEqual([["mend", ["n1", "n2"]]]);
+  expect(toggleLinkCalls({ cuts: [cut("n1", "n2"), cut("n2", "n1")] }, "n1", "n2")).toEqual([
     ["mend", ["n1", "n2"]],
     ["cut", ["n2", "n1", false]],
   ]);
@@ -46,7 +46,7 @@ test("a cut that separates two sides is a partition; otherwise it cuts individua
     ["n2", "n3"],
     ["n2", "n4"],
   ];
-  expect(cutsOf(frame, across)).toEqual([
+  expect(cutCalls(frame, across)).toEqual([
     [
       "partition",
       [
@@ -57,5 +57,5 @@ test("a cut that separates two sides is a partition; otherwise it cuts individua
       ],
     ],
   ]);
-  expect(cutsOf(frame, [["n1", "n3"]])).toEqual([["cut", ["n1", "n3", true]]]);
+  expect(cutCalls(frame, [["n1", "n3"]])).toEqual([["cut", ["n1", "n3", true]]]);
 });

@@ -15,7 +15,7 @@ export function nextValue({ nodes, clients }) {
  * are no clients.
  * @param {Pick<Frame, "nodes" | "clients">} frame
  */
-export function nextSave(frame) {
+export function nextWrite(frame) {
   const { clients } = frame;
   const idle = clients.find(({ ops }) => ops.every(({ outcome }) => outcome !== "pending"));
   const client = (idle ?? clients[0])?.name;

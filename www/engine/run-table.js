@@ -44,7 +44,7 @@ export class RunTable {
         /** @type {Call} */
         const forwarded = isFrame ? ["frameDelta", [!this.upToDate.has(number)]] : call;
 
-        results.push(await this.doAnywhere(number, forwarded));
+        results.push(await this.loadAndDo(number, forwarded));
         if (isFrame) this.upToDate.add(number);
       }
     } catch (error) {
@@ -62,7 +62,7 @@ export class RunTable {
    * @param {Call} call
    * @returns {Promise<unknown>}
    */
-  async doAnywhere(number, call) {
+  async loadAndDo(number, call) {
     const [method, args = []] = call;
     if (method === "fromFiles") {
       const { runOfFiles } = await import("../side-products/runs.js");

@@ -53,9 +53,14 @@ export function seatsFor(cluster, { story }, text) {
   );
 
   const [first, ...others] = usual.servers;
-  const servers = [first, ...improved(others, (order) => countBorders([first, ...order], partitions))];
+  const servers = [
+    first,
+    ...improveBySwapping(others, (order) => countBorders([first, ...order], partitions)),
+  ];
   const corners = [...usual.clients, ...CORNERS.slice(usual.clients.length).map(() => "")];
-  const clients = improved(corners, (order) => countStrays({ servers, clients: order }, partitions));
+  const clients = improveBySwapping(corners, (order) =>
+    countSeparatedClients({ servers, clients: order }, partitions),
+  );
   return { servers, clients: clients.slice(0, clients.findLastIndex(Boolean) + 1) };
 }
 
@@ -95,7 +100,7 @@ function countBorders(servers, partitions) {
  * @param {Seats} seats
  * @param {string[][][]} partitions
  */
-function countStrays(seats, partitions) {
+function countSeparatedClients(seats, partitions) {
   return partitions.flatMap((sides) =>
     seats.clients.filter(
       (name) => sideOf(name, sides) >= 0 && sideOf(name, sides) !== sideOf(serverNextTo(name, seats), sides),
@@ -109,7 +114,7 @@ function countStrays(seats, partitions) {
  * @param {(order: string[]) => number} costOf
  * @returns {string[]}
  */
-function improved(order, costOf) {
+function improveBySwapping(order, costOf) {
   let best = order;
   let lowest = costOf(order);
 
@@ -120,5 +125,5 @@ function improved(order, costOf) {
       if (cost < lowest) [best, lowest] = [swapped, cost];
     }
 
-  return best === order ? order : improved(best, costOf);
+  return best === order ? order : improveBySwapping(best, costOf);
 }

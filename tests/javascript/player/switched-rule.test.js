@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { freePlay, start } from "../../../www/content/scenarios.js";
+import { freePlay, openingScenario } from "../../../www/content/scenarios.js";
 import { Screen } from "./screen.js";
 
 afterEach(() => vi.useRealTimers());
@@ -39,7 +39,7 @@ async function withoutRule(text, toBegin) {
 
 test("switching off a rule after the story shows the failure, and stepping back switches it on again", async () => {
   const toEnd = (player) => player.move((cursor) => cursor.seekLine(player.info.story.at(-1).line));
-  const { screen, position } = await withoutRule(start(), toEnd);
+  const { screen, position } = await withoutRule(openingScenario(), toEnd);
   const { presenter, player } = screen;
   expect(player.frame.checks.broken.length).toBeGreaterThan(0);
   expect(player.moving).toBe(false);

@@ -59,7 +59,7 @@ export class ComparisonRun {
     /** The user has passed every story pause before this line. */
     this.passedLine = 0;
     this.seekTime(openAt ?? 0);
-    for (let n = 0; n < passed; n += 1) this.pass();
+    for (let n = 0; n < passed; n += 1) this.passPause();
   }
 
   /** @returns {Info} */
@@ -83,13 +83,13 @@ export class ComparisonRun {
    * True if the story still has to pause at this step.
    * @param {BesideStep} step
    */
-  holds({ kind, line }) {
+  pausesAt({ kind, line }) {
     return kind !== "caption" && line >= this.passedLine;
   }
 
   /** The next step, or the step at which the story is paused. */
   get next() {
-    return this.comparison.story.steps.find((step) => step.at > this.at || this.holds(step));
+    return this.comparison.story.steps.find((step) => step.at > this.at || this.pausesAt(step));
   }
 
   /** The step at which the story is paused, or null. */
@@ -180,7 +180,7 @@ export class ComparisonRun {
   link(atCursor = false) {
     const { at, source, comparison } = this;
     /** @param {BesideStep} step */
-    const isPassed = (step) => step.at === at && step.kind !== "caption" && !this.holds(step);
+    const isPassed = (step) => step.at === at && step.kind !== "caption" && !this.pausesAt(step);
 
     return atCursor ? source.link(at, comparison.story.steps.filter(isPassed).length) : source.link();
   }
@@ -191,7 +191,7 @@ export class ComparisonRun {
   }
 
   /** Moves past the current story pause. Returns true if playback may continue. */
-  pass() {
+  passPause() {
     const { pause } = this;
     if (pause) this.passedLine = pause.line + 1;
     return this.pause === null;
@@ -200,7 +200,7 @@ export class ComparisonRun {
   /** @param {number} [answer] */
   proceed(answer) {
     checkAnswer(/** @type {any} */ (this), answer);
-    this.pass();
+    this.passPause();
   }
 
   /**
@@ -208,7 +208,7 @@ export class ComparisonRun {
    * @param {number} until
    */
   run(until) {
-    const stop = this.comparison.story.steps.find((step) => this.holds(step))?.at ?? this.comparison.until;
+    const stop = this.comparison.story.steps.find((step) => this.pausesAt(step))?.at ?? this.comparison.until;
     this.at = Math.max(this.at, Math.min(Math.round(until), stop));
     return this.at;
   }
@@ -246,18 +246,18 @@ export class ComparisonRun {
    * Moves past the current story pause and advances to a time.
    * @param {number} [at]
    */
-  goOn(at) {
+  continueTo(at) {
     if (at === undefined || this.at >= this.comparison.until) return false;
-    if (this.pass()) this.run(at);
+    if (this.passPause()) this.run(at);
     return true;
   }
 
   nextMoment() {
-    return this.goOn(this.milestones.find((at) => at > this.at));
+    return this.continueTo(this.milestones.find((at) => at > this.at));
   }
 
   step() {
-    return this.goOn(this.at + STEP[this.scale]);
+    return this.continueTo(this.at + STEP[this.scale]);
   }
 
   previousMoment() {

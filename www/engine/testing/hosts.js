@@ -12,7 +12,7 @@ import { answerCalls, Remote } from "../worker/remote.js";
  * @param {ServiceFactory} createService
  * @returns {WorkerHandle}
  */
-export function nearWorker(createService) {
+export function sameThreadWorker(createService) {
   const { port1, port2 } = new MessageChannel();
   answerCalls(port2, createService);
   return Object.assign(port1, { terminate: () => port1.close() });
@@ -28,7 +28,7 @@ export function transports(maker) {
     "in the page": () => new MainThreadHost(maker),
     "in a worker": () =>
       new Remote(
-        () => nearWorker(createService),
+        () => sameThreadWorker(createService),
         async () => new MainThreadHost(maker),
       ),
   };

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { EngineDied } from "../errors.js";
-import { nearWorker } from "../testing/hosts.js";
+import { sameThreadWorker } from "../testing/hosts.js";
 import { Remote } from "./remote.js";
 
 const adder = async (report = () => {}) => ({
@@ -35,7 +35,9 @@ function silentWorker() {
 
 test("the worker returns results and error messages, and progress arrives before the result", async () => {
   const progress = [];
-  const remote = new Remote(() => nearWorker(adder), adder, { onprogress: (one) => progress.push(one) });
+  const remote = new Remote(() => sameThreadWorker(adder), adder, {
+    onprogress: (one) => progress.push(one),
+  });
   expect(await remote.call("add", 2, 3)).toBe(5);
   await expect(remote.call("fail")).rejects.toThrow("it cannot be done");
   expect(await remote.call("count", 3)).toBe("done");
@@ -76,7 +78,7 @@ test("pending and later calls fail if a working worker crashes", async () => {
 });
 
 test("an engine crash is distinguished from a failed call", async () => {
-  const remote = new Remote(() => nearWorker(adder), adder);
+  const remote = new Remote(() => sameThreadWorker(adder), adder);
   await remote.call("add", 1, 1);
   await expect(remote.call("fail")).rejects.not.toThrow(EngineDied);
   await expect(remote.call("crash")).rejects.toThrow(EngineDied);
@@ -104,7 +106,7 @@ test("a closed connection rejects further calls", async () => {
 });
 
 test("a first call that crashes the worker's engine isn't retried on the main thread", async () => {
-  const remote = new Remote(() => nearWorker(adder), adder);
+  const remote = new Remote(() => sameThreadWorker(adder), adder);
   await expect(remote.call("crash")).rejects.toThrow(EngineDied);
   expect(remote.local).toBe(null);
   remote.close();

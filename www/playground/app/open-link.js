@@ -1,7 +1,7 @@
 // Opens whatever a link leads to: a mode, a lesson, a run or a program. A link that was altered on its way
 // here is first repaired by the engine, whose parser the CLI uses too.
 
-import { lessonNamed, start } from "../../content/scenarios.js";
+import { openingScenario, parseLessonAddress } from "../../content/scenarios.js";
 import { pageOfLink } from "../../side-products/links.js";
 import { RULE_OFF } from "./shown-lesson.js";
 
@@ -32,7 +32,7 @@ export async function repaired(connection, pasted) {
 }
 
 /** @param {Navigation} to */
-export const openFrontPage = (to) => to.open({ text: start() }, { plays: true });
+export const openFrontPage = (to) => to.open({ text: openingScenario() }, { plays: true });
 
 /**
  * @param {Pick<Page, "connection" | "modes" | "lesson">} page
@@ -51,7 +51,7 @@ export async function openLink({ connection, modes, lesson }, pasted, to) {
   const mode = modes.linked(link);
   if (mode) return modes.enter(to, mode, link);
 
-  const named = await lessonNamed(link.replace(RULE_OFF, ""));
+  const named = await parseLessonAddress(link.replace(RULE_OFF, ""));
   if (!named) return to.open({ link });
 
   await lesson.open(to, named.key, named.step);

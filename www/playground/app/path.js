@@ -1,7 +1,7 @@
 // Works out where the user is: which of the site's sections the page is showing, and the name of the view
 // within it.
 
-import { lessonWith, PUZZLES, START_TITLE } from "../../content/scenarios.js";
+import { findLesson, PUZZLES, START_TITLE } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
 import { html, nothing } from "../../ui/element.js";
 import { courseAt, landingAt } from "../../ui/urls.js";
@@ -55,6 +55,6 @@ export function renderPath(page) {
  */
 function currentView({ player: { info }, modes: { replacingMode }, address }) {
   if (replacingMode) return { title: replacingMode.title ?? "" };
-  const lesson = lessonWith(info ? { title: info.title } : { key: address.fragment.split("/")[0] });
+  const lesson = findLesson(info ? { title: info.title } : { key: address.fragment.split("/")[0] });
   return { lesson, title: info?.title ?? "" };
 }

@@ -4,7 +4,14 @@
 import { courseProgress, noteProgress, progressError } from "../../content/progress.js";
 import { FIRST } from "../../content/protocols.js";
 import { noteCard, RULE_CARDS } from "../../content/rule-cards.js";
-import { COURSE_PAGE, isBuiltIn, lesson, puzzleKeys, RULES_PAGE, start } from "../../content/scenarios.js";
+import {
+  COURSE_PAGE,
+  isBuiltIn,
+  lesson,
+  openingScenario,
+  puzzleKeys,
+  RULES_PAGE,
+} from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
 import { courseAt } from "../../ui/urls.js";
 import { proceed, toNamedStep } from "../../views/player/controls.js";
@@ -47,7 +54,7 @@ export class ShownLesson {
   /** True if the current run is the page's first scenario. */
   get isFirst() {
     const { source } = this.page.run;
-    return "text" in source ? source.text === start() : this.origin.startsWith(FIRST_STORY);
+    return "text" in source ? source.text === openingScenario() : this.origin.startsWith(FIRST_STORY);
   }
 
   /**
@@ -186,7 +193,7 @@ export class ShownLesson {
    * @param {string} key
    */
   async open(to, key, step = 1) {
-    if (key === FIRST_STORY) return to.open({ text: start(), step }, { plays: !(step > 1) });
+    if (key === FIRST_STORY) return to.open({ text: openingScenario(), step }, { plays: !(step > 1) });
     return to.open({ text: await lesson(key), lesson: key, step }, { plays: true });
   }
 

@@ -1,7 +1,7 @@
 // Reads the attributes of <consensus-playground>: where its scenario comes from, and which parts it shows.
 
 import { FIRST } from "../../content/protocols.js";
-import { lesson, lessonNamed } from "../../content/scenarios.js";
+import { lesson, parseLessonAddress } from "../../content/scenarios.js";
 import { track } from "../../ui/pending.js";
 import { freshCluster } from "../sandbox/fresh-cluster.js";
 import { dedent, fragmentOf, inlineSource } from "./inline.js";
@@ -46,7 +46,7 @@ export async function runOf(fragment) {
     return resolveRuleLink(fragment, stories);
   }
 
-  const named = await lessonNamed(fragment);
+  const named = await parseLessonAddress(fragment);
   return named ? { text: await lesson(named.key), step: named.step } : { link: fragment };
 }
 

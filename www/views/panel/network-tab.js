@@ -1,7 +1,7 @@
 // The Network tab: a matrix of one-way links, preset topologies, and latency and loss settings.
 
 import { html, nothing } from "lit/html.js";
-import { presets, toggled, toggledAll } from "../../engine/network-actions.js";
+import { presets, toggleLinkCalls, toggleLinksCalls } from "../../engine/network-actions.js";
 import { linkForm } from "./link-form.js";
 
 /** @import { Frame } from "../../engine/types" */
@@ -57,7 +57,7 @@ function matrixTemplate(frame, send) {
     const isAllCut = links.every((link) => cut.has(link.join(" ")));
     const label = `${isAllCut ? "Restore" : "Cut"} everything ${name} ${sends ? "sends" : "receives"}`;
     return html`
-      <button tabindex="-1" aria-label=${label} title=${label} @click=${send("do", toggledAll(frame, links))}>
+      <button tabindex="-1" aria-label=${label} title=${label} @click=${send("do", toggleLinksCalls(frame, links))}>
         ${name}
       </button>`;
   };
@@ -74,7 +74,7 @@ function matrixTemplate(frame, send) {
       <td>
         <button class=${isCut ? "cut" : ""} tabindex=${isFirst ? 0 : -1} aria-pressed=${isCut}
           aria-label="${a} to ${b} cut" title="${a} to ${b}"
-          @click=${send("do", toggled(frame, a, b))}>${isCut ? "✕" : "→"}</button>
+          @click=${send("do", toggleLinkCalls(frame, a, b))}>${isCut ? "✕" : "→"}</button>
       </td>`;
   };
 

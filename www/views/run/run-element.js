@@ -543,7 +543,7 @@ export class RunElement extends BaseElement {
 
   /** @param {[string, string][]} links the links that the user's stroke crossed */
   async cut(links) {
-    const { cutsOf } = await track(import("../../engine/network-actions.js"));
-    await this.actOn((frame) => cutsOf(frame, links));
+    const { cutCalls } = await track(import("../../engine/network-actions.js"));
+    await this.actOn((frame) => cutCalls(frame, links));
   }
 }

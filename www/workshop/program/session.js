@@ -71,12 +71,12 @@ export class ProgramSession extends RunTable {
    * @param {Call} call
    * @returns {Promise<unknown>}
    */
-  async doAnywhere(number, call) {
+  async loadAndDo(number, call) {
     const [method, args = []] = call;
     if (method === "withProgram") {
       const [program, opening] = /** @type {[Program, Call]} */ (args);
       await this.use(program);
-      await super.doAnywhere(number, opening);
+      await super.loadAndDo(number, opening);
       this.programs.set(number, /** @type {LoadedProgram} */ (this.current));
       return null;
     }
@@ -92,7 +92,7 @@ export class ProgramSession extends RunTable {
 
     if (method === "inspect") return this.inspect();
     if (method === "output") return this.readerOf(number, program).read(Number(args[0]));
-    if (method !== "notes") return super.doAnywhere(number, call);
+    if (method !== "notes") return super.loadAndDo(number, call);
     return this.notes(/** @type {ProgramRun} */ (this.runs.get(number)));
   }
 

@@ -1,6 +1,6 @@
 // The sandbox controls shown alongside a story: pause playback, break something or write a value.
 
-import { nextSave } from "../../../engine/next-value.js";
+import { nextWrite } from "../../../engine/next-value.js";
 import { html, nothing } from "../../../ui/element.js";
 import { renderSmallPlayback } from "../bar.js";
 
@@ -69,7 +69,7 @@ function renderResume({ player, runMode }) {
  * @param {Frame} frame
  */
 function renderWrite({ actOn }, frame) {
-  const next = nextSave(frame);
+  const next = nextWrite(frame);
   if (!next) return nothing;
 
   // A goal may ask for a particular write, which the client's menu offers.
@@ -77,7 +77,7 @@ function renderWrite({ actOn }, frame) {
 
   const save = () =>
     actOn((latest) => {
-      const { client, pair } = nextSave(latest) ?? next;
+      const { client, pair } = nextWrite(latest) ?? next;
       return [["submit", [client, null, `set ${pair}`]]];
     });
   return html`<button class="plain" @click=${save}>Write ${next.pair}</button>`;

@@ -3,7 +3,7 @@
 
 import "../../compare/lanes.js";
 import "../../compare/tables.js";
-import { asWatched, COMPARISONS, defaultComparison } from "../../../content/comparisons.js";
+import { COMPARISONS, defaultComparison, extendToWatchedTime } from "../../../content/comparisons.js";
 import { lesson, START_TITLE } from "../../../content/scenarios.js";
 import { decidesOneValue } from "../../../engine/terms.js";
 import { html } from "../../../ui/element.js";
@@ -69,7 +69,7 @@ export class ComparisonMode {
     const text = await run.do("text");
     const isPlain = run.frame?.scriptDone && story.length === 0 && !rival;
     const hasLeader = protocol !== undefined && !decidesOneValue({ protocol });
-    const watched = isPlain ? asWatched(text, run.at, hasLeader) : text;
+    const watched = isPlain ? extendToWatchedTime(text, run.at, hasLeader) : text;
     const source = { text: watched, beside: defaultComparison(protocol?.key ?? "") };
     await this.show(to, source, { own: { title: title || "Your current run", source } }, modes.usersRun);
   }

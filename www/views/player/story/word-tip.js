@@ -1,7 +1,7 @@
 // Shows a tooltip that defines a glossary term in a caption when the user hovers over, taps or focuses the
 // term.
 
-import { explained, loadGlossary } from "../../../content/glossary.js";
+import { loadGlossary, splitAtTerms } from "../../../content/glossary.js";
 import { reportsIn, splitAtReports } from "../../../content/reports.js";
 import { html, nothing } from "../../../ui/element.js";
 
@@ -77,7 +77,7 @@ export class WordTip {
    * @param {Entry[]} names
    */
   markTerms(text, known, names) {
-    return explained(text, this.glossary, known, names).map(({ text: part, entry }) => {
+    return splitAtTerms(text, this.glossary, known, names).map(({ text: part, entry }) => {
       if (!entry) return part;
       const show = (/** @type {Event} */ event) => this.show(entry, event);
       return html`<dfn tabindex="0" aria-describedby="tip" @focus=${show} @blur=${this.hide}
