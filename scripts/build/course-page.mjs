@@ -1,7 +1,7 @@
 // Generates the course page's content at build time, so that the page is readable without JavaScript.
 
 import { escaped } from "../../www/ui/escape.js";
-import { writeAt } from "../../www/ui/urls.js";
+import { writePageUrl } from "../../www/ui/urls.js";
 import { PROGRAM_ENTRIES, PROGRAMS_CHAPTER } from "../../www/workshop/editor/search-entries.js";
 import { claims, course, essentialLessons, isQuestion, readingHtml } from "./course.mjs";
 import { canDraw, pictureOf, pictures } from "./pictures.mjs";
@@ -68,7 +68,7 @@ function chapterOf(chapter, allLessons) {
 function programsChapter() {
   const items = PROGRAM_ENTRIES.map(
     ({ part, name, note }) =>
-      `<li class="elsewhere"><a class="line" href="${writeAt(part)}" data-state="">${rowText(name, note)}</a></li>`,
+      `<li class="elsewhere"><a class="line" href="${writePageUrl(part)}" data-state="">${rowText(name, note)}</a></li>`,
   );
   return sectionOf(PROGRAMS_CHAPTER, items);
 }

@@ -2,7 +2,7 @@
 // whose one kind of link opens a mode and is registered with that mode in pages.js.
 
 import { track } from "../ui/pending.js";
-import { writeAt } from "../ui/urls.js";
+import { writePageUrl } from "../ui/urls.js";
 import { isProgramLink } from "../workshop/program/address.js";
 
 export { isProgramLink };
@@ -13,7 +13,7 @@ export { isProgramLink };
  * Returns the relative URL that opens a link in a side product's own page, or null if the main page opens it.
  * @param {string} link
  */
-export const pageOfLink = (link) => (isProgramLink(link) ? writeAt(link) : null);
+export const pageOfLink = (link) => (isProgramLink(link) ? writePageUrl(link) : null);
 
 /** Loads the class that runs a program link in a figure. */
 export async function loadFigureProgram() {

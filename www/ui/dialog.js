@@ -2,7 +2,7 @@
 // that copies a field.
 
 import { copyText } from "./copy.js";
-import { BaseElement, css, html, keepKey } from "./element.js";
+import { BaseElement, css, html, stopKeyPropagation } from "./element.js";
 import { addDialogEntry } from "./history.js";
 import { base, controls } from "./styles.js";
 
@@ -125,7 +125,7 @@ export class Dialog extends BaseElement {
   render() {
     return html`
       <dialog aria-labelledby="title" @close=${() => this.bubble("dismiss")}
-        @pointerdown=${this.onPress} @keydown=${keepKey}>
+        @pointerdown=${this.onPress} @keydown=${stopKeyPropagation}>
         <button class="close" aria-label="Close" @click=${() => this.box.close()}>
           <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M2 2l12 12m0-12L2 14"></path></svg>
         </button>

@@ -37,13 +37,13 @@ export const media = (query, styles) => css`@media ${unsafeCSS(query)} { ${style
  * Stops a key press from reaching the player's shortcuts.
  * @param {Event} event
  */
-export const keepKey = (event) => event.stopPropagation();
+export const stopKeyPropagation = (event) => event.stopPropagation();
 
 /**
  * Stops a key press from reaching the player's shortcuts, except for an Escape that hasn't been handled.
  * @param {KeyboardEvent} event
  */
-export function keepAllButEscape(event) {
+export function stopKeysExceptEscape(event) {
   if (event.key !== "Escape" || event.defaultPrevented) event.stopPropagation();
 }
 

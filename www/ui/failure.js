@@ -18,7 +18,7 @@ const FIRST_LETTER = /^[a-z](?=[a-z]* )/;
  * True if the error means that part of the page failed to load.
  * @param {unknown} error
  */
-export function isLost(error) {
+export function isLoadFailure(error) {
   return LOST.test(messageOf(error));
 }
 
@@ -28,7 +28,7 @@ export function isLost(error) {
  * @param {string} [what] the action that failed
  */
 export function errorMessage(error, what = "") {
-  if (isLost(error)) return html`<playground-lost .what=${what} .error=${error}></playground-lost>`;
+  if (isLoadFailure(error)) return html`<playground-lost .what=${what} .error=${error}></playground-lost>`;
   const message = messageOf(error);
   return what ? `${what}: ${message}` : message.replace(FIRST_LETTER, (first) => first.toUpperCase());
 }
@@ -37,9 +37,9 @@ export function errorMessage(error, what = "") {
  * Reports load failures that no code awaits, such as a panel that a click would have opened.
  * @param {(error: unknown) => void} report
  */
-export function watchParts(report) {
+export function watchLoadFailures(report) {
   addEventListener("unhandledrejection", (event) => {
-    if (!isLost(event.reason)) return;
+    if (!isLoadFailure(event.reason)) return;
     event.preventDefault(); // marks the rejection as handled
     report(event.reason);
   });
@@ -59,7 +59,7 @@ function isOnline() {
 }
 
 /** Explains that part of the page failed to load, why, and what to do next. */
-class LostPart extends BaseElement {
+class LoadFailureNotice extends BaseElement {
   static properties = {
     what: { attribute: false },
     error: { attribute: false },
@@ -103,7 +103,7 @@ class LostPart extends BaseElement {
   }
 
   /** Reloads the page, because browsers don't retry a module that has failed. The URL preserves the run. */
-  async goOn() {
+  async reloadIfOnline() {
     this.online = await isOnline();
     if (this.online) location.reload();
   }
@@ -116,8 +116,8 @@ class LostPart extends BaseElement {
     const action = online ? "Reload the page" : "Try again";
 
     return html`
-      ${what || "This couldn't be loaded"}: ${why}. <button @click=${() => this.goOn()}>${action}</button>`;
+      ${what || "This couldn't be loaded"}: ${why}. <button @click=${() => this.reloadIfOnline()}>${action}</button>`;
   }
 }
 
-define("playground-lost", LostPart);
+define("playground-lost", LoadFailureNotice);

@@ -17,7 +17,7 @@ export function formatTime(micros) {
   const isShort = Math.abs(micros) < 100_000 && micros % 1000;
   const ms = micros / 1000;
   const [whole, part] = (isShort ? ms.toFixed(1) : `${Math.trunc(ms)}`).split(".");
-  return `${grouped(whole)}${part ? `.${part}` : ""} ms`;
+  return `${groupDigits(whole)}${part ? `.${part}` : ""} ms`;
 }
 
 const MINUTE = 60_000_000;
@@ -28,13 +28,13 @@ const LONG = 10 * MINUTE;
  * `12 min 5 s`, `3 h 20 min`.
  * @param {number} micros
  */
-function formatLong(micros) {
+function formatLongDuration(micros) {
   const minutes = Math.floor(micros / MINUTE);
   const [whole, unit, rest, part] =
     minutes < 60
       ? [minutes, "min", Math.floor(micros / 1_000_000) % 60, "s"]
       : [Math.floor(minutes / 60), "h", minutes % 60, "min"];
-  return `${grouped(whole)} ${unit}${rest ? ` ${rest} ${part}` : ""}`;
+  return `${groupDigits(whole)} ${unit}${rest ? ` ${rest} ${part}` : ""}`;
 }
 
 /**
@@ -44,7 +44,7 @@ function formatLong(micros) {
  */
 export function formatPosition(scale, place) {
   if (scale === "steps") return `event ${Math.floor(place)}`;
-  return place < LONG ? formatTime(Math.floor(place / 1000) * 1000) : formatLong(place);
+  return place < LONG ? formatTime(Math.floor(place / 1000) * 1000) : formatLongDuration(place);
 }
 
 /**
@@ -60,7 +60,7 @@ export function formatMoment({ position, at }, byHand) {
  * `12345` → `12,345`.
  * @param {string | number} digits
  */
-export function grouped(digits) {
+export function groupDigits(digits) {
   return String(digits).replace(/\B(?=(\d{3})+(?!\d))/g, ",");
 }
 
@@ -68,7 +68,7 @@ export function grouped(digits) {
  * `term` → `Term`.
  * @param {string} text
  */
-export function capital(text) {
+export function capitalise(text) {
   return text[0].toUpperCase() + text.slice(1);
 }
 

@@ -5,7 +5,7 @@
  * otherwise the next arrow or digit key would change the selection.
  * @param {Event} event
  */
-export function chosen({ target }) {
+export function readSelection({ target }) {
   const list = /** @type {HTMLSelectElement} */ (target);
   if (!list.matches(":focus-visible")) list.blur();
   return list.value;

@@ -1,7 +1,7 @@
 // A keyboard-accessible menu. Disabled items explain why they are disabled.
 
 import { BaseElement, css, define, html, nothing } from "./element.js";
-import { named } from "./names.js";
+import { templateWithNames } from "./names.js";
 import { base, controls } from "./styles.js";
 
 /**
@@ -153,7 +153,7 @@ export class Menu extends BaseElement {
           ${items}
         </div>
       </div>`;
-    return named(menu, this.naming);
+    return templateWithNames(menu, this.naming);
   }
 
   /** @param {MenuItem} item */

@@ -35,10 +35,11 @@ export function withNames(text, naming) {
  * @param {Naming} naming
  * @returns {T}
  */
-export function named(content, naming) {
+export function templateWithNames(content, naming) {
   if (!naming?.labels) return content;
   if (typeof content === "string") return /** @type {T} */ (withNames(content, naming));
-  if (Array.isArray(content)) return /** @type {T} */ (content.map((item) => named(item, naming)));
+  if (Array.isArray(content))
+    return /** @type {T} */ (content.map((item) => templateWithNames(item, naming)));
 
   const { strings, values } = Object(content);
   if (!strings) return content;
@@ -48,7 +49,7 @@ export function named(content, naming) {
     markup += strings[n];
     const isText = !IN_TAG.test(markup) || IN_LABEL.test(markup);
     markup += "_"; // stands for the value, which ends an attribute that has no quotes
-    return isText ? named(value, naming) : value;
+    return isText ? templateWithNames(value, naming) : value;
   });
   return { ...content, values: shown };
 }

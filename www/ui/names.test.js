@@ -1,6 +1,6 @@
 import { html } from "lit";
 import { expect, test } from "vitest";
-import { named, withNames } from "./names.js";
+import { templateWithNames, withNames } from "./names.js";
 
 const labels = ["S1", "S2", "节点3"];
 
@@ -20,9 +20,12 @@ test("the sentences about a real cluster keep its names", () => {
 
 test("a template's text and labels get the names, but its data doesn't", () => {
   const inner = html`<b title=${"n2"} data-target=${"n2"}>${"n2"}</b>`;
-  const { values } = named(html`<p aria-label="From ${"n1"} to ${"n2"}" .place=${"n1"}>${[inner]}</p>`, {
-    labels,
-  });
+  const { values } = templateWithNames(
+    html`<p aria-label="From ${"n1"} to ${"n2"}" .place=${"n1"}>${[inner]}</p>`,
+    {
+      labels,
+    },
+  );
   expect(values.slice(0, 3)).toEqual(["S1", "S2", "n1"]);
   expect(values[3][0].values).toEqual(["S2", "n2", "S2"]);
 });

@@ -2,7 +2,7 @@
 // (playground/app/top-bar.js), and the static pages get theirs at build time (scripts/build/header.mjs).
 // Both are made from this data and styled by header.css.
 
-import { courseAt, landingAt, playgroundAt, writeAt } from "./urls.js";
+import { courseUrl, landingUrl, playgroundUrl, writePageUrl } from "./urls.js";
 
 /** @typedef {"learn" | "play" | "rules" | "sandbox" | "write" | "cluster"} SectionKey */
 
@@ -10,16 +10,16 @@ export const SITE_NAME = "Consensus Playground";
 
 /** @type {{ key: SectionKey, name: string, href: string }[]} */
 export const SECTIONS = [
-  { key: "learn", name: "Learn", href: courseAt() },
-  { key: "play", name: "Play", href: landingAt("play") },
-  { key: "rules", name: "Rules", href: playgroundAt("?play=rules") },
-  { key: "sandbox", name: "Sandbox", href: playgroundAt("?play=sandbox") },
-  { key: "write", name: "Write your own", href: writeAt() },
-  { key: "cluster", name: "Your cluster", href: landingAt("cluster") },
+  { key: "learn", name: "Learn", href: courseUrl() },
+  { key: "play", name: "Play", href: landingUrl("play") },
+  { key: "rules", name: "Rules", href: playgroundUrl("?play=rules") },
+  { key: "sandbox", name: "Sandbox", href: playgroundUrl("?play=sandbox") },
+  { key: "write", name: "Write your own", href: writePageUrl() },
+  { key: "cluster", name: "Your cluster", href: landingUrl("cluster") },
 ];
 
 /** Opens the list of questions, with the focus in the search field. */
-export const SEARCH_HREF = courseAt("search");
+export const SEARCH_HREF = courseUrl("search");
 
 /** SVG paths on a 16 × 16 grid. */
 export const ICONS = {

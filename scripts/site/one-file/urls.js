@@ -1,17 +1,17 @@
 // Replaces www/ui/urls.js in the single-file build, where the query string selects the page.
 
-export function playgroundAt(rest = "") {
+export function playgroundUrl(rest = "") {
   return rest.startsWith("?") ? rest : `?${rest}`;
 }
 
-export function courseAt(chapter = "") {
+export function courseUrl(chapter = "") {
   return `?course${chapter && `#${chapter}`}`;
 }
 
-export function landingAt(name, part = "") {
+export function landingUrl(name, part = "") {
   return `?page=${name}${part && `#${part}`}`;
 }
 
-export function writeAt(part = "") {
-  return landingAt("write", part);
+export function writePageUrl(part = "") {
+  return landingUrl("write", part);
 }

@@ -2,8 +2,8 @@
 // paging through them.
 
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
-import { grouped } from "../../ui/format.js";
-import { chosen } from "../../ui/lists.js";
+import { groupDigits } from "../../ui/format.js";
+import { readSelection } from "../../ui/lists.js";
 import { base, controls, hues } from "../../ui/styles.js";
 import { draw, historyStyles } from "../../views/timeline/history-drawing.js";
 
@@ -150,15 +150,15 @@ class HistoryElement extends BaseElement {
 
   /** @param {HistoryView} history */
   renderKeys({ keys, more }) {
-    const choose = (/** @type {Event} */ event) => this.showKey(Number(chosen(event)));
+    const choose = (/** @type {Event} */ event) => this.showKey(Number(readSelection(event)));
     const options = keys.map(({ number, name, operations, verdict }) => {
-      const label = `${name} (${grouped(operations)}${verdict === "linearizable" ? "" : `, ${verdict}`})`;
+      const label = `${name} (${groupDigits(operations)}${verdict === "linearizable" ? "" : `, ${verdict}`})`;
       return html`<option value=${number} ?selected=${number === this.mode?.key}>${label}</option>`;
     });
 
     return html`
       <label>Key <select @change=${choose}>${options}</select></label>
-      ${more ? html`<span class="dim">and ${grouped(more)} more</span>` : nothing}`;
+      ${more ? html`<span class="dim">and ${groupDigits(more)} more</span>` : nothing}`;
   }
 
   /** @param {HistoryPicture} shown */
@@ -168,7 +168,7 @@ class HistoryElement extends BaseElement {
     return html`<span class="moves">
       <button ?disabled=${!before} @click=${move(-STEP)}>Earlier</button>
       <button ?disabled=${!after} @click=${move(STEP)}>Later</button>
-      <span class="dim">${grouped(bars.length)} of ${grouped(before + after + bars.length)} operations</span>
+      <span class="dim">${groupDigits(bars.length)} of ${groupDigits(before + after + bars.length)} operations</span>
     </span>`;
   }
 }

@@ -3,8 +3,8 @@
 
 import { renderCitation } from "../../content/citations.js";
 import { html, nothing } from "../../ui/element.js";
-import { grouped } from "../../ui/format.js";
-import { playgroundAt } from "../../ui/urls.js";
+import { groupDigits } from "../../ui/format.js";
+import { playgroundUrl } from "../../ui/urls.js";
 
 /** @import { BrokenRule, ObservedErrors, ObservedRule, ObservedView, WitnessLine } from "../../engine/types" */
 
@@ -34,7 +34,7 @@ export function renderDiagnosis(observed, seek) {
 
   return html`
     ${findings.length ? html`<ul class="findings">${findings}</ul>` : nothing}
-    ${lesson ? html`<p>Related lesson: <a href=${playgroundAt(`#${lesson}`)}>${title}</a></p>` : nothing}
+    ${lesson ? html`<p>Related lesson: <a href=${playgroundUrl(`#${lesson}`)}>${title}</a></p>` : nothing}
     ${renderStall(observed)}
     ${proof.length && !broken.length ? evidence : nothing}
     ${errors.length ? recentErrors : nothing}`;
@@ -94,7 +94,7 @@ export function renderViolation({ text, rule, witnesses }, seek, order) {
 function renderStall({ pause, names }) {
   if (!pause) return nothing;
   const name = names[Number(pause.server.slice(1)) - 1];
-  const planner = html`<a href=${playgroundAt(`#${pause.plan}`)}>Plan timeouts for it</a>`;
+  const planner = html`<a href=${playgroundUrl(`#${pause.plan}`)}>Plan timeouts for it</a>`;
   return html`<p>The longest stall was ${pause.length}, on ${name}. ${planner}</p>`;
 }
 
@@ -120,7 +120,7 @@ function renderErrors({ source, partial, kinds }) {
   const items = kinds.map(
     ({ count, location, text, detail }) => html`
       <li class="error">
-        <span class="place">${grouped(count)}${partial ? "+" : ""}×, most recently in ${location}</span>
+        <span class="place">${groupDigits(count)}${partial ? "+" : ""}×, most recently in ${location}</span>
         <code>${text}</code>${detail ? html`<code>${detail}</code>` : nothing}
       </li>`,
   );
@@ -184,8 +184,8 @@ function renderLeaders(observed, seek, limit, showMore) {
 
   const others = observed.broken.length ? ", and those involved in a violation" : "";
   const more = html`
-    <p>Showing the first ${grouped(limit)} of ${grouped(count)}${others}.</p>
-    <button @click=${showMore}>Show ${grouped(Math.min(LEADERS, count - limit))} more</button>`;
+    <p>Showing the first ${groupDigits(limit)} of ${groupDigits(count)}${others}.</p>
+    <button @click=${showMore}>Show ${groupDigits(Math.min(LEADERS, count - limit))} more</button>`;
 
   return html`
     <section>

@@ -5,7 +5,7 @@ import "./view.js";
 import { Remote } from "../../engine/worker/remote.js";
 import { copyText } from "../../ui/copy.js";
 import { html, nothing } from "../../ui/element.js";
-import { chosen } from "../../ui/lists.js";
+import { readSelection } from "../../ui/lists.js";
 import { track } from "../../ui/pending.js";
 import { startPlanWorker } from "../../workers.js";
 import { withSetting, withSystem } from "./edits.js";
@@ -141,7 +141,7 @@ export class PlanMode {
     const { answer } = this;
     if (!answer) return { ...base, headline: "How long do writes stop when the leader crashes?" };
 
-    const choose = (/** @type {Event} */ event) => this.edit(withSystem(answer.words, chosen(event)));
+    const choose = (/** @type {Event} */ event) => this.edit(withSystem(answer.words, readSelection(event)));
     const [knownSystems] = this.choices;
     const systems = knownSystems.map(
       ([key, name]) => html`<option value=${key} .selected=${key === answer.system}>${name}</option>`,

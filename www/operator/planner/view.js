@@ -1,8 +1,8 @@
 // The main view of a plan: any errors and warnings, the map of regions, and the failover time for each
 // timeout.
 
-import { BaseElement, define, html, keepKey, nothing, onSend } from "../../ui/element.js";
-import { chosen } from "../../ui/lists.js";
+import { BaseElement, define, html, nothing, onSend, stopKeyPropagation } from "../../ui/element.js";
+import { readSelection } from "../../ui/lists.js";
 import { base, controls } from "../../ui/styles.js";
 import { customRegion, withRoundTrip, withServers, withSetting } from "./edits.js";
 import { renderMap } from "./map.js";
@@ -73,7 +73,7 @@ export class PlanView extends BaseElement {
         This link has a mistake: ${errors[0]}. The plan below is a best guess, which you can edit.
       </p>
       <input name="plan" aria-label="Plan" spellcheck="false" autocapitalize="off" .value=${this.mode?.source}
-        @keydown=${keepKey}>
+        @keydown=${stopKeyPropagation}>
       <button @click=${load}>Apply</button>
     </form>`;
   }
@@ -82,7 +82,7 @@ export class PlanView extends BaseElement {
   renderRegionPicker(answer) {
     const used = answer.places.map(({ key }) => key);
     const add = (/** @type {Event} */ event) => {
-      this.edit(withServers(answer, chosen(event), 1));
+      this.edit(withServers(answer, readSelection(event), 1));
       /** @type {HTMLSelectElement} */ (event.target).value = "";
     };
 
@@ -117,7 +117,8 @@ export class PlanView extends BaseElement {
   /** @param {Answer} answer */
   renderNotes(answer) {
     const { words, detail, hint, pause, note, places, validation } = answer;
-    const setStall = (/** @type {Event} */ event) => this.edit(withSetting(words, `pause=${chosen(event)}`));
+    const setStall = (/** @type {Event} */ event) =>
+      this.edit(withSetting(words, `pause=${readSelection(event)}`));
     const stalls = STALLS.includes(pause) ? STALLS : [pause, ...STALLS];
 
     return html`<div class="notes">

@@ -4,7 +4,7 @@
 import { findLesson, PUZZLES, START_TITLE } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
 import { html, nothing } from "../../ui/element.js";
-import { courseAt, landingAt } from "../../ui/urls.js";
+import { courseUrl, landingUrl } from "../../ui/urls.js";
 import { MODES } from "../modes/registry.js";
 import { experimentName } from "../sandbox/experiment-story.js";
 
@@ -41,7 +41,7 @@ export function renderPath(page) {
 
   // The sandbox's controls need the chapter's room.
   const { key, title: chapter } = (!page.sandbox.isOpen && lesson?.chapter) || {};
-  const href = key === PUZZLES ? landingAt("play", key) : courseAt(key);
+  const href = key === PUZZLES ? landingUrl("play", key) : courseUrl(key);
   return html`
     <nav class="path" aria-label="Breadcrumb">
       ${chapter ? html`<a class="chapter" href=${href}>${chapter}</a>` : nothing}

@@ -7,7 +7,7 @@ import { Engine } from "../../engine/engine.js";
 import { shareHost } from "../../engine/shared-host.js";
 import { html } from "../../ui/element.js";
 import { track } from "../../ui/pending.js";
-import { courseAt, playgroundAt } from "../../ui/urls.js";
+import { courseUrl, playgroundUrl } from "../../ui/urls.js";
 import { wholeDiagram, withDiagram } from "../../views/pictures/diagram.js";
 import { pictureFile } from "../../views/pictures/markup.js";
 import { momentPicture } from "../../views/pictures/moment.js";
@@ -183,7 +183,7 @@ function viewAddress({ modes, address, run: { source }, player }) {
   if (!activity) return player.frame ? "" : location.href;
   if (!modes.wants.picture && !("files" in source)) return "";
   if (modes.linked(address.fragment) === activity) return address.withLink(address.fragment);
-  return new URL(playgroundAt(`?play=${activity}`), address.withLink("")).href;
+  return new URL(playgroundUrl(`?play=${activity}`), address.withLink("")).href;
 }
 
 /**
@@ -193,7 +193,7 @@ function viewAddress({ modes, address, run: { source }, player }) {
  */
 function teachingUses({ modes }) {
   const ofModes = modes.menuItems("menu").map(({ name, open }) => ({ name, open: () => open() }));
-  return [...ofModes, { name: "Plan a lecture", href: courseAt("plan") }];
+  return [...ofModes, { name: "Plan a lecture", href: courseUrl("plan") }];
 }
 
 /**

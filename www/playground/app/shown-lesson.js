@@ -13,7 +13,7 @@ import {
   RULES_PAGE,
 } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
-import { courseAt } from "../../ui/urls.js";
+import { courseUrl } from "../../ui/urls.js";
 import { proceed, toNamedStep } from "../../views/player/controls.js";
 import { lessonPage, questionPage } from "../share/site-address.js";
 
@@ -213,7 +213,7 @@ export class ShownLesson {
    * @param {string} key
    */
   async pick(key) {
-    if (key === COURSE_PAGE.key) return location.assign(courseAt());
+    if (key === COURSE_PAGE.key) return location.assign(courseUrl());
     await (key === RULES_PAGE.key
       ? this.page.modes.open("rules", { protocol: FIRST })
       : this.page.navigate((to) => this.open(to, key)));

@@ -5,7 +5,7 @@
 import { track } from "../../ui/pending.js";
 import { SITE_NAME } from "../../ui/sections.js";
 import { onTheme, switchTheme, theme } from "../../ui/theme.js";
-import { courseAt, playgroundAt } from "../../ui/urls.js";
+import { courseUrl, playgroundUrl } from "../../ui/urls.js";
 import { hasSite, isFile, siteAddress } from "../share/site-address.js";
 import { skipToMain } from "./skip-link.js";
 
@@ -48,8 +48,8 @@ async function share() {
   await track(import("../share/page-dialog.js"));
   const href = (/** @type {string} */ relative) => new URL(relative, home).href;
   const uses = [
-    { name: "Present", href: href(playgroundAt(`?present${lesson && `#${lesson}`}`)) },
-    { name: "Plan a lecture", href: href(courseAt("plan")) },
+    { name: "Present", href: href(playgroundUrl(`?present${lesson && `#${lesson}`}`)) },
+    { name: "Plan a lecture", href: href(courseUrl("plan")) },
   ];
 
   const load = async () => ({ root: isFile() ? siteAddress() : home, ...(await embedded()) });

@@ -3,7 +3,7 @@
 
 import { PROTOCOLS } from "../../content/protocols.js";
 import { START_TITLE } from "../../content/scenarios.js";
-import { html, keepAllButEscape, nothing } from "../../ui/element.js";
+import { html, nothing, stopKeysExceptEscape } from "../../ui/element.js";
 import { ICONS } from "../../ui/sections.js";
 import { isInSandbox } from "./path.js";
 import { openMenu } from "./top-bar.js";
@@ -63,7 +63,7 @@ export function renderOptions(page) {
   return html`
     <button class="cluster ${changes ? "off" : ""}" popovertarget="menu"
       title=${rules.join(" ") || nothing}>${changes || subject}${icon(ICONS.open)}</button>
-    <div id="menu" popover role="group" aria-label="Options" @keydown=${keepAllButEscape}>${items}</div>`;
+    <div id="menu" popover role="group" aria-label="Options" @keydown=${stopKeysExceptEscape}>${items}</div>`;
 }
 
 /**

@@ -2,7 +2,7 @@
 // with it.
 
 import { html, nothing } from "../../ui/element.js";
-import { chosen } from "../../ui/lists.js";
+import { readSelection } from "../../ui/lists.js";
 
 /** @import { NamedBranch } from "../../engine/types" */
 
@@ -25,7 +25,7 @@ export function branchHeading({ all, shown }, side, show, take) {
   const letter = LETTERS[side];
   const choices = all.filter((branch) => branch.id !== other);
   const isOnPage = all.some((branch) => branch.id === id && branch.current);
-  const choose = (/** @type {Event} */ event) => show(shown.with(side, Number(chosen(event))));
+  const choose = (/** @type {Event} */ event) => show(shown.with(side, Number(readSelection(event))));
 
   const options = choices.map(
     (branch) => html`<option value=${branch.id} .selected=${branch.id === id}>${branch.name}</option>`,

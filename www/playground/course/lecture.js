@@ -2,7 +2,7 @@
 
 import { copyText } from "../../ui/copy.js";
 import { counted } from "../../ui/format.js";
-import { playgroundAt } from "../../ui/urls.js";
+import { playgroundUrl } from "../../ui/urls.js";
 
 /** @import { Lesson } from "virtual:course" */
 
@@ -59,8 +59,8 @@ export function planLectures(chapters) {
     for (const one of [begin, present, copy]) one.hidden = !lecture;
     if (!lecture) return;
 
-    begin.href = playgroundAt(lecture.address);
-    present.href = playgroundAt(presented(lecture));
+    begin.href = playgroundUrl(lecture.address);
+    present.href = playgroundUrl(presented(lecture));
     copy.textContent = "Copy link";
   };
 

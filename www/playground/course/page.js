@@ -4,7 +4,7 @@
 import { chapters, hour, moved } from "virtual:course";
 import { courseProgress, moveProgress } from "../../content/progress.js";
 import { seenCards } from "../../content/rule-cards.js";
-import { playgroundAt } from "../../ui/urls.js";
+import { playgroundUrl } from "../../ui/urls.js";
 import { reloadPicturesWhenBuilt } from "./card-pictures.js";
 import { planLectures } from "./lecture.js";
 import { markLessons } from "./marks.js";
@@ -20,7 +20,7 @@ function show() {
 
   const button = /** @type {HTMLAnchorElement} */ (document.querySelector("#front .go"));
   button.textContent = words;
-  button.href = playgroundAt(address);
+  button.href = playgroundUrl(address);
 }
 
 /**

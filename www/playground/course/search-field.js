@@ -3,7 +3,7 @@
 
 import { counted } from "../../ui/format.js";
 import { track } from "../../ui/pending.js";
-import { playgroundAt, writeAt } from "../../ui/urls.js";
+import { playgroundUrl, writePageUrl } from "../../ui/urls.js";
 
 /** @import { Item, SearchIndex } from "./search.js" */
 
@@ -89,6 +89,6 @@ function rowOf(item, rank) {
 
 /** @param {Item} item */
 function addressOf({ kind, key }) {
-  if (kind === "program") return writeAt(key);
-  return playgroundAt(kind === "lesson" ? `#${key}` : `?play=${key}`);
+  if (kind === "program") return writePageUrl(key);
+  return playgroundUrl(kind === "lesson" ? `#${key}` : `?play=${key}`);
 }

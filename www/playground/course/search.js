@@ -7,7 +7,7 @@ import MiniSearch from "minisearch";
 import { loadGlossary, SHARED } from "../../content/glossary.js";
 import { PROTOCOLS } from "../../content/protocols.js";
 import { loadWorkshopEntries } from "../../side-products/pages.js";
-import { capital } from "../../ui/format.js";
+import { capitalise } from "../../ui/format.js";
 import RULES from "./rules.txt?raw";
 
 /**
@@ -123,7 +123,7 @@ export class SearchIndex {
  */
 function noteOf(protocol, kind) {
   const name = PROTOCOLS.find(({ key }) => key === protocol)?.name;
-  return name ? `${name} ${kind}` : capital(kind);
+  return name ? `${name} ${kind}` : capitalise(kind);
 }
 
 /** @returns {Item[]} */

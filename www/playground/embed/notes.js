@@ -2,7 +2,7 @@
 // highlights.
 
 import { html, nothing } from "../../ui/element.js";
-import { capital } from "../../ui/format.js";
+import { capitalise } from "../../ui/format.js";
 import { changedRules } from "../../views/player/captions.js";
 import { isBeforeFailure, renderStruckLines, struckState } from "../../views/player/story/struck.js";
 import { hasPicture } from "./attributes.js";
@@ -65,6 +65,6 @@ export function highlightedEntries({ looks, nodes }, { protocol }) {
     }
 
     const parts = [...holders].map(([what, names]) => `${what} on ${names.join(" ")}`);
-    return [`${capital(protocol.index)} ${look.index}: ${parts.join("; ")}.`];
+    return [`${capitalise(protocol.index)} ${look.index}: ${parts.join("; ")}.`];
   });
 }

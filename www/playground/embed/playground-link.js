@@ -2,7 +2,7 @@
 
 import { html, nothing } from "../../ui/element.js";
 import { onSite } from "../../ui/site-root.js";
-import { playgroundAt } from "../../ui/urls.js";
+import { playgroundUrl } from "../../ui/urls.js";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -60,7 +60,7 @@ export class PlaygroundLink {
   render() {
     if (!this.fragment) return nothing;
 
-    const href = onSite(playgroundAt(`#${this.fragment}`));
+    const href = onSite(playgroundUrl(`#${this.fragment}`));
     const refresh = () => this.refresh();
     return html`<a class="out" slot="out" href=${href} target="_blank" rel="noopener" aria-label=${LABEL}
       title=${LABEL} @pointerenter=${refresh} @focus=${refresh} @click=${this.follow}>

@@ -2,8 +2,8 @@
 // renders them in the story bar.
 
 import { html, nothing } from "../../ui/element.js";
-import { capital, grouped } from "../../ui/format.js";
-import { courseAt, playgroundAt } from "../../ui/urls.js";
+import { capitalise, groupDigits } from "../../ui/format.js";
+import { courseUrl, playgroundUrl } from "../../ui/urls.js";
 import { commandStates } from "../../views/player/commands.js";
 import { networkTalk } from "./network/talk.js";
 import { rightCardOf } from "./rounds.js";
@@ -256,8 +256,8 @@ function endOf({ session }) {
   const { situations, bounds, found, isBuilt, says, next } = subject.parts[part];
   const isLast = !next;
 
-  const outcome = `${grouped(situations)} situations, and ${found}.`;
-  const conclusion = isLast ? `${says} ${capital(rules(subject.rounds.length))}, ${score}.` : "";
+  const outcome = `${groupDigits(situations)} situations, and ${found}.`;
+  const conclusion = isLast ? `${says} ${capitalise(rules(subject.rounds.length))}, ${score}.` : "";
   return {
     detail: `Checked in advance, in every possible order: ${bounds}. Messages may be delayed, lost or duplicated.`,
     headline: isBuilt ? `You've built ${subject.name}.` : outcome,
@@ -311,10 +311,10 @@ function finaleOf(play) {
     detail: "The Rules page has the whole protocol on one sheet. Switch off a rule there to see what breaks.",
     button: [
       "See all the rules",
-      () => location.assign(playgroundAt(`#rules/${subject.name.toLowerCase()}`)),
+      () => location.assign(playgroundUrl(`#rules/${subject.name.toLowerCase()}`)),
     ],
     links: [
-      ["Course", () => location.assign(courseAt())],
+      ["Course", () => location.assign(courseUrl())],
       ["Challenge a friend", () => play.copyChallenge()],
       ["Spot the rule", () => play.openQuiz()],
     ],

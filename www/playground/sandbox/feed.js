@@ -6,7 +6,7 @@ import { renderCitation } from "../../content/citations.js";
 import { ignoreSuperseded } from "../../engine/errors.js";
 import { css, define, html, nothing } from "../../ui/element.js";
 import { formatPosition, formatSeconds } from "../../ui/format.js";
-import { named } from "../../ui/names.js";
+import { templateWithNames } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { FeedSource } from "../../views/player/feed-source.js";
 import { VIOLATION } from "../../views/player/story/content.js";
@@ -315,7 +315,7 @@ export class PlaygroundFeed extends FeedElement {
       <div class="row">${this.moment(event, isLater)}${button}</div>
       ${isOpen && this.explained ? this.explanation(this.explained.why) : nothing}
     </li>`;
-    return named(row, this.player?.info);
+    return templateWithNames(row, this.player?.info);
   }
 
   /**

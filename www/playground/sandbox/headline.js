@@ -4,7 +4,7 @@
 
 import { css, define, html } from "../../ui/element.js";
 import { directionOf, sentencesOf } from "../../ui/format.js";
-import { named } from "../../ui/names.js";
+import { templateWithNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
@@ -100,7 +100,7 @@ export class PlaygroundHeadline extends FeedElement {
         <slot></slot>${this.caption ? this.renderCaption() : this.renderHeadline()}
       </div>
       <div class="sr" role="status">${this.caption || this.announcement.text}</div>`;
-    return named(headline, this.player?.info);
+    return templateWithNames(headline, this.player?.info);
   }
 
   /**

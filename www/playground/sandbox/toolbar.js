@@ -9,7 +9,7 @@ import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { commandOf } from "../../engine/typed-command.js";
 import { BaseElement, define, html, nothing, onSend } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
-import { named, nameOf } from "../../ui/names.js";
+import { nameOf, templateWithNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { textWidth } from "../../views/draw/labels.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
@@ -129,7 +129,7 @@ export class Toolbar extends BaseElement {
         ${this.compact ? this.renderCompact(frame) : this.renderFull(frame)}
       </div>
       ${side ? this.renderChooser(frame, side) : nothing}`;
-    return named(toolbar, this.owner?.player.info);
+    return templateWithNames(toolbar, this.owner?.player.info);
   }
 
   /**

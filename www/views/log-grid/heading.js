@@ -1,7 +1,7 @@
 // Renders the log grid's heading. The title is followed by a slider while the logs are scrolled, and otherwise by the
 // commit bar's key and the switch for the leader's variables.
 
-import { html, keepKey, nothing } from "../../ui/element.js";
+import { html, nothing, stopKeyPropagation } from "../../ui/element.js";
 
 /** @import { LogGrid } from "./grid.js" */
 /** @import { LogScroller } from "./scroller.js" */
@@ -19,7 +19,7 @@ export function renderHeading({ grid, title, barName, isNarrow, scroll, peerName
     scroll &&
     html`
       <input type="range" aria-label="First ${grid.corner} shown" min="1" max=${scroll.end}
-        .value=${String(scroll.start)} @input=${onSlide} @keydown=${keepKey}>
+        .value=${String(scroll.start)} @input=${onSlide} @keydown=${stopKeyPropagation}>
       ${renderLatestButton("Show latest", scroller)}`;
   const toggle = html`
     <button role="switch" aria-checked=${showsProgress} @click=${() => host.switchProgress(!showsProgress)}>

@@ -1,7 +1,7 @@
 // The form that sets latency and fault rates, for all links or for one link in both directions.
 
 import { networkLine } from "../../engine/network-actions.js";
-import { html, keepKey, nothing, onSend } from "../../ui/element.js";
+import { html, nothing, onSend, stopKeyPropagation } from "../../ui/element.js";
 import { formatTime } from "../../ui/format.js";
 
 /** @import { LinkSettings } from "../../engine/types" */
@@ -65,7 +65,7 @@ export function linkForm({ frame, links: [usual, ...own], selectedLink }, send) 
   );
 
   return html`
-    <form class="link" @keydown=${keepKey}>
+    <form class="link" @keydown=${stopKeyPropagation}>
       <label for="ends">Apply to</label>
       <select id="ends" @change=${choose}>
         <option value="">All links</option>

@@ -5,7 +5,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { html, nothing } from "lit/html.js";
 import { isManual, manualModeCalls } from "../../engine/manual-mode.js";
 import { formatTime } from "../../ui/format.js";
-import { named } from "../../ui/names.js";
+import { templateWithNames } from "../../ui/names.js";
 import { fieldsTextOf, messageText } from "../stage/message-text.js";
 
 /** @import { MessageFrame, NodeFrame } from "../../engine/types" */
@@ -32,12 +32,12 @@ export function messagesTab({ frame, info }, send) {
       ${repeat(
         messages,
         ({ id }) => id,
-        (message) => named(messageTemplate(message, isTimed, send), info),
+        (message) => templateWithNames(messageTemplate(message, isTimed, send), info),
       )}
       ${repeat(
         isTimed ? [] : frame.nodes,
         ({ name }) => name,
-        (node) => named(serverTemplate(node, send), info),
+        (node) => templateWithNames(serverTemplate(node, send), info),
       )}
     </ul>`;
 }

@@ -3,7 +3,7 @@
 
 import { addStyles, BaseElement, define, html, nothing } from "../../ui/element.js";
 import { FocusKeeper } from "../../ui/keep-focus.js";
-import { named } from "../../ui/names.js";
+import { templateWithNames } from "../../ui/names.js";
 import { track } from "../../ui/pending.js";
 import { base, controls } from "../../ui/styles.js";
 import { panelStyles } from "./panel-styles.js";
@@ -179,7 +179,7 @@ export class Panel extends BaseElement {
       return html`<slot name="logs"></slot><slot name="card">${this.renderBody(view, "events")}</slot>`;
     if (tab === "step") return html`<slot name="card"></slot>`;
 
-    const body = named(this.bodies[tab]?.(view, this.sender), view.info);
+    const body = templateWithNames(this.bodies[tab]?.(view, this.sender), view.info);
     // The card explains each delivery that the user chooses from the list.
     return tab === "hand" ? html`<div class="choices">${body}</div><slot name="card"></slot>` : body;
   }

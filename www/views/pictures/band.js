@@ -1,6 +1,6 @@
 // Draws the band below a picture, which holds its caption as a figure's does.
 
-import { capital } from "../../ui/format.js";
+import { capitalise } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { commandStates, partsOf, withTerms } from "../player/commands.js";
 import { captionParts } from "../player/story/caption-parts.js";
@@ -87,6 +87,6 @@ function struckNotes({ frame, info }) {
   const struck = struckState(info, frame);
   if (!struck) return [];
 
-  const text = `${capital(struck.label)}: ${struck.lines.map(lineText).join("; ")}.`;
+  const text = `${capitalise(struck.label)}: ${struck.lines.map(lineText).join("; ")}.`;
   return [{ text, colour: struck.isOn ? "now" : "red" }];
 }

@@ -7,7 +7,7 @@ import { renderCitation } from "../../content/citations.js";
 import { ignoreSuperseded } from "../../engine/errors.js";
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { counted, formatMoment } from "../../ui/format.js";
-import { named } from "../../ui/names.js";
+import { templateWithNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { chipStyles, withChips } from "../player/chips.js";
 import { commandStates } from "../player/commands.js";
@@ -252,7 +252,7 @@ export class WhyBox extends BaseElement {
   }
 
   render() {
-    return named(this.renderCauses(), this.page.player.info);
+    return templateWithNames(this.renderCauses(), this.page.player.info);
   }
 
   renderCauses() {

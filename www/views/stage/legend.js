@@ -3,7 +3,7 @@
 
 import { decidesOneValue } from "../../engine/terms.js";
 import { SIZES } from "../../ui/colour.js";
-import { capital } from "../../ui/format.js";
+import { capitalise } from "../../ui/format.js";
 import { committedWord, stateWords } from "../draw/entry.js";
 import { outline } from "../draw/geometry.js";
 import { arrowsOn } from "./arrow-progress.js";
@@ -133,14 +133,14 @@ function entrySigns({ info, layout: { preset } }) {
   const showsKnowledge = preset.detail === "full" || !preset.logs;
 
   return [
-    sign(`${capital(committed)}, and therefore permanent.`, { state: "committed" }),
+    sign(`${capitalise(committed)}, and therefore permanent.`, { state: "committed" }),
     ...(showsKnowledge
-      ? [sign(`${capital(committed)}, but this server doesn't know that yet.`, { state: "unlearned" })]
+      ? [sign(`${capitalise(committed)}, but this server doesn't know that yet.`, { state: "unlearned" })]
       : []),
-    sign(`${capital(names.uncommitted)}: it may still be lost.`, { state: "uncommitted" }),
+    sign(`${capitalise(names.uncommitted)}: it may still be lost.`, { state: "uncommitted" }),
     sign(`Until then, its tint shows which ${term} it's from.`, { state: "uncommitted", term: "2" }),
     sign("In italics, it isn't on this server's disk yet.", { state: "uncommitted", isUnsaved: true }),
-    sign(`${capital(names.conflicts)}: it conflicts with an entry that is ${committed}.`, {
+    sign(`${capitalise(names.conflicts)}: it conflicts with an entry that is ${committed}.`, {
       state: "conflicts",
     }),
     sign("Lost in a crash, or overwritten.", { state: "discarded" }),

@@ -2,7 +2,7 @@
 // that have room.
 
 import { MARK, WIDTHS } from "../../engine/window-format.js";
-import { capital } from "../../ui/format.js";
+import { capitalise } from "../../ui/format.js";
 import { lanesOf, rankOf, rows } from "./window.js";
 
 /** @import { PastActionView, TimelineWindow } from "../../engine/types" */
@@ -170,7 +170,7 @@ export function pinOf({ text }) {
 
   const [server] = rest.split(" ");
   const namesServer = keyword !== "partition" && /^n\d+$/.test(server);
-  const name = LABELS[keyword] ?? capital(keyword);
+  const name = LABELS[keyword] ?? capitalise(keyword);
   return { label: namesServer ? `${name} ${server}` : name, isFault: FAULTS.includes(keyword) };
 }
 

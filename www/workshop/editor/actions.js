@@ -3,7 +3,7 @@
 
 import { icon } from "../../playground/sandbox/icons.js";
 import { html, nothing } from "../../ui/element.js";
-import { grouped } from "../../ui/format.js";
+import { groupDigits } from "../../ui/format.js";
 import { API } from "../program/api.js";
 import { STAGES } from "../program/stages.js";
 import { download } from "./files.js";
@@ -160,7 +160,7 @@ function renderProgress({ progress, startedAt }) {
   const { phase = "searching", schedules = 0, of = 1 } = progress ?? {};
   const estimate = timeLeft(performance.now() - startedAt, schedules / of);
   const searching = progress
-    ? `${grouped(schedules)} of ${grouped(of)} schedules tried${estimate}`
+    ? `${groupDigits(schedules)} of ${groupDigits(of)} schedules tried${estimate}`
     : "Starting the attack…";
   const isShrinking = phase === "shrinking";
   const text = isShrinking ? "Found a failure. Making it shorter…" : searching;

@@ -4,7 +4,7 @@
 import { icon, iconStyles } from "../../playground/sandbox/icons.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
-import { formatMoment, grouped } from "../../ui/format.js";
+import { formatMoment, groupDigits } from "../../ui/format.js";
 import { base, controls } from "../../ui/styles.js";
 import { ConsoleLines, countUpTo } from "./console-lines.js";
 import { consoleStyles, GUTTER, ROW_HEIGHT } from "./console-styles.js";
@@ -301,9 +301,9 @@ export class ProgramConsole extends BaseElement {
     const total = countUpTo(all, this.until);
     if (total === 0) return "";
 
-    const amount = `${isFull && total === all.length ? "first " : ""}${grouped(total)}`;
+    const amount = `${isFull && total === all.length ? "first " : ""}${groupDigits(total)}`;
     const text =
-      query || server ? `${grouped(this.count)} of ${amount}` : `${amount} line${total > 1 ? "s" : ""}`;
+      query || server ? `${groupDigits(this.count)} of ${amount}` : `${amount} line${total > 1 ? "s" : ""}`;
     return this.isLoading ? `${text}…` : text;
   }
 

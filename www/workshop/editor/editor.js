@@ -6,7 +6,7 @@ import { setDiagnostics } from "@codemirror/lint";
 import { openSearchPanel } from "@codemirror/search";
 import { EditorView } from "@codemirror/view";
 import { icon, iconStyles } from "../../playground/sandbox/icons.js";
-import { BaseElement, define, html, keepKey, nothing } from "../../ui/element.js";
+import { BaseElement, define, html, nothing, stopKeyPropagation } from "../../ui/element.js";
 import { base, controls } from "../../ui/styles.js";
 import { isEqual } from "../../views/draw/equal.js";
 import { codeStyles } from "../../views/panel/editor/code-styles.js";
@@ -220,7 +220,7 @@ export class ProgramEditor extends BaseElement {
     return html`
       <slot name="bar"></slot>
       <div class="code" translate="no" ?data-stepping=${Boolean(notes?.lines.length)} ?data-trouble=${isTrouble}
-        @keydown=${keepKey}>${this.view.dom}</div>
+        @keydown=${stopKeyPropagation}>${this.view.dom}</div>
       <slot></slot>
       <div class="strip" ?data-trouble=${mistakes.length > 0}>
         <div class="description" role="status" tabindex="0" aria-label="What the program did">

@@ -6,7 +6,7 @@ import { Superseded } from "../../engine/errors.js";
 import { css, html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
 import { onSite } from "../../ui/site-root.js";
-import { writeAt } from "../../ui/urls.js";
+import { writePageUrl } from "../../ui/urls.js";
 import { startProgramHost } from "../program/host.js";
 import { decodeProgramLink, encodeProgramLink } from "../program/link.js";
 import { ProgramError } from "../program/mistake.js";
@@ -221,7 +221,7 @@ export class FigureProgram {
   }
 
   renderLink() {
-    const href = onSite(writeAt(this.link));
+    const href = onSite(writePageUrl(this.link));
     const refresh = () => this.refreshLink();
     return html`<a class="editor" slot="tools" href=${href} target="_blank" rel="noopener"
       @pointerenter=${refresh} @focus=${refresh}

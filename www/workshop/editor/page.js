@@ -8,8 +8,8 @@ import { iconStyles } from "../../playground/sandbox/icons.js";
 import { setupStyles } from "../../playground/sandbox/setup.js";
 import { copyText } from "../../ui/copy.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
-import { errorMessage, watchParts } from "../../ui/failure.js";
-import { capital, grouped } from "../../ui/format.js";
+import { errorMessage, watchLoadFailures } from "../../ui/failure.js";
+import { capitalise, groupDigits } from "../../ui/format.js";
 import { base, controls } from "../../ui/styles.js";
 import { chipStyles } from "../../views/player/chips.js";
 import { answerKey, isTaken, moveOf } from "../../views/player/keys.js";
@@ -123,7 +123,7 @@ export class WritePage extends BaseElement {
     addEventListener("keydown", (event) => this.onKey(event));
     addEventListener("beforeunload", (event) => isUnsaved() && event.preventDefault());
     watchDrops((file) => this.openFile(file));
-    watchParts((error) => this.fail("", error));
+    watchLoadFailures((error) => this.fail("", error));
   }
 
   get editor() {
@@ -390,7 +390,7 @@ export class WritePage extends BaseElement {
     const { pane, menu, notice } = this;
     const { draft } = this.workbench;
     const tab = (/** @type {WritePage["pane"]} */ key) =>
-      html`<button aria-pressed=${pane === key} @click=${() => (this.pane = key)}>${capital(key)}</button>`;
+      html`<button aria-pressed=${pane === key} @click=${() => (this.pane = key)}>${capitalise(key)}</button>`;
 
     return html`
       <div class="page" data-pane=${pane}>
@@ -441,10 +441,10 @@ export class WritePage extends BaseElement {
     if (this.isCopied) return "The link was copied.";
 
     if (attacking?.clean) {
-      return `No failure in ${grouped(attacking.clean)} schedules so far. The attack continues.`;
+      return `No failure in ${groupDigits(attacking.clean)} schedules so far. The attack continues.`;
     }
     if (attacking) return "The attack is running.";
-    if (passed) return `No failure in ${grouped(passed.schedules)} schedules.`;
+    if (passed) return `No failure in ${groupDigits(passed.schedules)} schedules.`;
     if (!failure) return "";
     return failure.violation ? `Broken: ${failure.violation.text}.` : "This run no longer fails.";
   }

@@ -4,7 +4,7 @@
 import "../../views/player/loading-line.js";
 import "./editor.js";
 import { html, nothing } from "../../ui/element.js";
-import { capital, formatMoment, grouped } from "../../ui/format.js";
+import { capitalise, formatMoment, groupDigits } from "../../ui/format.js";
 import { move } from "../../views/player/controls.js";
 import { renderFileBar, renderReference } from "./actions.js";
 import { deletedLines } from "./deletions.js";
@@ -27,8 +27,8 @@ export function renderCodePane(page) {
   const isTrouble = position === failure?.end.position && failure.violation?.key !== "progress";
   const label =
     failure && position <= failure.end.position
-      ? `Event ${position} of ${grouped(failure.end.position)}`
-      : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
+      ? `Event ${position} of ${groupDigits(failure.end.position)}`
+      : capitalise(formatMoment({ position, at }, cluster.player.scale === "steps"));
 
   const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
     workbench.edit(detail);

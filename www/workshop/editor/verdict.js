@@ -2,7 +2,7 @@
 // that a program is correct.
 
 import { html, nothing } from "../../ui/element.js";
-import { capital, counted, grouped } from "../../ui/format.js";
+import { capitalise, counted, groupDigits } from "../../ui/format.js";
 import { withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
 import { DEFAULT_SCHEDULES } from "../program/coordinator.js";
@@ -46,10 +46,10 @@ function renderPass(page, draft, { schedules }) {
   const isLast = workshopStep(draft) && !workshopStep(draft, 1);
   const caveat =
     schedules < DEFAULT_SCHEDULES
-      ? `This pass is provisional, because a full attack tries ${grouped(DEFAULT_SCHEDULES)}.`
+      ? `This pass is provisional, because a full attack tries ${groupDigits(DEFAULT_SCHEDULES)}.`
       : "This is evidence, not proof.";
   return html`
-    <h1>No failure in ${grouped(schedules)} schedules.</h1>
+    <h1>No failure in ${groupDigits(schedules)} schedules.</h1>
     <p>${isLast ? "That was the last stage. " : ""}${caveat} The link has your code and this result, so a teacher can repeat the attack.</p>
     ${renderWarning(page)}
     <div class="choices">
@@ -71,7 +71,7 @@ function renderFirstResult(page, draft, schedules) {
       : " You can go on in the meantime: the stage gets its tick if the search finds nothing.";
 
   return html`
-    <h1 class="long">No failure in ${grouped(schedules)} schedules. Still searching…</h1>
+    <h1 class="long">No failure in ${groupDigits(schedules)} schedules. Still searching…</h1>
     <p>Most bugs have shown up by now, but some take longer.${page.workbench.attacking?.isGraded ? advice : ""}</p>
     <div class="choices">${next}</div>`;
 }
@@ -85,7 +85,7 @@ function renderNextStage(page, draft) {
   if (!next) return nothing;
 
   const enter = () => page.workbench.setStage(next.stage);
-  return html`<button class="first" @click=${enter}>Next stage: ${capital(next.stage)}</button>`;
+  return html`<button class="first" @click=${enter}>Next stage: ${capitalise(next.stage)}</button>`;
 }
 
 /**
@@ -109,7 +109,7 @@ function renderWarning(page) {
 export function renderClaim({ workbench }, claim) {
   const stage = workbench.draft?.stage ?? "retries";
   return html`
-    <h1 class="long">The sender says this program passed ${grouped(claim.schedules)} schedules.</h1>
+    <h1 class="long">The sender says this program passed ${groupDigits(claim.schedules)} schedules.</h1>
     <p>
       That was at stage <b>${stage}</b> (${STAGE_NAMES[stage]}), with seed ${claim.seed}. A link can claim anything, so
       repeat the attack to check it.
@@ -165,9 +165,9 @@ function renderFailure(page, review, violation, restore) {
  */
 function openingOf({ lastWorking, end }, isReplayed) {
   const outcome = lastWorking
-    ? `stalled after event ${grouped(lastWorking.position)}.`
-    : `broken at event ${grouped(end.position)}.`;
-  return isReplayed ? `Still ${outcome}` : capital(outcome);
+    ? `stalled after event ${groupDigits(lastWorking.position)}.`
+    : `broken at event ${groupDigits(end.position)}.`;
+  return isReplayed ? `Still ${outcome}` : capitalise(outcome);
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import { icon } from "../../playground/sandbox/icons.js";
 import { html, nothing } from "../../ui/element.js";
-import { capital, grouped } from "../../ui/format.js";
+import { capitalise, groupDigits } from "../../ui/format.js";
 import { withStarter } from "../program/starter.js";
 import { WORKSHOP } from "../program/workshop.js";
 import { passedStages, savedDrafts } from "./drafts.js";
@@ -41,7 +41,7 @@ export function renderStageBar(page, draft) {
   const button = (/** @type {WorkshopStep} */ { stage, title }, /** @type {number} */ index) => html`
     <button title=${title} aria-current=${stage === draft.stage ? "step" : nothing}
       @click=${() => page.workbench.setStage(stage)}>
-      ${markOf(stage, index)} <span class="sr">${capital(stage)}</span>
+      ${markOf(stage, index)} <span class="sr">${capitalise(stage)}</span>
     </button>`;
 
   return html`
@@ -62,7 +62,7 @@ export function renderBackgroundAttacks({ workbench }) {
 
     return html`
       <div class="background">
-        <span>Stage ${number}: ${grouped(schedules)} of ${grouped(of)} tried</span>
+        <span>Stage ${number}: ${groupDigits(schedules)} of ${groupDigits(of)} tried</span>
         <button class="plain" aria-label="Cancel the attack on stage ${number}"
           @click=${() => workbench.cancelBackground(stage)}>Cancel</button>
         <progress aria-label="Attack on stage ${number}" max=${of} value=${schedules}></progress>

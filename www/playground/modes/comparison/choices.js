@@ -3,7 +3,7 @@
 
 import { COMPARISONS, MAX_COMPARED, othersThan } from "../../../content/comparisons.js";
 import { html, nothing } from "../../../ui/element.js";
-import { chosen } from "../../../ui/lists.js";
+import { readSelection } from "../../../ui/lists.js";
 import { SPEEDS } from "../../../views/player/player.js";
 
 /** @import { ComparisonMode } from "./mode.js" */
@@ -15,7 +15,7 @@ export function renderChoices(mode) {
   const [first, ...others] = sides.map(({ key }) => key);
   const builtIn = COMPARISONS.find((one) => one.title === title);
 
-  const pickScenario = (/** @type {Event} */ event) => reportErrors(mode.pick(chosen(event)));
+  const pickScenario = (/** @type {Event} */ event) => reportErrors(mode.pick(readSelection(event)));
   const scenarios = COMPARISONS.map(
     (one) => html`<option value=${one.key} .selected=${one === builtIn}>${one.title}</option>`,
   );
@@ -38,7 +38,7 @@ export function renderChoices(mode) {
     </label>
     ${switches}
     <label>Speed
-      <select @change=${(/** @type {Event} */ event) => player.setSpeed(Number(chosen(event)))}>
+      <select @change=${(/** @type {Event} */ event) => player.setSpeed(Number(readSelection(event)))}>
         ${SPEEDS.map((one) => html`<option value=${one} .selected=${one === player.speed}>${one}×</option>`)}
       </select>
     </label>`;

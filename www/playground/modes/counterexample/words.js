@@ -1,6 +1,6 @@
 // The captions and buttons of the search for a counterexample.
 
-import { grouped } from "../../../ui/format.js";
+import { groupDigits } from "../../../ui/format.js";
 import { ALONE } from "../../../views/player/story/content.js";
 
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
@@ -53,5 +53,5 @@ function describeProgress({ stand, runs, of, events, ms, inPage }) {
   if (stand !== "searching") return "Found a failure. Looking for the shortest run that triggers it…";
   const rate = Math.round((events / Math.max(ms, 1)) * 1000);
   const where = inPage ? " Web workers aren't available here, so the search will be slower." : "";
-  return `${grouped(runs)} of ${grouped(of)} runs tried · ${grouped(rate)} events per second.${where}`;
+  return `${groupDigits(runs)} of ${groupDigits(of)} runs tried · ${groupDigits(rate)} events per second.${where}`;
 }

@@ -2,8 +2,8 @@
 // comes from the story's survey, so only one run is ever playing.
 
 import { html } from "../../../ui/element.js";
-import { capital } from "../../../ui/format.js";
-import { named } from "../../../ui/names.js";
+import { capitalise } from "../../../ui/format.js";
+import { templateWithNames } from "../../../ui/names.js";
 import { withChips } from "../../../views/player/chips.js";
 import { commandStates, plainText } from "../../../views/player/commands.js";
 import { captionParts } from "../../../views/player/story/caption-parts.js";
@@ -40,7 +40,7 @@ export function forkOf({ player: { info, frame: live }, story, lessonPicture: { 
   if (!frame?.onStory) return null;
 
   const marked = explainViolation({ frame })?.picture ?? frame;
-  const [label, liveLabel] = [frame, live].map((one) => capital(struckState(info, one)?.label ?? ""));
+  const [label, liveLabel] = [frame, live].map((one) => capitalise(struckState(info, one)?.label ?? ""));
   return {
     step,
     frame: marked.isHarmed && isBeforeFailure(info, frame) ? { ...marked, isHarmed: false } : marked,
@@ -60,7 +60,8 @@ export function forkOf({ player: { info, frame: live }, story, lessonPicture: { 
 export function renderEarlier({ player, lessonPicture }, fork) {
   const { step, frame, caption, label } = fork;
   const { title, below } = captionParts({ text: caption, headline: "", tone: "" });
-  const marked = (/** @type {string} */ text) => named(withChips(text, commandStates(frame)), player.info);
+  const marked = (/** @type {string} */ text) =>
+    templateWithNames(withChips(text, commandStates(frame)), player.info);
 
   return html`
     <section class="earlier-caption" aria-label=${label}>

@@ -5,7 +5,7 @@ import { renderCitation } from "../../../content/citations.js";
 import { questionOf } from "../../../content/rule-stories.js";
 import { css, html, nothing, unsafeCSS } from "../../../ui/element.js";
 import { withNames } from "../../../ui/names.js";
-import { courseAt } from "../../../ui/urls.js";
+import { courseUrl } from "../../../ui/urls.js";
 import { CAN_POINT } from "../../../views/panel/sheet/layouts.js";
 import { lineText, withVariables } from "../../../views/player/story/struck.js";
 
@@ -107,7 +107,7 @@ function renderContent({ page, sheet, sheetPage }) {
     <p class="source">After ${renderCitation(sheet?.lighting.sheet?.source ?? "the paper")}</p>
     <h2>This is ${info?.protocol.name}, rule by rule.</h2>
     <p>Switch off a rule to see what goes wrong without it${orStep}.
-      <a class="to-questions" href=${courseAt("questions")}>All questions</a></p>`;
+      <a class="to-questions" href=${courseUrl("questions")}>All questions</a></p>`;
 }
 
 /**

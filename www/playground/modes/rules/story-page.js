@@ -2,7 +2,7 @@
 
 import { html, nothing } from "../../../ui/element.js";
 import { windowSize } from "../../../ui/media-queries.js";
-import { named } from "../../../ui/names.js";
+import { templateWithNames } from "../../../ui/names.js";
 import { toStep } from "../../../views/player/controls.js";
 import { isRestored, lineText, renderStruckLines } from "../../../views/player/story/struck.js";
 import { fetchAnswers, renderAnswers } from "./answer.js";
@@ -139,7 +139,7 @@ export class StoryPage {
     const { mode, page } = this;
     const { info } = page.player;
     return html`
-      <h2 dir="auto" ?hidden=${!info?.title}>${named(info?.title, info)}</h2>
+      <h2 dir="auto" ?hidden=${!info?.title}>${templateWithNames(info?.title, info)}</h2>
       <ul>${info?.struck?.lines.map((line) => this.renderRule(line, isFlipped))}</ul>
       <div class="ways">${renderLink(page, wayBack(mode), "previous")}${renderLink(page, NEXT_RULE, "next")}</div>`;
   }

@@ -4,7 +4,7 @@ import { FIRST } from "../../../content/protocols.js";
 import { RULE_CARDS, seenCards } from "../../../content/rule-cards.js";
 import { recordedStory } from "../../../content/rule-stories.js";
 import { html } from "../../../ui/element.js";
-import { capital } from "../../../ui/format.js";
+import { capitalise } from "../../../ui/format.js";
 import { windowSize } from "../../../ui/media-queries.js";
 import { isRestored, struckState } from "../../../views/player/story/struck.js";
 
@@ -65,7 +65,7 @@ export function storyWords(mode, content) {
   const { label } = struckState(info, frame) ?? {};
   const isEnding = isRestored(info, frame);
   const badge =
-    label && html`<strong part=${isEnding ? "restored" : "changed"}>${capital(label)}</strong> · `;
+    label && html`<strong part=${isEnding ? "restored" : "changed"}>${capitalise(label)}</strong> · `;
   const words = { ...content, badge, links: linksOf(mode, content) };
 
   if (showsAnswer) {

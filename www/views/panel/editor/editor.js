@@ -1,7 +1,7 @@
 // The scenario editor. Actions on the stage appear in it as new lines. The text is checked as the user types,
 // and played on request.
 
-import { BaseElement, css, define, html, keepAllButEscape, nothing } from "../../../ui/element.js";
+import { BaseElement, css, define, html, nothing, stopKeysExceptEscape } from "../../../ui/element.js";
 import { errorMessage } from "../../../ui/failure.js";
 import { delay } from "../../../ui/pending.js";
 import { base, controls } from "../../../ui/styles.js";
@@ -346,7 +346,7 @@ class TextEditor extends BaseElement {
           @change=${this.onFile}>
       </div>
       ${this.newest === null ? nothing : this.renderMismatch()}
-      <div class="code" @keydown=${keepAllButEscape}></div>
+      <div class="code" @keydown=${stopKeysExceptEscape}></div>
       <div class="said" role="status">${remark ? this.renderRemark(remark) : this.statusMessage}</div>`;
   }
 
