@@ -8,7 +8,7 @@ import { escaped } from "../../www/ui/escape.js";
 import { bandShapes } from "../../www/views/pictures/band.js";
 import { pictureFile } from "../../www/views/pictures/markup.js";
 import { stageShapes } from "../../www/views/pictures/stage.js";
-import { placed, sheet } from "../../www/views/pictures/still.js";
+import { placed, svgImage } from "../../www/views/pictures/still.js";
 import { firstStoryFile } from "../build/course.mjs";
 import { metaPolicy } from "../build/csp.mjs";
 import { BUILT_FONT, FONT_FOLDER, fontPreload } from "../build/font.mjs";
@@ -144,7 +144,7 @@ export function previewOf(moment, claim) {
   const stage = stageShapes(moment, width, height - band.height, false);
 
   const shapes = [...stage.shapes, placed("band", 0, stage.height, band.shapes)];
-  return pngOf(pictureFile(sheet(width, height, claim, shapes, "light")));
+  return pngOf(pictureFile(svgImage(width, height, claim, shapes, "light")));
 }
 
 /**

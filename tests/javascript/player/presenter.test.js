@@ -24,7 +24,7 @@ test("the previous action isn't reported as having no effect while a new one is 
   });
   const presenter = new Presenter(player, new Story(), () => {});
   const follow = vi.fn();
-  presenter.reaction = /** @type {any} */ ({ phase: "awaits", follow, begin: () => {}, acts: [] });
+  presenter.reaction = /** @type {any} */ ({ phase: "waiting", follow, begin: () => {}, actions: [] });
   const act = async () => {
     player.isActing = true;
     presenter.follow(player.frame, 16);

@@ -53,7 +53,7 @@ async function react({ player, reaction }, act) {
   await player.move((cursor) => cursor.act(["narrate"], ["act", [line]]));
   reaction.begin(before, [["act", [line]]]);
   let ms = 0;
-  for (; reaction.phase === "awaits" && ms < 2 * MAX_MS; ms += FRAME_MS) {
+  for (; reaction.phase === "waiting" && ms < 2 * MAX_MS; ms += FRAME_MS) {
     await player.tick(FRAME_MS);
     reaction.lastFrameAt = 0;
     reaction.follow(player.frame, FRAME_MS);
@@ -90,7 +90,7 @@ test("skipping ahead reaches the action's result, and pausing interrupts the ski
   const skipping = reaction.skip();
   player.pause();
   await skipping;
-  expect(reaction.phase).toBe("awaits");
+  expect(reaction.phase).toBe("waiting");
   expect(player.isPlaying).toBe(false);
   await reaction.skip();
   expect(reaction.text).toMatch(/^n\d was elected leader of term 2/);

@@ -73,7 +73,7 @@ export class Screen {
 
   /** Presses the story's button without waiting for the result. */
   press() {
-    this.presenter.goOn(this.content.offer.kind).catch((error) => this.faults.push(error));
+    this.presenter.performOffer(this.content.offer.kind).catch((error) => this.faults.push(error));
   }
 }
 

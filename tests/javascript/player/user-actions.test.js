@@ -78,10 +78,10 @@ async function tryStop(presenter, act) {
   if (!lit) return `${here}: no button is highlighted`;
   const { kind, words } = lit.offer;
   const before = positionOf(player);
-  if (kind !== "lesson") await presenter.goOn(kind); // a solved puzzle offers the next lesson
+  if (kind !== "lesson") await presenter.performOffer(kind); // a solved puzzle offers the next lesson
   const isOther = () => positionOf(player) !== before;
   if (kind !== "lesson" && !(await watch(presenter, isOther))) return `${here}: “${words}” changes nothing`;
-  if (!player.frame.onStory) await presenter.goOn("return");
+  if (!player.frame.onStory) await presenter.performOffer("return");
   return positionOf(player) === here ? "" : `${here}: returning leads to ${positionOf(player)}`;
 }
 

@@ -54,7 +54,7 @@ export class LogsMode {
     others: () => this.page.modes.open("logs"),
     back: () => this.page.player.move((cursor) => cursor.previous()),
     ask: ({ target = "" }) =>
-      this.page.run.seeAs(/^n\d+$/.test(target) && target !== this.page.run.seenAs ? target : ""),
+      this.page.run.setPointOfView(/^n\d+$/.test(target) && target !== this.page.run.seenAs ? target : ""),
   };
 
   /** @param {Page} page */

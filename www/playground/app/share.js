@@ -12,7 +12,7 @@ import { wholeDiagram, withDiagram } from "../../views/pictures/diagram.js";
 import { pictureFile } from "../../views/pictures/markup.js";
 import { momentPicture } from "../../views/pictures/moment.js";
 import { detailsOf } from "../../views/player/headline.js";
-import { spokenOf } from "../../views/player/story/content.js";
+import { captionTextOf } from "../../views/player/story/content.js";
 import { storyOf, withActions } from "../../views/player/story/key-steps.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
 import { withoutNames } from "../share/server-names.js";
@@ -322,5 +322,5 @@ function renamedAside(shared, names) {
  * @param {Page} page
  */
 function ownWords({ story, runMode, player }) {
-  return story.isFree && !player.frame?.harm ? spokenOf(runMode.content) : "";
+  return story.isFree && !player.frame?.harm ? captionTextOf(runMode.content) : "";
 }

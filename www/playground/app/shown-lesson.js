@@ -84,7 +84,8 @@ export class ShownLesson {
     if (!this.stepLink || this.origin) return null;
     if (firstScreen.invitation && !sandbox.isChosen) return "";
     if (story.onStory && !this.isOwn) return this.stepLink;
-    const isInvited = player.isWithoutRule && story.last?.pause?.does === "without" && presenter.tries === 0;
+    const isInvited =
+      player.isWithoutRule && story.last?.pause?.does === "without" && presenter.actionCount === 0;
     return isInvited && !sandbox.isChosen ? this.stepLink + RULE_OFF : null;
   }
 
@@ -205,7 +206,7 @@ export class ShownLesson {
     story.update(player.frame); // this step may not have been drawn
     await proceed(player);
     presenter.followImpact(player.frame);
-    await presenter.goOn("ahead");
+    await presenter.performOffer("ahead");
   }
 
   /**

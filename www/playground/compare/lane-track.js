@@ -50,7 +50,7 @@ export class LaneTrack extends Strip {
     const { comparison } = player.info;
     const { sides, until } = comparison;
     const strip = this.renderStrip(player, {
-      axis: { shareOf: (at) => at / until, placeAt: (share) => share * until },
+      axis: { fractionOf: (at) => at / until, coordinateAt: (share) => share * until },
       // A story mustn't reveal the answer to its next question.
       end: info.story.length > 0 && !frame?.scriptDone ? visited[scale] : until,
       rows: sides.length,

@@ -6,7 +6,7 @@ import { termsOf } from "../../engine/terms.js";
 import { stateOfEntry } from "../../views/draw/entry.js";
 import { distance, hull, lerp, outline, round } from "../../views/draw/geometry.js";
 import { asOnStage } from "../../views/pictures/stage.js";
-import { sheet } from "../../views/pictures/still.js";
+import { svgImage } from "../../views/pictures/still.js";
 import { bandClass } from "../../views/stage/groups.js";
 import { isRead } from "../../views/stage/log-end.js";
 import { ringPoints } from "../../views/stage/ring.js";
@@ -49,7 +49,7 @@ export function card(frame, name, hasClient) {
     ...frame.nodes.flatMap((node) => token(node, sketch)),
     ...(hasClient ? unansweredClient(sketch) : []),
   ];
-  return sheet(WIDTH, HEIGHT, name, asOnStage(shapes, frame), "auto");
+  return svgImage(WIDTH, HEIGHT, name, asOnStage(shapes, frame), "auto");
 }
 
 /**
@@ -70,7 +70,7 @@ export function gapsCard(gaps, name) {
       part(`new ${n}`, "rect", { ...bar, x: next, width: WIDTH - left - next, fill: "var(--now)" }),
     ];
   });
-  return sheet(WIDTH, HEIGHT, name, asOnStage(bars), "auto");
+  return svgImage(WIDTH, HEIGHT, name, asOnStage(bars), "auto");
 }
 
 /**

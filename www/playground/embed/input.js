@@ -1,7 +1,7 @@
 // Handles the keys and buttons that move a figure through its run.
 
 import { move, toStep } from "../../views/player/controls.js";
-import { answerKey, isTaken, keepKeys, moveOf } from "../../views/player/keys.js";
+import { answerKey, hideKeysFromHost, isHandledByTarget, moveOf } from "../../views/player/keys.js";
 
 /** @import { Move } from "../../views/player/keys.js" */
 /** @import { Offer } from "../../views/player/story/offer.js" */
@@ -10,7 +10,7 @@ export class FigureInput {
   /** @param {import("./figure.js").Figure} figure */
   constructor(figure) {
     this.figure = figure;
-    keepKeys(figure.renderRoot, (event) => this.#passesOn(event));
+    hideKeysFromHost(figure.renderRoot, (event) => this.#passesOn(event));
   }
 
   /** @param {KeyboardEvent} event */
@@ -21,7 +21,11 @@ export class FigureInput {
       event.stopPropagation(); // the host page may also use Escape to close something
     }
     if (this.figure.sandbox?.onKey(event)) return;
-    if (event.defaultPrevented || this.#passesOn(event) || isTaken(event.key, event.composedPath()[0]))
+    if (
+      event.defaultPrevented ||
+      this.#passesOn(event) ||
+      isHandledByTarget(event.key, event.composedPath()[0])
+    )
       return;
 
     const answer = answerKey(event, story.onStory ? (story.pause?.answers.length ?? 0) : 0);
@@ -48,8 +52,8 @@ export class FigureInput {
   /** @param {Move} name */
   #move(name) {
     const { story, player } = this.figure;
-    const takesSpace = !this.figure.isPlaying && (player.isReplayOver || story.takesSpace);
-    if (name === "go" || (name === "toggle" && takesSpace)) return this.figure.bar?.press();
+    const advancesOnSpace = !this.figure.isPlaying && (player.isReplayOver || story.advancesOnSpace);
+    if (name === "go" || (name === "toggle" && advancesOnSpace)) return this.figure.bar?.press();
     if (name === "toggle" || name === "play") return this.toggle();
 
     story.autoplay = false; // users who step through the run set their own pace
@@ -65,7 +69,7 @@ export class FigureInput {
     this.figure.story.autoplay = false;
     if (kind === "event") return this.figure.reportErrors(player.caughtUp().then(() => steps.next()));
     if (kind === "rewind") return this.figure.reportErrors(steps.goTo(0));
-    if (kind !== "return" || !cameFrom) return this.figure.reportErrors(presenter.goOn(kind));
+    if (kind !== "return" || !cameFrom) return this.figure.reportErrors(presenter.performOffer(kind));
     return this.figure.reportErrors(opener.openNext(cameFrom.source).then(() => this.toStep(cameFrom.line)));
   }
 

@@ -4,7 +4,7 @@ import "../../views/player/story/story-bar.js";
 import "../../views/timeline/overview.js";
 import { html, nothing } from "../../ui/element.js";
 import { withAnswers } from "../../views/log-grid/survey.js";
-import { announcementOf, spokenOf } from "../../views/player/story/content.js";
+import { announcementOf, captionTextOf } from "../../views/player/story/content.js";
 import { hasPicture } from "./attributes.js";
 import { bandContent, figureBar, figureContent } from "./controls.js";
 import { figureNotes } from "./notes.js";
@@ -36,7 +36,7 @@ export function renderFigure(figure) {
       aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1"
       @keydown=${figure.input.onKey} ${figure.box.target}>
       ${parts.has("caption") ? figureNotes(figure, parts, content) : nothing}
-      ${figure.hasWords ? renderPicture(figure, withAnswers(spokenOf(content), player.frame)) : nothing}
+      ${figure.hasWords ? renderPicture(figure, withAnswers(captionTextOf(content), player.frame)) : nothing}
       ${hasRows ? timeline : nothing}
       ${player.frame || figure.notice ? nothing : loading}
       ${content && figure.hasWords ? renderBand(figure, content) : nothing}

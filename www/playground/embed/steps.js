@@ -4,7 +4,7 @@ import { isManual } from "../../engine/manual-mode.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { proceed, toStep } from "../../views/player/controls.js";
 import { inSteps, storyOf, withActions } from "../../views/player/story/key-steps.js";
-import { isPersonal, stepAt } from "../../views/player/story/story.js";
+import { onlyChangesView, stepAt } from "../../views/player/story/story.js";
 
 /** @import { Feed, Frame, KeyEvent, TimelineWindow } from "../../engine/types" */
 /** @import { Figure } from "./figure.js" */
@@ -140,7 +140,7 @@ export class FigureSteps {
     const index = Math.min(story.now + 1, story.steps.length - 1);
     const isLast = index === story.now;
     const { pause } = story;
-    const jumps = this.isAway || this.skipsPlayback || (pause !== null && isPersonal(pause));
+    const jumps = this.isAway || this.skipsPlayback || (pause !== null && onlyChangesView(pause));
     if (jumps && (!isLast || this.isAway)) await this.goTo(index);
     else await this.playToStep(index, isLast);
     return true;

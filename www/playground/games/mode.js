@@ -4,7 +4,7 @@
 import "./table.js";
 import { html } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
-import { isTaken, moveOf } from "../../views/player/keys.js";
+import { isHandledByTarget, moveOf } from "../../views/player/keys.js";
 import { isChallengeLink, linkOf, triedIn } from "./link.js";
 import { Play } from "./play.js";
 import { hasNewerGame, isOwnGame, migrateGame, savedGame } from "./saved-game.js";
@@ -112,7 +112,7 @@ export class BuildMode {
   onKey(event) {
     const { play } = this;
     if (event.key === "Escape") this.openMenu(event);
-    if (event.defaultPrevented || isTaken(event.key, event.composedPath()[0])) return true;
+    if (event.defaultPrevented || isHandledByTarget(event.key, event.composedPath()[0])) return true;
 
     const chooses = play?.session.state === "cards" && /^(go|toggle)$/.test(moveOf(event) ?? "");
     if (chooses && play.isProjected) play.decide();

@@ -2,7 +2,7 @@
 
 import { unlessAborted } from "../../engine/errors.js";
 import { addStyles } from "../../ui/element.js";
-import { isTaken } from "../../views/player/keys.js";
+import { isHandledByTarget } from "../../views/player/keys.js";
 import { ALONE } from "../../views/player/story/content.js";
 import { MODES } from "./registry.js";
 
@@ -205,7 +205,7 @@ export class Modes {
    */
   onKey(event) {
     if (this.on.some((mode) => mode.onKey?.(event))) return true;
-    if (event.defaultPrevented || isTaken(event.key, event.composedPath()[0])) return false;
+    if (event.defaultPrevented || isHandledByTarget(event.key, event.composedPath()[0])) return false;
 
     const opened = Object.keys(this.registry).find((name) => this.registry[name].key?.(event));
     if (opened) this.open(opened);

@@ -2,7 +2,7 @@
 
 import { css, html, nothing } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
-import { goOn } from "../../views/player/controls.js";
+import { performOffer } from "../../views/player/controls.js";
 import { experimentAfter, experimentsOf } from "./experiments.js";
 
 /** @import { Info } from "../../engine/types" */
@@ -72,7 +72,7 @@ function offerOf(sandbox, info) {
   const { owner } = sandbox;
   const { player, story } = owner;
 
-  const go = (/** @type {string} */ kind) => () => owner.reportErrors(goOn(player, kind));
+  const go = (/** @type {string} */ kind) => () => owner.reportErrors(performOffer(player, kind));
   if (!story.onStory) return { label: "Back to the experiment", press: go("return") };
   if (!story.isOver)
     return story.pause ? { label: "Next", press: go("proceed") } : { label: "Skip", press: go("skip") };

@@ -1,6 +1,6 @@
 // The sandbox's keyboard shortcuts. Those that it shares with stories are in player/keys.js.
 
-import { isTaken, moveOf } from "../../views/player/keys.js";
+import { isHandledByTarget, moveOf } from "../../views/player/keys.js";
 import { shiftRate } from "./speed.js";
 
 /** @import { Sandbox } from "./sandbox.js" */
@@ -33,7 +33,7 @@ export function onKey(sandbox, event) {
   if (ctrlKey || altKey || metaKey || event.defaultPrevented) return false;
 
   const isAfterClick = isSpaceAfterClick(sandbox, event);
-  if (!isAfterClick && isTaken(key, event.composedPath()[0])) return false;
+  if (!isAfterClick && isHandledByTarget(key, event.composedPath()[0])) return false;
 
   const { player, renderRoot: root } = owner;
   const toolbar = root.querySelector("playground-toolbar");

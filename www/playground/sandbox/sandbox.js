@@ -196,7 +196,7 @@ export class Sandbox {
     });
 
     owner.notify("");
-    owner.player.expect(opening.catch(() => false));
+    owner.player.holdPressesUntil(opening.catch(() => false));
     owner.reportErrors(opening);
   }
 

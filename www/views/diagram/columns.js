@@ -27,7 +27,7 @@ const CRAMPED = 50;
  * Returns the columns from left to right. Servers keep their order. A client is on the side of the first server that it asks.
  * @param {History} history
  */
-export function placesOf({ events, clients }) {
+export function endpointsInOrder({ events, clients }) {
   const servers = events[0].servers.map(({ name }) => name);
   const middle = (servers.length + 1) / 2;
   const onLeft = clients.filter(([, server]) => server <= middle).map(([name]) => name);
@@ -41,7 +41,7 @@ export function placesOf({ events, clients }) {
  * @returns {Columns}
  */
 export function columnsOf(history, width) {
-  const places = placesOf(history);
+  const places = endpointsInOrder(history);
   const isCramped = width / places.length < CRAMPED;
   const offsets = [0];
   for (const [n, place] of places.slice(1).entries())

@@ -356,7 +356,7 @@ export class Diagram extends BaseElement {
 
     const pointsOfView = ["", ...[...frame.nodes, ...frame.clients].map(({ name }) => name)].map((place) =>
       radioItem(nameOf(place, info) || "Everyone", place === player.run.seenAs, () =>
-        player.run.seeAs(place).catch(ignoreSuperseded),
+        player.run.setPointOfView(place).catch(ignoreSuperseded),
       ),
     );
     return [submenu("See as", pointsOfView)];

@@ -102,7 +102,7 @@ function addArrows(happenings) {
         message,
         start: event.position,
         end: Number.POSITIVE_INFINITY,
-        isCopy: event.action?.startsWith("duplicate") || isTwin(sent.at(-1)?.message, message),
+        isCopy: event.action?.startsWith("duplicate") || isDuplicate(sent.at(-1)?.message, message),
         isShown: !message.routine && !isRetry,
         round: (message.reply && ended[0]?.round) || event.position,
       };
@@ -117,7 +117,7 @@ function addArrows(happenings) {
  * @param {MessageFrame | undefined} previous
  * @param {MessageFrame} message
  */
-function isTwin(previous, message) {
+function isDuplicate(previous, message) {
   const keys = /** @type {const} */ (["from", "to", "kind", "sentAt", "says"]);
   return previous?.id === message.id - 1 && keys.every((key) => previous[key] === message[key]);
 }

@@ -258,7 +258,11 @@ class Arranger {
 
     const label = labelOf([arrow], this.info);
     const again = { ...label, aside: spaced(label.aside, `from ${nameOf(from, this.info)}`) };
-    return this.addRow({ ...landing, box: this.beside(again, to, from, INSET.max) }, [from, to], ROOM.note);
+    return this.addRow(
+      { ...landing, box: this.labelBesideColumn(again, to, from, INSET.max) },
+      [from, to],
+      ROOM.note,
+    );
   }
 
   /**
@@ -328,7 +332,7 @@ class Arranger {
     const { x } = this.columns;
     const [{ message, start }] = arrows;
     const farthest = ends.reduce((a, b) => (Math.abs(x[b] - x[hub]) > Math.abs(x[a] - x[hub]) ? b : a));
-    const box = this.beside(labelOf(arrows, this.info), hub, farthest, INSET.min);
+    const box = this.labelBesideColumn(labelOf(arrows, this.info), hub, farthest, INSET.min);
     const room = box.chips.length > 0 ? ROOM.chips : ROOM.arrow;
     return this.addRow(
       { key: `message ${message.id}`, position: start, box },
@@ -344,7 +348,7 @@ class Arranger {
    * @param {string} towards
    * @param {number} minInset
    */
-  beside(label, place, towards, minInset) {
+  labelBesideColumn(label, place, towards, minInset) {
     const { x } = this.columns;
     const distance = x[towards] - x[place];
     return boxOf(label, this.info, this.columns, (width) => {

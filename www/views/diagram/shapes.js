@@ -5,7 +5,7 @@ import { nameOf } from "../../ui/names.js";
 import { round } from "../draw/geometry.js";
 import { shortened, textWidth } from "../draw/labels.js";
 import { entryHeight, entryShape, entryWidth } from "../stage/entry-shape.js";
-import { group, pressable, words } from "../stage/scene.js";
+import { group, pressable, textShape } from "../stage/scene.js";
 import { CHIP_GAP, SIZE, SMALL } from "./columns.js";
 import { isActive, isClient } from "./labels.js";
 
@@ -280,7 +280,7 @@ function textShapes({ left, text, aside, chips, textWidth: room }, y, ink, isBol
 
   // The text's width is only an estimate, so it's anchored at its chips.
   const [x, anchor] = chips.length > 0 ? [left + room, "end"] : [left + room / 2, "middle"];
-  const name = { ...words("text", "", x, y + BASELINE, SIZE, { "text-anchor": anchor }), children };
+  const name = { ...textShape("text", "", x, y + BASELINE, SIZE, { "text-anchor": anchor }), children };
 
   let right = left + room;
   const entries = chips.map((chip, n) => {
@@ -313,7 +313,7 @@ export function nameShapes({ x, gap, width }, frame, info, { hasMenus, seenAs, i
     const w = Math.min(room, textWidth(name, SIZE) + (isClient(place) ? 11 : 18));
     return group(place, hasMenus ? pressable(place, "name", `${nameOf(place, info)}, actions`) : {}, [
       rect("pill", [middle - w / 2, 6.5, w, 24], isClient(place) ? 4 : 12, fill, edge),
-      words("name", name, middle, 18.5 + BASELINE, SIZE, {
+      textShape("name", name, middle, 18.5 + BASELINE, SIZE, {
         "text-anchor": "middle",
         "font-weight": 700,
         fill: paint(ink),

@@ -117,7 +117,7 @@ export function entryCell(cell, state, node, input) {
     state,
     term: cell.term,
     flags: flags.filter((flag) => typeof flag === "string"),
-    mark: markOf(cell, info),
+    mark: termLabelOf(cell, info),
     tab: currentTerms(frame).has(cell.term) ? "current" : "old",
     text: cell.chip,
     label: `${cell.text}, ${info.protocol.term} ${cell.term}, ${describe(state, input)}${disk}`,
@@ -192,7 +192,8 @@ function addMarks(cell, column, { node, isSeen }, { pointers }) {
  * @param {Pick<Cell, "mark">} cell
  * @param {Info} info
  */
-export const markOf = ({ mark }, { protocol }) => (/^\d+$/.test(mark) ? `${protocol.term[0]}${mark}` : mark);
+export const termLabelOf = ({ mark }, { protocol }) =>
+  /^\d+$/.test(mark) ? `${protocol.term[0]}${mark}` : mark;
 
 /**
  * Describes a state in full, for screen readers.

@@ -44,7 +44,7 @@ export class CommitLine {
     if (!this.isAsked) return nothing;
     return html`
       <div class="commit-line" aria-hidden="true" @pointerdown=${this.onPress} @pointermove=${this.onMove}
-        @pointerup=${this.onLift} @pointercancel=${this.onCancel}><i></i></div>`;
+        @pointerup=${this.onRelease} @pointercancel=${this.onCancel}><i></i></div>`;
   }
 
   renderHint() {
@@ -104,13 +104,13 @@ export class CommitLine {
     // The table may be scaled up, for example on a slide.
     const x = ((event.clientX - box.x) * logs.offsetWidth) / box.width;
 
-    const away = (/** @type {{ x: number }} */ stop) => Math.abs(stop.x - x);
-    const [near] = [...this.stops].sort((a, b) => away(a) - away(b));
-    this.chosen = near && away(near) < Math.abs(this.start - x) ? near : null;
+    const distanceTo = (/** @type {{ x: number }} */ stop) => Math.abs(stop.x - x);
+    const [near] = [...this.stops].sort((a, b) => distanceTo(a) - distanceTo(b));
+    this.chosen = near && distanceTo(near) < Math.abs(this.start - x) ? near : null;
     this.moveTo(this.chosen?.x ?? this.start);
   };
 
-  onLift = () => {
+  onRelease = () => {
     this.isMoving = false;
     if (this.chosen) this.table.giveAnswer(this.chosen.answer);
   };

@@ -3,7 +3,7 @@
 
 import { termsOf } from "../../engine/terms.js";
 import { css, html, nothing } from "../../ui/element.js";
-import { DISC_MARKS, discOf, drawnMessages, hasSpotlight, isAside } from "../stage/spotlight.js";
+import { DISC_MARKS, discOf, drawnMessages, hasSpotlight, isOutsideSpotlight } from "../stage/spotlight.js";
 import { classes } from "./table.js";
 
 /** @import { Frame, Info, MessageFrame } from "../../engine/types" */
@@ -39,7 +39,7 @@ export function bundlesOf(frame, info, margin) {
   const { current } = termsOf(frame);
   const rowOf = (/** @type {string} */ name) => frame.nodes.findIndex((node) => node.name === name);
   // All arrows end next to the same servers, so faded ones would still get in the way.
-  const messages = drawnMessages(frame).filter((message) => !isAside(message, frame));
+  const messages = drawnMessages(frame).filter((message) => !isOutsideSpotlight(message, frame));
 
   /** @type {Map<string, Bundle>} */
   const bundles = new Map();

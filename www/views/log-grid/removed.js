@@ -2,7 +2,7 @@
 // "x=2 at 3", so that they never appear under an index that they didn't have.
 
 import { textWidth } from "../draw/labels.js";
-import { isBlank, markOf } from "./cells.js";
+import { isBlank, termLabelOf } from "./cells.js";
 import { CELL_GAP, paddedWidth } from "./widths.js";
 
 /** @import { Cell } from "../../engine/types" */
@@ -45,7 +45,8 @@ export function removalOf({ node, isSeen }, { info, losses, size, isTerse, menti
   // A long list keeps the entries that the caption names, and counts the rest: "x=2 +3".
   const named = cells.filter(({ chip }) => mentions?.commands.includes(chip));
   const listed = cells.length <= MAX_LISTED ? cells : named;
-  const nameOf = (/** @type {Cell} */ cell) => (isTerse && isBlank(cell) ? markOf(cell, info) : cell.chip);
+  const nameOf = (/** @type {Cell} */ cell) =>
+    isTerse && isBlank(cell) ? termLabelOf(cell, info) : cell.chip;
   const rest = cells.length - listed.length;
   const list = [...listed.map(nameOf), ...(rest > 0 ? [`+${rest}`] : [])].join(" ");
 

@@ -33,7 +33,7 @@ export function checksTab({ frame, info, declines }, send) {
       return violatedTemplate(invariant, violation, more.length, info.byHand, send);
     })}
     ${holding.map((invariant) => holdingTemplate(invariant, info.byHand, send))}
-    ${declines.length ? declinesTemplate(info.protocol.name, declines) : nothing}`;
+    ${declines.length ? notGuaranteedTemplate(info.protocol.name, declines) : nothing}`;
 }
 
 /** @param {string[]} failures */
@@ -128,7 +128,7 @@ function holdingTemplate({ name, words, source, since, doubt }, byHand, send) {
  * @param {string} protocol
  * @param {PanelView["declines"]} declines
  */
-function declinesTemplate(protocol, declines) {
+function notGuaranteedTemplate(protocol, declines) {
   return html`
     <h2>What ${protocol} doesn't guarantee</h2>
     ${declines.map(

@@ -4,7 +4,7 @@ import { withNames } from "../../ui/names.js";
 import { BAND_PADDING, bandShapes } from "./band.js";
 import { logShapes } from "./logs.js";
 import { stageShapes } from "./stage.js";
-import { EDGE, placed, sheet } from "./still.js";
+import { EDGE, placed, svgImage } from "./still.js";
 import { paragraph, TEXT } from "./words.js";
 
 /** @import { Shape } from "../stage/scene.js" */
@@ -22,7 +22,7 @@ const STAGE = 290;
  * @param {Colours} [colours]
  * @returns {Shape} an `svg`
  */
-export function comparisonStill({ frame, info }, text, colours = "auto") {
+export function comparisonImage({ frame, info }, text, colours = "auto") {
   const { sides: frames = [] } = frame;
   const columns = (info.comparison?.sides ?? []).map(({ name }, n) =>
     columnOf(name, { frame: frames[n], info: info.sides?.[n] ?? info, isQuiet: true }),
@@ -36,7 +36,7 @@ export function comparisonStill({ frame, info }, text, colours = "auto") {
     ...columns.map((column, n) => placed(`side ${n}`, n * COLUMN, BAND_PADDING, column.shapes)),
     placed("band", 0, bottom, band.shapes),
   ];
-  return sheet(width, bottom + band.height, caption, shapes, colours);
+  return svgImage(width, bottom + band.height, caption, shapes, colours);
 }
 
 /**

@@ -8,7 +8,7 @@ import { RECENT_EVENTS } from "../diagram/source.js";
 import { ENTRY_SVG_CSS } from "../draw/entry.js";
 import { isRestored } from "../player/story/struck.js";
 import { rulesOf, styled } from "./cascade.js";
-import { sheet } from "./still.js";
+import { svgImage } from "./still.js";
 
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { History, Layout, View } from "../diagram/types" */
@@ -50,7 +50,7 @@ export async function wholeDiagram(engine, moment, { width = 640, colours = "aut
     text: rows.map((row) => rowText(row, info)).join("\n"),
   };
   const title = withNames(info.title, info) || "Sequence diagram";
-  return sheet(
+  return svgImage(
     width,
     HEADER + layout.height,
     title,

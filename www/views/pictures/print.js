@@ -5,7 +5,7 @@ import { FeedSource } from "../player/feed-source.js";
 import { hasHeadline } from "../player/headline.js";
 import { stepsOf } from "../player/story/story.js";
 import { draw } from "../stage/svg.js";
-import { comparisonStill } from "./comparison.js";
+import { comparisonImage } from "./comparison.js";
 import { momentPicture } from "./moment.js";
 import { cardsOf } from "./story.js";
 import { captionOf } from "./story-moments.js";
@@ -14,7 +14,7 @@ import { captionOf } from "./story-moments.js";
 
 /**
  * An element that shows a run.
- * @typedef {HTMLElement & Printable} Shows
+ * @typedef {HTMLElement & Printable} PrintableElement
  */
 
 /**
@@ -27,12 +27,12 @@ import { captionOf } from "./story-moments.js";
  * @property {unknown} [cover] if this hides the run, the element is printed as it appears on screen
  */
 
-/** @type {Set<Shows>} */
+/** @type {Set<PrintableElement>} */
 const shown = new Set();
 
 /**
  * Registers an element to be printed as a static image.
- * @param {Shows} element
+ * @param {PrintableElement} element
  * @returns {() => void} a function to call when the element leaves the page
  */
 export function printAsPicture(element) {
@@ -43,7 +43,7 @@ export function printAsPicture(element) {
 /**
  * Returns an image of each step of the element's story, or null if the user isn't following one. A puzzle's later
  * steps would give away its solution.
- * @param {Shows} element
+ * @param {PrintableElement} element
  */
 function stripOf({ player: { frame, info }, survey, stage, cover, appearance }) {
   const steps = info ? stepsOf(info) : [];
@@ -65,7 +65,7 @@ function stripOf({ player: { frame, info }, survey, stage, cover, appearance }) 
 /**
  * Returns an image of the element's current moment. Returns null if there is none or drawing fails, in which
  * case the element is printed as it appears on screen.
- * @param {Shows} element
+ * @param {PrintableElement} element
  */
 function pictureOf({ player, stage, cover, appearance }) {
   const { frame, info, window } = player;
@@ -78,7 +78,7 @@ function pictureOf({ player, stage, cover, appearance }) {
   try {
     if (!frame.sides)
       return momentPicture(moment, { ...appearance, colours: "light", preset: stage?.preset });
-    return comparisonStill(moment, frame.pause?.text || (frame.caption?.text ?? ""), "light");
+    return comparisonImage(moment, frame.pause?.text || (frame.caption?.text ?? ""), "light");
   } catch {
     return null;
   }

@@ -34,7 +34,7 @@ export const EDGE = 18;
  * @param {Colours} colours
  * @returns {Shape} an `svg`
  */
-export function sheet(width, height, name, shapes, colours) {
+export function svgImage(width, height, name, shapes, colours) {
   const ground = { key: "ground", tag: "rect", attrs: { width, height, fill: "var(--ground)" } };
   return {
     key: "still",

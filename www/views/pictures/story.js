@@ -9,7 +9,7 @@ import { withoutRoutine } from "../stage/quiet.js";
 import { BAND_PADDING, bandShapes } from "./band.js";
 import { logShapes } from "./logs.js";
 import { stageShapes } from "./stage.js";
-import { EDGE, placed, sheet } from "./still.js";
+import { EDGE, placed, svgImage } from "./still.js";
 import { SMALL } from "./words.js";
 
 /** @import { Box } from "../draw/geometry.js" */
@@ -72,7 +72,7 @@ export function animationOf(steps, appearance = {}) {
   const drawing = (moment, n, isDimmed) => () => {
     const band = bandShape(steps, n, card, { isDimmed });
     const shapes = [...pictureShapes({ ...steps[n], moment }, n, card), band];
-    return sheet(card.width, card.height, steps[n].caption, shapes, appearance.colours ?? "light");
+    return svgImage(card.width, card.height, steps[n].caption, shapes, appearance.colours ?? "light");
   };
 
   return steps.flatMap(({ caption, moment, approach }, n) => [
@@ -95,7 +95,7 @@ export function animationOf(steps, appearance = {}) {
  */
 export function stepPicture(steps, n, appearance = {}) {
   const card = cardOf(steps, appearance);
-  return sheet(
+  return svgImage(
     card.width,
     card.height,
     steps[n].caption,
@@ -113,7 +113,7 @@ export function stepPicture(steps, n, appearance = {}) {
 export function cardsOf(steps, appearance = {}) {
   const card = cardOf(steps, appearance);
   return steps.map(({ caption }, n) =>
-    sheet(card.width, card.height, caption, cardShapes(steps, n, card), appearance.colours ?? "auto"),
+    svgImage(card.width, card.height, caption, cardShapes(steps, n, card), appearance.colours ?? "auto"),
   );
 }
 
@@ -138,7 +138,7 @@ export function cardOf(steps, appearance) {
   }
 
   const { logs = frames.some(({ nodes }) => nodes.some(({ cells }) => cells.length > 0)) } = appearance;
-  const places = placesOf({ ...logNeedsOf(survey, info), servers: servers || messages, logs }, width);
+  const places = arrangeCard({ ...logNeedsOf(survey, info), servers: servers || messages, logs }, width);
   const grid = places.logs && survey.hasLogs ? { info, width: places.logs.w, size: SMALL } : null;
 
   const band = isBare ? 0 : Math.max(...steps.map((step) => bandShapes(step, width).height));
@@ -152,7 +152,7 @@ export function cardOf(steps, appearance) {
  * @param {number} width
  * @returns {Pick<Card, "picture" | "stage" | "logs" | "pitch">}
  */
-function placesOf(needs, width) {
+function arrangeCard(needs, width) {
   const { rows } = needs;
   const pitch = Math.max(PITCH.min, Math.min(PITCH.max, Math.floor((MIN_PICTURE - AROUND_ROWS) / rows)));
   const picture = Math.max(MIN_PICTURE, needs.logs ? rows * pitch + AROUND_ROWS : 0);

@@ -3,7 +3,7 @@
 import { counted } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { stepsOf } from "../player/story/story.js";
-import { placed, sheet } from "./still.js";
+import { placed, svgImage } from "./still.js";
 import { cardOf, cardShapes } from "./story.js";
 import { note, paragraph, SMALL, STRONG } from "./words.js";
 
@@ -39,7 +39,7 @@ export function stripOf(steps, appearance = {}) {
 
   const height = top + rows.length * (card.height + GAP);
   const shapes = [...title.shapes, note("about", GAP, title.bottom + SMALL, about, "dim"), ...cards];
-  return sheet(width, height, name, shapes, appearance.colours ?? "auto");
+  return svgImage(width, height, name, shapes, appearance.colours ?? "auto");
 }
 
 /**

@@ -6,7 +6,7 @@ import { ENTRY_SVG_CSS, entryClasses } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { hatchShapes } from "../stage/entry-shape.js";
-import { group, part, words } from "../stage/scene.js";
+import { group, part, textShape } from "../stage/scene.js";
 import { rulesOf, styled } from "./cascade.js";
 
 /** @import { EntryState, EntryStatus } from "../draw/entry.js" */
@@ -176,13 +176,13 @@ export function paragraph(sentence, x, top, face) {
     const baseline = top + n * lineHeight + Math.round(size * 1.05);
     // resvg ignores SVG's `direction`, so an embedding sets it. Chips would need the line's visual order.
     if (isMirrored)
-      return words(key, `\u202b${textOf(line)}\u202c`, x + face.width, baseline, size, {
+      return textShape(key, `\u202b${textOf(line)}\u202c`, x + face.width, baseline, size, {
         ...style,
         "text-anchor": "end",
       });
     return hasChips
       ? group(key, style, lineWithChips(line, x, baseline, face))
-      : words(key, textOf(line), x, baseline, size, style);
+      : textShape(key, textOf(line), x, baseline, size, style);
   });
 
   return { shapes, bottom: top + lines.length * lineHeight };
@@ -210,7 +210,7 @@ function lineWithChips(line, x, baseline, face) {
       // SVG ignores the spaces at either end of a `text` element.
       const start = left + width - lengthOf(text.trimStart());
       const fixed = { textLength: round(lengthOf(text.trim())), lengthAdjust: "spacingAndGlyphs" };
-      shapes.push(words(`text ${n}`, text.trim(), start, baseline, face.size, fixed));
+      shapes.push(textShape(`text ${n}`, text.trim(), start, baseline, face.size, fixed));
     }
     left += width;
   }
@@ -236,7 +236,7 @@ function chipShape(key, command, status, { left, baseline, width }, size) {
       rx: round(CHIP.radius * size),
     }),
     ...hatchShapes(status.state, box),
-    words("command", command, left + width / 2, baseline, size, {
+    textShape("command", command, left + width / 2, baseline, size, {
       "text-anchor": "middle",
       "font-weight": 700,
     }),
@@ -253,5 +253,5 @@ function chipShape(key, command, status, { left, baseline, width }, size) {
  * @param {Shape["attrs"]} [style]
  */
 export function note(key, x, y, text, colour, style = {}) {
-  return words(key, text, x, y, SMALL, { fill: `var(--${colour})`, ...style });
+  return textShape(key, text, x, y, SMALL, { fill: `var(--${colour})`, ...style });
 }

@@ -39,7 +39,7 @@ async function play(player) {
   if (!player.isPlaying) await player.caughtUp();
 
   if (player.isPlaying) player.pause();
-  else if (player.frame?.pause?.kind === "goal") await leave(player);
+  else if (player.frame?.pause?.kind === "goal") await playFromGoal(player);
   else if (player.frame?.pause) await proceed(player);
   else player.play();
 }
@@ -49,13 +49,13 @@ async function play(player) {
  * @param {Player} player
  * @param {Offer["kind"]} kind
  */
-export async function goOn(player, kind) {
+export async function performOffer(player, kind) {
   if (kind === "proceed") await proceed(player);
   else if (kind === "skip") await skip(player);
   else if (kind === "return") await player.move((cursor) => cursor.toStory());
   else if (kind === "halt") player.pause();
   else if (kind === "moment") await player.move(toNextMoment);
-  else if (kind === "play" && player.frame?.pause?.kind === "goal") await leave(player);
+  else if (kind === "play" && player.frame?.pause?.kind === "goal") await playFromGoal(player);
   else if (kind === "play" && player.frame?.pause?.kind === "stop") await proceed(player);
   else {
     await player.move((cursor) => kind === "again" && cursor.seek(0));
@@ -67,7 +67,7 @@ export async function goOn(player, kind) {
  * Starts playback at a story goal. The story resumes once the goal is reached or abandoned.
  * @param {Player} player
  */
-async function leave(player) {
+async function playFromGoal(player) {
   await player.move((cursor) => cursor.frame.pause && cursor.jump(["leave"], ["proceed"]));
   player.play();
 }

@@ -62,7 +62,7 @@ export class Cursor {
   /** @param {number} from the position before the move */
   async #forgetFuture(from) {
     const { at, position } = this.frame;
-    this.#playback.pacing.forget();
+    this.#playback.pacing.clearBeats();
     if (position < from) await this.run.setVisited({ time: at, steps: position });
   }
 
@@ -99,7 +99,7 @@ export class Cursor {
   async step(isForward = true, skipsRepeats = false) {
     const { line } = this.frame;
     this.#playback.interrupt();
-    const hasMoved = await this.goUnseen(
+    const hasMoved = await this.goWithoutRedraw(
       skipsRepeats ? ["skipRepeats", [isForward]] : [isForward ? "step" : "stepBack"],
     );
 
@@ -109,7 +109,7 @@ export class Cursor {
   }
 
   /** @param {Call} call a move that isn't shown until the run is refreshed */
-  async goUnseen(call) {
+  async goWithoutRedraw(call) {
     const [result, frame] = await this.run.all([call, ["frame"]]);
     this.run.setFrame(/** @type {Frame} */ (frame));
     return result;
@@ -159,7 +159,7 @@ export class Cursor {
   async locateLines(lines) {
     const { storyPace } = this.#playback;
     const unknown = lines.filter((line) => !storyPace.marks.has(line));
-    if (this.frame.onStory) storyPace.learn(unknown, await previewLines(this, unknown));
+    if (this.frame.onStory) storyPace.recordMarks(unknown, await previewLines(this, unknown));
     return storyPace.marks;
   }
 }

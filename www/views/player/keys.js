@@ -73,7 +73,7 @@ const STORY_BUTTON = "button.go";
  * @param {string} key
  * @param {EventTarget | undefined} target
  */
-export function isTaken(key, target) {
+export function isHandledByTarget(key, target) {
   if (!(target instanceof Element)) return false;
   if (target.matches("input, textarea, select, [contenteditable]")) return true;
   if (key === " " && target.matches(STORY_BUTTON)) return false;
@@ -87,7 +87,7 @@ export function isTaken(key, target) {
  * @param {ShadowRoot} root
  * @param {(event: KeyboardEvent) => boolean} passesOn true for a press that is left to the host page after all
  */
-export function keepKeys(root, passesOn) {
+export function hideKeysFromHost(root, passesOn) {
   /** @type {Set<string>} */
   const captured = new Set();
 
@@ -96,7 +96,8 @@ export function keepKeys(root, passesOn) {
     const target = event.composedPath()[0];
     const hasModifier = event.ctrlKey || event.altKey || event.metaKey;
     const isForHost = event.key === "Tab" || event.key === "Escape" || passesOn(event);
-    const isUsed = !hasModifier && !isForHost && (moveOf(event) !== null || isTaken(event.key, target));
+    const isUsed =
+      !hasModifier && !isForHost && (moveOf(event) !== null || isHandledByTarget(event.key, target));
     if (isUsed) captured.add(event.code);
     else captured.delete(event.code);
   };

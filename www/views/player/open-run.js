@@ -112,7 +112,7 @@ export class OpenRun extends RemoteRun {
    * Shows the run from the point of view of one server or client.
    * @param {string} endpoint "n4", "c1", or an empty string for the overview
    */
-  seeAs(endpoint) {
+  setPointOfView(endpoint) {
     this.seenAs = endpoint;
     return this.refresh();
   }
@@ -234,7 +234,7 @@ export class OpenRun extends RemoteRun {
    * @param {any[]} results
    */
   setHistory([window, heard]) {
-    this.window = this.#hiddenMicros ? this.#withoutNext(window) : window;
+    this.window = this.#hiddenMicros ? this.#withoutNextAction(window) : window;
     this.pointOfView = pointOfView(heard ? this.seenAs : "", heard ?? []);
   }
 
@@ -244,7 +244,7 @@ export class OpenRun extends RemoteRun {
    * @param {TimelineWindow} window
    * @returns {TimelineWindow}
    */
-  #withoutNext(window) {
+  #withoutNextAction(window) {
     const actions = window.actions.filter(({ position }) => position <= this.visited.steps);
 
     if (this.visited.time > 0) return { ...window, actions };

@@ -9,7 +9,7 @@
 import { isManual } from "../../engine/manual-mode.js";
 import { track } from "../../ui/pending.js";
 import { Captions } from "./captions.js";
-import { goBack, goOn, proceed } from "./controls.js";
+import { goBack, performOffer, proceed } from "./controls.js";
 import { FeedSource } from "./feed-source.js";
 import { Reaction } from "./reaction.js";
 import { contentOf } from "./story/content.js";
@@ -66,7 +66,7 @@ export class Presenter {
   /** Resets the state for a new run. */
   reset() {
     const { player, story, reportErrors, reaction } = this;
-    reaction.forget();
+    reaction.reset();
     Object.assign(this, new Presenter(player, story, reportErrors), { reaction });
   }
 
@@ -89,10 +89,10 @@ export class Presenter {
 
     this.isReviewing = player.isWithoutRule && !player.isPlaying && (this.isReviewing || frame.scriptDone);
     // Keep going until the clients get their replies.
-    const isPlaying = player.isWithoutRule && !this.isReviewing && reaction.phase !== "tells";
+    const isPlaying = player.isWithoutRule && !this.isReviewing && reaction.phase !== "reporting";
 
     if (isPlaying && frame.pause && player.state !== "seeking") this.reportErrors(proceed(player));
-    story.watch(player.moving || player.isHeld, () => this.reportErrors(proceed(player)));
+    story.scheduleAutoplay(player.moving || player.isHeld, () => this.reportErrors(proceed(player)));
   }
 
   /**
@@ -106,7 +106,7 @@ export class Presenter {
     this.followImpact(frame);
     captions.follow(player);
 
-    if (!isFree || player.hasTarget) this.reaction.forget();
+    if (!isFree || player.hasTarget) this.reaction.reset();
     else if (!player.isActing && (this.reaction.phase || !player.isWithoutRule))
       this.reaction.follow(frame, now);
     if (this.isNarrating) this.refreshHeadline();
@@ -134,7 +134,7 @@ export class Presenter {
   /**
    * True if a rule is off and the run continues from where the user left the story, rather than replaying it.
    */
-  get isAhead() {
+  get continuesWithoutRule() {
     return this.without !== null && this.without >= (this.story.last?.position ?? Number.POSITIVE_INFINITY);
   }
 
@@ -194,27 +194,34 @@ export class Presenter {
 
     const offer = context.offer ?? offerOf({ ...here, byHand: isManual(frame) });
     const isStepped = paused || scale === "steps";
-    return contentOf({ ...here, offer, isStepped, impact, difference, isAhead: this.isAhead });
+    return contentOf({
+      ...here,
+      offer,
+      isStepped,
+      impact,
+      difference,
+      continuesWithoutRule: this.continuesWithoutRule,
+    });
   }
 
   /** The reaction to display. If the user has rewound to before it, this omits the result's caption. */
   get shownReaction() {
     const { reaction } = this;
-    if (reaction.isHere) return reaction;
+    if (reaction.hasReachedCaption) return reaction;
     const { phase, next, did, seeksHarm } = reaction;
-    return { phase, next, did, seeksHarm, text: "", about: "", saidAt: 0 };
+    return { phase, next, did, seeksHarm, text: "", about: "", captionPosition: 0 };
   }
 
   /** The server changed by the event that solved the puzzle. */
-  get winner() {
+  get solvingServer() {
     const { frame } = this.player;
     if (!frame?.attempt?.reached) return null;
     return frame.attempt.place;
   }
 
   /** The number of actions the user has taken in this run. */
-  get tries() {
-    return this.reaction.acts.length;
+  get actionCount() {
+    return this.reaction.actions.length;
   }
 
   /**
@@ -228,7 +235,11 @@ export class Presenter {
     const isAct = calls.every(([method]) => method !== "switchBranch");
 
     // `narrate` makes later frames report the action's consequences, which tell the reaction when to stop.
-    await cursor.act(["narrate"], ...calls, ...(isAct && player.state !== "paused" ? releaseOf(before) : []));
+    await cursor.act(
+      ["narrate"],
+      ...calls,
+      ...(isAct && player.state !== "paused" ? timerReleaseCalls(before) : []),
+    );
 
     if (isAct) this.reaction.begin(before, calls);
   }
@@ -237,7 +248,7 @@ export class Presenter {
    * Performs the action that the story button offers in the current run.
    * @param {Offer["kind"]} kind
    */
-  async goOn(kind) {
+  async performOffer(kind) {
     const { player, reaction } = this;
     const act = reaction.next;
     if (kind === "return" && player.frame?.attempt?.reached === false) this.restarts += 1;
@@ -251,7 +262,7 @@ export class Presenter {
       await player.seek(this.without ?? 0);
       player.play();
     } else if (kind === "ahead") await reaction.skip();
-    else await goOn(player, kind);
+    else await performOffer(player, kind);
   }
 
   /** Undoes the last action, or goes back one story step. */
@@ -271,7 +282,7 @@ export class Presenter {
  * @param {Frame | null} frame
  * @returns {Call[]}
  */
-function releaseOf(frame) {
+function timerReleaseCalls(frame) {
   const isHeld = frame?.holds.includes("hold timers") && !isManual(frame) && !frame.attempt;
   return isHeld ? [["act", ["release timers"]]] : [];
 }

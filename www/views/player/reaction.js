@@ -24,10 +24,10 @@ const MAX_MOMENTS = 120;
 const NOTHING = { text: "", about: "" };
 
 /**
- * The phase is `awaits` until the action has a result, `tells` while the result is being read, `runs`
- * afterwards, `rests` once the user has been idle for a while, and `solved` when a puzzle's goal is reached.
+ * The phase is `waiting` until the action has a result, `reporting` while the result is being read, `running`
+ * afterwards, `idle` once the user has been idle for a while, and `solved` when a puzzle's goal is reached.
  * It is empty before the first action.
- * @typedef {"" | "awaits" | "tells" | "runs" | "rests" | "solved"} Phase
+ * @typedef {"" | "waiting" | "reporting" | "running" | "idle" | "solved"} Phase
  */
 
 export class Reaction {
@@ -42,7 +42,7 @@ export class Reaction {
      * visible.
      * @type {{ calls: Call[], at: number, position: number, since: number }[]}
      */
-    this.acts = [];
+    this.actions = [];
     /**
      * The frame from which to look for a result of the last action.
      * @type {Frame | null}
@@ -59,17 +59,17 @@ export class Reaction {
   }
 
   /** Resets the reaction when another run is opened or the story resumes. */
-  forget() {
+  reset() {
     if (this.phase) Object.assign(this, new Reaction(this.player));
   }
 
   /** True if the cursor is at or after the latest caption. */
-  get isHere() {
-    return (this.player.frame?.position ?? 0) >= this.saidAt;
+  get hasReachedCaption() {
+    return (this.player.frame?.position ?? 0) >= this.captionPosition;
   }
 
   /** The position of the latest caption. */
-  get saidAt() {
+  get captionPosition() {
     return this.from?.position ?? 0;
   }
 
@@ -83,13 +83,13 @@ export class Reaction {
 
   /** True if the last action switched a rule off, in which case the user is waiting for a violation. */
   get seeksHarm() {
-    return isSwitch(this.acts.at(-1)) && this.outcome?.seeksHarm === true;
+    return isSwitch(this.actions.at(-1)) && this.outcome?.seeksHarm === true;
   }
 
   /** A description of the user's last action. */
   get did() {
     const { position = 0 } = this.player.frame ?? {};
-    return this.acts.some(({ since }) => since < position) ? (this.outcome?.did ?? "") : "";
+    return this.actions.some(({ since }) => since < position) ? (this.outcome?.did ?? "") : "";
   }
 
   /** The next action that the button offers. */
@@ -108,13 +108,13 @@ export class Reaction {
     if (!frame) return;
 
     const { at, position } = before;
-    this.acts = this.acts.filter((act) => act.position < position);
+    this.actions = this.actions.filter((act) => act.position < position);
     // Switching a rule rewinds the run to an earlier moment.
     const since = Math.min(position, frame.position - 1);
-    this.acts.push({ calls, at, position, since });
+    this.actions.push({ calls, at, position, since });
 
     this.from = frame;
-    this.enterPhase({ text: frame.outcome?.watch ?? "", about: "" }, "awaits");
+    this.enterPhase({ text: frame.outcome?.watch ?? "", about: "" }, "waiting");
     if (isManual(frame) || awaitsPuzzleMove(frame)) player.rest();
     else player.wake();
     player.changed();
@@ -123,11 +123,11 @@ export class Reaction {
   /**
    * Starts following a freely running cluster. The initial caption stays until there is a result to report.
    */
-  join() {
+  followFreeRun() {
     const { frame, info } = this.player;
     this.from = frame;
     const isNarrated = frame?.onStory && info?.story.length;
-    this.enterPhase(isNarrated ? NOTHING : eventIn(frame), "runs");
+    this.enterPhase(isNarrated ? NOTHING : eventIn(frame), "running");
     if (!this.outcome) this.player.run.do("narrate").catch(() => {}); // the next call reports the error
   }
 
@@ -149,27 +149,27 @@ export class Reaction {
     const ms = Math.min(MAX_FRAME_MS, now - this.lastFrameAt);
     this.lastFrameAt = now;
 
-    if (!this.phase && player.moving) this.join();
+    if (!this.phase && player.moving) this.followFreeRun();
     if (!this.phase || this.phase === "solved") return;
-    if (frame.attempt?.reached) return this.solve(frame);
+    if (frame.attempt?.reached) return this.stopAtGoal(frame);
 
     // The engine may not have had this caption ready earlier.
-    if (this.phase === "awaits") this.text ||= frame.outcome?.watch ?? "";
+    if (this.phase === "waiting") this.text ||= frame.outcome?.watch ?? "";
     // There is no next event.
     const isStuck = player.state === "idle" && !isManual(frame) && !awaitsPuzzleMove(frame);
-    if (this.phase === "awaits" && isStuck) this.reportResult(frame, true);
+    if (this.phase === "waiting" && isStuck) this.reportResult(frame, true);
 
     if (!player.moving) {
       // Also report results while the user steps through the run.
-      if (this.phase === "awaits" && this.isHere) this.reportResult(frame, false);
+      if (this.phase === "waiting" && this.hasReachedCaption) this.reportResult(frame, false);
       return;
     }
 
     this.elapsedMs += ms * player.speed;
-    const isQuiet = this.phase === "awaits" && this.elapsedMs > (frame.outcome?.stirs ? MAX_MS : QUIET_MS);
-    if (this.phase === "tells" && !player.isReading) this.enterPhase(this, "runs");
-    else if (this.phase === "awaits" || this.phase === "runs") this.reportResult(frame, isQuiet);
-    if (this.phase === "runs" && this.elapsedMs > IDLE_MS * player.speed) this.rest();
+    const isQuiet = this.phase === "waiting" && this.elapsedMs > (frame.outcome?.stirs ? MAX_MS : QUIET_MS);
+    if (this.phase === "reporting" && !player.isReading) this.enterPhase(this, "running");
+    else if (this.phase === "waiting" || this.phase === "running") this.reportResult(frame, isQuiet);
+    if (this.phase === "running" && this.elapsedMs > IDLE_MS * player.speed) this.pauseWhileIdle();
   }
 
   /**
@@ -188,7 +188,7 @@ export class Reaction {
     if (!result.text && !isBroken) return false;
 
     this.from = frame;
-    this.enterPhase(result, "tells");
+    this.enterPhase(result, "reporting");
     this.player.allowReading(readingTime(result.text));
     if (frame.attempt || isBroken) this.player.rest(); // give the user time to think
     this.player.changed();
@@ -201,7 +201,7 @@ export class Reaction {
    */
   skip() {
     return this.player.playAfter(async (cursor) => {
-      if (this.phase === "awaits") await this.toResult(cursor);
+      if (this.phase === "waiting") await this.toResult(cursor);
       else if (!this.phase) await this.skipToFailure(cursor);
       await cursor.run.refresh();
       return this.phase !== "";
@@ -221,10 +221,10 @@ export class Reaction {
   async toResult(cursor) {
     const { player, from } = this;
     for (let n = 0; n < MAX_MOMENTS; n += 1) {
-      if (cursor.frame.attempt?.reached) return this.solve(cursor.frame);
+      if (cursor.frame.attempt?.reached) return this.stopAtGoal(cursor.frame);
       if (this.reportResult(cursor.frame, false)) return;
 
-      const hasMoved = await cursor.goUnseen(["nextMoment", [false]]);
+      const hasMoved = await cursor.goWithoutRedraw(["nextMoment", [false]]);
       if (player.state !== "seeking" || this.from !== from) return;
       if (!hasMoved) break;
     }
@@ -233,8 +233,8 @@ export class Reaction {
   }
 
   /** Pauses the cluster until the idle user acts again. */
-  rest() {
-    this.phase = "rests";
+  pauseWhileIdle() {
+    this.phase = "idle";
     this.player.rest();
   }
 
@@ -242,7 +242,7 @@ export class Reaction {
    * Stops playback because the puzzle's goal has been reached.
    * @param {Frame} frame
    */
-  solve(frame) {
+  stopAtGoal(frame) {
     this.phase = "solved";
     this.from = frame;
     this.player.rest();
@@ -254,12 +254,12 @@ export class Reaction {
    * @returns {Promise<boolean>} false if there is none
    */
   async undo(cursor) {
-    const { acts } = this;
+    const { actions } = this;
     const { position, storyWaits } = cursor.frame;
-    const last = acts.findLast(({ since }) => since < position);
+    const last = actions.findLast(({ since }) => since < position);
     if (!last) return false;
 
-    const remaining = acts.slice(0, acts.indexOf(last));
+    const remaining = actions.slice(0, actions.indexOf(last));
     if (remaining.length === 0 && storyWaits) await cursor.toStory();
     else {
       const [firstCall] = last.calls;
@@ -269,9 +269,9 @@ export class Reaction {
       await cursor.undo(last, back);
     }
 
-    this.forget();
-    this.acts = remaining;
-    this.join();
+    this.reset();
+    this.actions = remaining;
+    this.followFreeRun();
     return true;
   }
 }

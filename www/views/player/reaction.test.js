@@ -49,5 +49,5 @@ test.each([
   reaction.begin(before, [["act", ["crash n1"]]]);
   expect(send).toHaveBeenCalledExactlyOnceWith(event);
   reaction.follow(player.frame, 0);
-  expect(reaction.phase, "nothing has come of it yet").toBe(moves < 3 ? "awaits" : "tells");
+  expect(reaction.phase, "nothing has come of it yet").toBe(moves < 3 ? "waiting" : "reporting");
 });

@@ -24,7 +24,7 @@ import { messageText } from "../stage/message-text.js";
 
 /**
  * A request for a target's menu.
- * @typedef {object} Question
+ * @typedef {object} MenuRequest
  * @property {string} target a server, client, message or link; empty for the whole cluster
  * @property {MenuView["at"]} [at] where the menu opens, if not next to `element`
  * @property {boolean} [menu] true to open the menu even if the target answers the story's question
@@ -57,15 +57,15 @@ export class ActionMenus {
     this.view = null;
   }
 
-  /** @param {Question} question */
-  ask({ target, at, element }) {
+  /** @param {MenuRequest} request */
+  openFor({ target, at, element }) {
     return this.view ? undefined : this.show(this.title(target), this.items(target), { at, element });
   }
 
   /**
    * @param {string} title
    * @param {Item[] | Promise<Item[]>} pending
-   * @param {Pick<Question, "at" | "element">} origin
+   * @param {Pick<MenuRequest, "at" | "element">} origin
    */
   async show(title, pending, { at, element }) {
     const { owner } = this;

@@ -20,7 +20,7 @@ import { MAX_FRAME_MS } from "../player/time/playback.js";
 /** @import { Call, Host } from "../../engine/worker-host.js" */
 /** @import { StoryBar } from "../player/story/story-bar.js" */
 /** @import { Frame, Info } from "../../engine/types" */
-/** @import { ActionMenus, Item, Question } from "./action-menus.js" */
+/** @import { ActionMenus, Item, MenuRequest } from "./action-menus.js" */
 /** @import { Stage, StageView } from "../stage/stage.js" */
 
 /**
@@ -146,7 +146,7 @@ export class RunElement extends BaseElement {
     const { player } = this;
     /** @type {Record<string, (detail: any) => unknown>} */
     const handlers = {
-      ask: (question) => this.during(this.ask(question)),
+      ask: (request) => this.during(this.onTargetClick(request)),
       why: (about) => this.askWhy(about),
       press: () => player.hold("press"),
       lift: () => player.release("press"),
@@ -277,10 +277,10 @@ export class RunElement extends BaseElement {
   /** Draws the current moment. */
   draw() {
     const { frame, info, at, scale } = this.player;
-    const view = frame && info && this.drawAround(frame);
+    const view = frame && info && this.drawAroundStage(frame);
     if (!view) return;
 
-    const { winner: won } = this.presenter;
+    const { solvingServer: won } = this.presenter;
     const still = prefersReducedMotion() || scale === "steps" || this.player.isAtStop;
     this.stage?.show({
       frame: this.pictureOf(frame),
@@ -315,7 +315,7 @@ export class RunElement extends BaseElement {
    * @param {Frame} _frame
    * @returns {Partial<StageView> | null} overrides for the stage's view, or null to skip drawing the stage
    */
-  drawAround(_frame) {
+  drawAroundStage(_frame) {
     return {};
   }
 
@@ -482,15 +482,15 @@ export class RunElement extends BaseElement {
 
   /**
    * Opens the menu for a server, client, message or link, unless the click answers the story's question.
-   * @param {Question} question
+   * @param {MenuRequest} request
    */
-  async ask(question) {
-    if (this.player.isFixed) return this.askOfFixed(question);
+  async onTargetClick(request) {
+    if (this.player.isFixed) return this.onReadOnlyClick(request);
 
-    const answer = question.menu ? -1 : this.story.answerAt(question.target);
+    const answer = request.menu ? -1 : this.story.answerAt(request.target);
     if (answer >= 0) return this.reportErrors(this.presenter.answer(answer));
 
-    await this.withMenus((menus) => menus.ask(question));
+    await this.withMenus((menus) => menus.openFor(request));
   }
 
   /**
@@ -529,9 +529,9 @@ export class RunElement extends BaseElement {
 
   /**
    * Handles a click in a read-only run.
-   * @param {Question} _question
+   * @param {MenuRequest} _request
    */
-  askOfFixed(_question) {}
+  onReadOnlyClick(_request) {}
 
   /**
    * Loads the menu items that the element adds to the engine's.

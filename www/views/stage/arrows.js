@@ -7,7 +7,7 @@ import { headOf } from "./layout.js";
 import { messageText } from "./message-text.js";
 import { linkOf } from "./paths.js";
 import { CROWD } from "./routes.js";
-import { group, isFull, movedTo, part, pressable, silent } from "./scene.js";
+import { decorative, group, isFull, movedTo, part, pressable } from "./scene.js";
 
 /** @import { MessageFrame } from "../../engine/types" */
 /** @import { Curve } from "../draw/geometry.js" */
@@ -59,7 +59,7 @@ function falseAnswerShapes(scene) {
     const { path } = linkOf(leader, name, scene.layout);
     const points = cornersAt(PLAIN_HEAD, path, 1, path.b, scene);
     const children = [part("trail", "path", { d: curvePath(path) }), part("head", "polygon", { points })];
-    return [group(`wrong ${name}`, silent("flight wrong"), children)];
+    return [group(`wrong ${name}`, decorative("flight wrong"), children)];
   });
 }
 
@@ -91,7 +91,7 @@ function sharedPaths(arrows, scene) {
   }
 
   return [...styles].map(([className, { trails, heads }]) =>
-    group(`trails ${className}`, silent(`trails ${className}`), [
+    group(`trails ${className}`, decorative(`trails ${className}`), [
       part("trail", "path", { d: trails }),
       ...(heads ? [part("heads", "path", { d: heads })] : []),
     ]),

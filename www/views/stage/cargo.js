@@ -7,7 +7,7 @@ import { boxAt, isFree } from "../draw/labels.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
 import { headOf } from "./layout.js";
 import { cargoOf, showsCargo } from "./message-text.js";
-import { group, isFull, movedTo, part, silent } from "./scene.js";
+import { decorative, group, isFull, movedTo, part } from "./scene.js";
 
 /** @import { Box } from "../draw/geometry.js" */
 /** @import { Arrow } from "./arrow-progress.js" */
@@ -66,7 +66,7 @@ export function cargoShapes(arrows, scene, fixed) {
 
     taken.push(box);
     const className = `label cargo${unseenClass(knowsMessage(pointOfView, message))}`;
-    return group(`label m${message.id}`, { ...movedTo(box.x, box.y), ...silent(className) }, [
+    return group(`label m${message.id}`, { ...movedTo(box.x, box.y), ...decorative(className) }, [
       part("moat", "rect", { width: round(box.w), height: box.h, rx: 6 }),
       ...entries.map((entry, n) =>
         entryShape(`command ${n}`, entry, { x: n && widths[0] + GAP, y: 0, w: widths[n] }, small),

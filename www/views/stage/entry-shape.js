@@ -4,7 +4,7 @@
 import { entryClasses, hatchPath } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
-import { group, movedTo, part, words } from "./scene.js";
+import { group, movedTo, part, textShape } from "./scene.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
 /** @import { Shape } from "./scene.js" */
@@ -55,7 +55,7 @@ export function entryShape(key, entry, { x, y, w }, size) {
     part("cell", "rect", { width: round(w), height, rx: round(height * 0.28) }),
     ...hatchShapes(state, { x: 0, y: 0, w, h: height }),
     ...(isDamaged ? [part("crack", "path", { d: crackPath(w, height) })] : []),
-    words("command", text, w / 2, height / 2 + size * 0.36, size, {
+    textShape("command", text, w / 2, height / 2 + size * 0.36, size, {
       "text-anchor": "middle",
       class: "command",
     }),

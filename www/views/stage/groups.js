@@ -19,7 +19,7 @@ import { boxAt, isFree, textWidth } from "../draw/labels.js";
 import { crosses } from "./border.js";
 import { labelShape } from "./labels.js";
 import { headOf, positionOf } from "./layout.js";
-import { group, isFull, part, silent } from "./scene.js";
+import { decorative, group, isFull, part } from "./scene.js";
 
 /** @import { Box, Point } from "../draw/geometry.js" */
 /** @import { Majority } from "../../engine/answers" */
@@ -115,7 +115,7 @@ const namesOf = ({ nodes }) => nodes.map((id) => `n${id}`);
  */
 function bandShape(key, className, members, scene, pad = 0) {
   const d = outlineOf(members, scene, Math.min(scene.layout.shore, scene.layout.radius * BAND + pad));
-  return group(key, silent(className), [part("body", "path", { d })]);
+  return group(key, decorative(className), [part("body", "path", { d })]);
 }
 
 /**

@@ -10,7 +10,7 @@ import { isLabelled } from "./groups.js";
 import { labelShape } from "./labels.js";
 import { positionOf } from "./layout.js";
 import { leastCrossed } from "./paths.js";
-import { group, part, silent } from "./scene.js";
+import { decorative, group, part } from "./scene.js";
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { Box, Point } from "../draw/geometry.js" */
@@ -86,7 +86,7 @@ export function islandShapes({ frame, layout, pointOfView }) {
 
   const d = layout.border.map(through).join("");
   const shapes = [...below, part("channel", "path", { d }), ...above, part("border", "path", { d })];
-  return [group("partition", silent(`partition${unseenClass(!pointOfView)}`), shapes)];
+  return [group("partition", decorative(`partition${unseenClass(!pointOfView)}`), shapes)];
 }
 
 /**

@@ -1,7 +1,7 @@
 // Draws a label of one or two lines.
 
 import { round } from "../draw/geometry.js";
-import { group, movedTo, part, silent, words } from "./scene.js";
+import { decorative, group, movedTo, part, textShape } from "./scene.js";
 
 /** @import { Box } from "../draw/geometry.js" */
 /** @import { Shape } from "./scene.js" */
@@ -23,9 +23,9 @@ import { group, movedTo, part, silent, words } from "./scene.js";
  */
 export function labelShape({ key, class: className, text, more, size, small = size }, { x, y, w, h }) {
   const back = { x: round(-w / 2), y: round(-h / 2), width: round(w), height: round(h), rx: 8 };
-  return group(key, { ...silent(`label ${className}`), ...movedTo(x + w / 2, y + h / 2) }, [
+  return group(key, { ...decorative(`label ${className}`), ...movedTo(x + w / 2, y + h / 2) }, [
     part("back", "rect", back),
-    words("text", text, 0, more ? size * -0.2 : size * 0.36, size),
-    ...(more ? [words("more", more, 0, size * 0.95, small)] : []),
+    textShape("text", text, 0, more ? size * -0.2 : size * 0.36, size),
+    ...(more ? [textShape("more", more, 0, size * 0.95, small)] : []),
   ]);
 }

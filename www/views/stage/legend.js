@@ -11,7 +11,7 @@ import { arrowShapes } from "./arrows.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
 import { bandClass } from "./groups.js";
 import { discShapes, routesShape } from "./route-shapes.js";
-import { group, part, words } from "./scene.js";
+import { group, part, textShape } from "./scene.js";
 import { serverShape, timerRing } from "./servers.js";
 import { discOf } from "./spotlight.js";
 
@@ -205,7 +205,9 @@ function groupSigns({ info, layout }) {
   const sign = (text, of, data = false) => {
     const majority = { what: "", text: "", nodes: [1, 2], of, need: Math.ceil(of / 2), data, reached: true };
     const band = part("body", "path", { d: outline(corners, 20) });
-    const count = words("count", `2 of ${of}`, CENTRE.x, CENTRE.y + 4, SMALL, { "text-anchor": "middle" });
+    const count = textShape("count", `2 of ${of}`, CENTRE.x, CENTRE.y + 4, SMALL, {
+      "text-anchor": "middle",
+    });
     return { text, shapes: [group("band", { class: bandClass(majority) }, [band]), count] };
   };
 

@@ -14,7 +14,7 @@ import { boxOf, isServer, positionOf } from "./layout.js";
 import { lossWords } from "./lost-entries.js";
 import { leastCrossed } from "./paths.js";
 import { isFull } from "./scene.js";
-import { showsLack } from "./server-logs.js";
+import { showsMissingData } from "./server-logs.js";
 
 /** @import { Frame, NodeFrame, TimerView } from "../../engine/types" */
 /** @import { Box } from "../draw/geometry.js" */
@@ -64,7 +64,7 @@ function noteOf(node, scene) {
   }
 
   if (hasTag(node.name, frame) && pointedAt !== node.name) return null;
-  if (node.fault) return showsLack(node, layout) ? null : { text: node.fault.text, isRed: true };
+  if (node.fault) return showsMissingData(node, layout) ? null : { text: node.fault.text, isRed: true };
   if (node.twinOf) return { text: `poses as ${node.twinOf}`, isRed: true };
   if (pointedAt === node.name || node.disk?.faulty)
     return { text: lossWords(node, frame) || node.note, isRed: node.lost !== undefined };

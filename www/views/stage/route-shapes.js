@@ -5,7 +5,7 @@ import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
 import { curvePath, distance, pointAt, round } from "../draw/geometry.js";
 import { hasHead } from "./arrow-progress.js";
 import { discRadius } from "./layout.js";
-import { group, part, silent } from "./scene.js";
+import { decorative, group, part } from "./scene.js";
 import { DISC_MARKS } from "./spotlight.js";
 
 /** @import { Curve } from "../draw/geometry.js" */
@@ -37,7 +37,7 @@ export function routesShape(routes, scene) {
   const paths = [...styles].map(([className, curves]) =>
     part(className, "path", { d: [...curves].map(curvePath).join("") }),
   );
-  return group("routes", silent("routes"), paths);
+  return group("routes", decorative("routes"), paths);
 }
 
 /**
@@ -62,7 +62,7 @@ export function discShapes(routes, { layout, pointOfView = null }) {
     const { x, y } = pointAt(path, (before.length * 2 * radius) / Math.max(1, distance(path.a, path.b)));
     const transform = `translate(${round(x)} ${round(y)}) scale(${round(radius) / DISC})`;
     const className = `vote ${disc} ${tone} ${emphasis}${unseenClass(knowsMessage(pointOfView, message))}`;
-    return group(`disc ${message.from} ${message.to} ${disc}`, { ...silent(className), transform }, [
+    return group(`disc ${message.from} ${message.to} ${disc}`, { ...decorative(className), transform }, [
       part("disc", "circle", { r: DISC }),
       part("tick", "path", { d: DISC_MARKS[disc] }),
     ]);

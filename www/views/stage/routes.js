@@ -1,7 +1,7 @@
 // Gives each message its path, colour and emphasis. A message that the partition drops ends on the red line.
 
 import { linkOf } from "./paths.js";
-import { discOf, drawnMessages, isAside, isLookedAt } from "./spotlight.js";
+import { discOf, drawnMessages, isLookedAt, isOutsideSpotlight } from "./spotlight.js";
 
 /** @import { MessageFrame } from "../../engine/types" */
 /** @import { Terms } from "../../engine/terms.js" */
@@ -42,7 +42,11 @@ export function routesOf({ frame, layout }, terms) {
       const isCut = lost && frame.cuts.some((cut) => cut.from === from && cut.to === to);
       const lostAt = isCut ? (border ?? LOST_AT.cut) : LOST_AT.loss;
       const tone = family === "client" ? "request" : terms.current.has(term) ? "current" : "old";
-      const emphasis = isLookedAt(message, frame) ? "looked" : isAside(message, frame) ? "aside" : "";
+      const emphasis = isLookedAt(message, frame)
+        ? "looked"
+        : isOutsideSpotlight(message, frame)
+          ? "aside"
+          : "";
       return { message, path, end: lost ? lostAt : 1, tone, emphasis, disc: discOf(message, frame) };
     });
 }

@@ -54,7 +54,7 @@ export const isSubject = (name, { frame }) =>
  * @param {Scene} a
  * @param {Scene} b
  */
-export function sameButFrame(a, b) {
+export function isSameExceptFrame(a, b) {
   return (
     a.info === b.info &&
     a.layout === b.layout &&
@@ -87,7 +87,7 @@ export const part = (key, tag, attrs) => ({ key, tag, attrs: { class: key, ...at
  * @param {Shape["attrs"]} [attrs]
  * @returns {Shape}
  */
-export function words(key, text, x, y, size, attrs = { class: key }) {
+export function textShape(key, text, x, y, size, attrs = { class: key }) {
   return { key, tag: "text", attrs: { x: round(x), y: round(y), "font-size": size, ...attrs }, text };
 }
 
@@ -110,7 +110,7 @@ export const movedTo = (x, y) => ({ transform: `translate(${round(x)} ${round(y)
  * Returns the attributes of a decorative group, which is hidden from screen readers.
  * @param {string} className
  */
-export const silent = (className) => ({ class: className, "aria-hidden": "true" });
+export const decorative = (className) => ({ class: className, "aria-hidden": "true" });
 
 /**
  * Returns the attributes of a group that acts as a button.

@@ -3,7 +3,7 @@
 
 import { directionAt, lerp, round } from "../draw/geometry.js";
 import { positionOf } from "./layout.js";
-import { group, part, silent, words } from "./scene.js";
+import { decorative, group, part, textShape } from "./scene.js";
 
 /** @import { Point } from "../draw/geometry.js" */
 /** @import { Scene, Shape } from "./scene.js" */
@@ -36,11 +36,11 @@ export function strokeShapes({ stroke = [], hintsAtCuts, layout, frame }) {
 
   const { small } = layout.sizes;
   const style = { "text-anchor": "middle", class: "note" };
-  const hint = group("hint", { ...silent("hint"), "data-target": `${a.name}-${b.name}` }, [
+  const hint = group("hint", { ...decorative("hint"), "data-target": `${a.name}-${b.name}` }, [
     part("area", "circle", { cx: round(top.x), cy: round(top.y), r: 24 }),
     part("knife", "path", { d: `M${round(top.x)} ${round(top.y)}L${round(foot.x)} ${round(foot.y)}` }),
     scissors(at(arm + 13), at(arm + 20), 1.1),
-    words("text", "drag to cut", foot.x, foot.y + small * 1.35, small, style),
+    textShape("text", "drag to cut", foot.x, foot.y + small * 1.35, small, style),
   ]);
   return [hint];
 }

@@ -5,7 +5,7 @@ import { overlap, padded, round } from "../draw/geometry.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
 import { boxOf, positionOf } from "./layout.js";
 import { entryOnRing, isRead, lastOf } from "./log-end.js";
-import { group, isFull, movedTo, part, silent, words } from "./scene.js";
+import { decorative, group, isFull, movedTo, part, textShape } from "./scene.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
 /** @import { Box } from "../draw/geometry.js" */
@@ -32,11 +32,13 @@ export function serverLogs(scene) {
   const { size } = layout.log;
   const seen = frame.nodes.filter(({ name }) => !pointOfView || pointOfView.place === name);
   const logs = seen.flatMap((node) => {
-    const { parts, w } = showsLack(node, layout) ? lackParts(node, size) : entryParts(node, size, scene);
+    const { parts, w } = showsMissingData(node, layout)
+      ? missingDataParts(node, size)
+      : entryParts(node, size, scene);
     if (parts.length === 0) return [];
 
     const box = boxOfLog(node.name, w, size, layout);
-    const attrs = { ...movedTo(box.x, box.y), ...silent(node.up ? "log" : "log down") };
+    const attrs = { ...movedTo(box.x, box.y), ...decorative(node.up ? "log" : "log down") };
     return { box, shape: group(`${node.name} log`, attrs, [outline("moat", w, size), ...parts]) };
   });
 
@@ -51,7 +53,7 @@ export function serverLogs(scene) {
  * @param {NodeFrame} node
  * @param {Layout} layout
  */
-export function showsLack({ fault, cells, lost }, layout) {
+export function showsMissingData({ fault, cells, lost }, layout) {
   return Boolean(layout.log && fault?.lacks) && [...cells, ...(lost?.cells ?? [])].every(isRead);
 }
 
@@ -70,10 +72,10 @@ function outline(key, width, size) {
  * @param {NodeFrame} node
  * @param {number} size the font size
  */
-function lackParts({ fault }, size) {
+function missingDataParts({ fault }, size) {
   const text = fault?.text ?? "";
   const w = entryWidth({ text }, size);
-  const label = words("text", text, w / 2, entryHeight(size) / 2 + size * 0.36, size, {
+  const label = textShape("text", text, w / 2, entryHeight(size) / 2 + size * 0.36, size, {
     "text-anchor": "middle",
   });
   return { parts: [group("lack", { class: "lack" }, [outline("box", w, size), label])], w };

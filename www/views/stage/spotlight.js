@@ -38,7 +38,7 @@ export function hasSpotlight({ looks }) {
  * @param {Pick<MessageFrame, "id" | "from">} message
  * @param {Pick<Frame, "looks">} frame
  */
-export function isAside(message, frame) {
+export function isOutsideSpotlight(message, frame) {
   const { looks } = frame;
   if (looks.some(({ kind }) => kind === "message")) return !isLookedAt(message, frame);
   return hasSpotlight(frame) && !looks.some((look) => look.kind === "place" && look.place === message.from);

@@ -156,12 +156,12 @@ export function draw(picture, room, step) {
         aria-label=${picture.why ?? "An order that explains every result"}>
         <svg width=${width} height=${height} viewBox="0 ${top} ${width} ${height}">
           ${rowLines}
-          ${bars.map((bar) => (bar.to === null ? drawRest(bar, width) : nothing))}
+          ${bars.map((bar) => (bar.to === null ? drawPendingTail(bar, width) : nothing))}
           ${stretches.map((stretch) => (isOver || stretch.x <= now ? drawStretch(stretch) : nothing))}
-          <polyline points=${done.map(({ x, bar }) => `${x},${foot(bar.row)}`).join(" ")} />
+          <polyline points=${done.map(({ x, bar }) => `${x},${barBottom(bar.row)}`).join(" ")} />
           ${bars.map((bar) => drawBar(bar, waits(bar)))}
           ${drawDeadline(bars)}
-          ${done.map(({ x, bar }) => svg`<circle cx=${x} cy=${foot(bar.row)} r="4.5" />`)}
+          ${done.map(({ x, bar }) => svg`<circle cx=${x} cy=${barBottom(bar.row)} r="4.5" />`)}
         </svg>
       </div>
     </div>`;
@@ -202,7 +202,7 @@ function middle(row) {
  * Returns the lower edge of a row's bars. The dots go there so that they don't cover the labels.
  * @param {number} row
  */
-function foot(row) {
+function barBottom(row) {
   return middle(row) + BAR / 2;
 }
 
@@ -223,7 +223,7 @@ function drawStretch({ x, width, value, hue }) {
  * @param {Bar} bar
  * @param {number} end
  */
-function drawRest({ x, width, row }, end) {
+function drawPendingTail({ x, width, row }, end) {
   return svg`<line class="rest" x1=${x + width} x2=${end} y1=${middle(row)} y2=${middle(row)} />`;
 }
 
@@ -237,7 +237,7 @@ function drawDeadline(bars) {
 
   const x = write.x + write.width;
   const rows = [write.row, read.row];
-  return svg`<line class="deadline" x1=${x} x2=${x} y1=${foot(Math.min(...rows)) - BAR} y2=${foot(Math.max(...rows))} />`;
+  return svg`<line class="deadline" x1=${x} x2=${x} y1=${barBottom(Math.min(...rows)) - BAR} y2=${barBottom(Math.max(...rows))} />`;
 }
 
 /**

@@ -59,7 +59,7 @@ export function momentsOf({ window, frame, info, cursor = 0 }) {
  * Returns the position of a moment as a fraction of the width.
  * @param {number} n its index
  */
-export const placeOfMoment = (n) => FIRST + STEP * n;
+export const fractionOfMoment = (n) => FIRST + STEP * n;
 
 /**
  * Returns the position of a time as a fraction of the width. The axis is linear between two moments, and from
@@ -72,7 +72,7 @@ export const placeOfMoment = (n) => FIRST + STEP * n;
 export function positionOf(moments, at, pace, end) {
   const next = moments.findIndex((moment) => moment.at > at);
   const before = next < 0 ? moments.length - 1 : next - 1;
-  const [from, start] = before < 0 ? [0, 0] : [moments[before].at, placeOfMoment(before)];
+  const [from, start] = before < 0 ? [0, 0] : [moments[before].at, fractionOfMoment(before)];
   if (next >= 0) return start + ((before < 0 ? FIRST : STEP) * (at - from)) / (moments[next].at - from);
 
   const elapsed = Math.max(at, end) - from;

@@ -5,7 +5,7 @@ import { css, define, html, nothing, svg } from "../../ui/element.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
 import { markStyles, renderLeadership } from "./marks.js";
-import { momentsOf, PACE, placeOfMoment, positionOf, timeAt } from "./moments.js";
+import { fractionOfMoment, momentsOf, PACE, positionOf, timeAt } from "./moments.js";
 import { Scrubber, scrubberStyles } from "./scrubber.js";
 import { lanesOf, rankOf } from "./window.js";
 
@@ -186,11 +186,11 @@ function renderRun(geometry, { cursor, run: { recording } }, window) {
  */
 function renderMoments({ moments, bottom, left, right }, cursor, clock) {
   return moments.map(({ at, text, isFailure }, n) => {
-    const x = left + placeOfMoment(n) * (right - left);
+    const x = left + fractionOfMoment(n) * (right - left);
     const className = at > cursor ? "later" : isFailure ? "fault" : "";
     // A narrow timeline only shows the last label, and the one three steps before it if that doesn't run into it.
     const hasRoom =
-      textWidth(text, FONT) + NAME_GAP <= (placeOfMoment(3) - placeOfMoment(0)) * (right - left);
+      textWidth(text, FONT) + NAME_GAP <= (fractionOfMoment(3) - fractionOfMoment(0)) * (right - left);
     const isSpaced = n === moments.length - 1 || (n === moments.length - 4 && hasRoom);
 
     return svg`

@@ -42,15 +42,15 @@ export class Scrubber extends BaseElement {
   /**
    * @param {Player} player
    * @param {unknown} content
-   * @param {(share: number) => number} placeAt returns the time or event number at a fraction of the width. A drag
+   * @param {(fraction: number) => number} coordinateAt returns the time or event number at a fraction of the width. A drag
    *   keeps the function that it started with, so the axis stays fixed
    * @param {number} [end] how far the playhead may be dragged
    */
-  renderSlider({ cursor, scale, visited }, content, placeAt, end = visited[scale]) {
+  renderSlider({ cursor, scale, visited }, content, coordinateAt, end = visited[scale]) {
     /** @param {PointerEvent} press */
     const onPress = (press) => {
       const { x, width } = /** @type {Element} */ (press.currentTarget).getBoundingClientRect();
-      drag(press, ({ clientX }) => this.bubble("scrub", Math.min(end, placeAt((clientX - x) / width))));
+      drag(press, ({ clientX }) => this.bubble("scrub", Math.min(end, coordinateAt((clientX - x) / width))));
     };
 
     return html`

@@ -7,7 +7,7 @@ import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
 import { markStyles, renderLeadership } from "./marks.js";
 import { Scrubber, scrubberStyles } from "./scrubber.js";
-import { placeLabels, roomOn } from "./track-model.js";
+import { labelPositionOn, placeLabels } from "./track-model.js";
 
 /** @import { Player } from "../player/player.js" */
 
@@ -99,18 +99,18 @@ export class Strip extends Scrubber {
   renderStrip(player, { axis, end, rows, clock, history, inputs = [] }) {
     const { width, height } = this.box;
     const row = (height - LABELS - 1) / rows;
-    const x = (/** @type {number} */ place) => Math.round(axis.shareOf(place) * width * 2) / 2;
+    const x = (/** @type {number} */ place) => Math.round(axis.fractionOf(place) * width * 2) / 2;
     const y = (/** @type {number} */ n) => LABELS + (n + 0.5) * row;
 
     // During playback, most frames move the run's end by less than a pixel, and then only the playhead is redrawn.
     // The same goes for steps in a long run, for which the player keeps its history.
     const version = player.moving ? `${Math.round(x(end))} ${player.window?.actions.length}` : player.window;
     const run = svg`
-      ${guard([version, axis.placeAt(1), width, height, ...inputs], () => history({ end, width, height, row, x, y }))}
+      ${guard([version, axis.coordinateAt(1), width, height, ...inputs], () => history({ end, width, height, row, x, y }))}
       <line class="playhead" transform="translate(${x(player.cursor)})" y1=${LABELS - 3} y2=${height - 1}
         stroke-width="3" stroke-linecap="round"></line>`;
     const picture = html`<svg aria-hidden="true" translate="no">${width > 0 ? run : nothing}</svg>`;
-    return html`${this.renderSlider(player, picture, axis.placeAt, end)}<span class="clock">${clock}</span>`;
+    return html`${this.renderSlider(player, picture, axis.coordinateAt, end)}<span class="clock">${clock}</span>`;
   }
 }
 
@@ -125,7 +125,10 @@ export function renderLeader({ end, row: pitch, x, y }, { from, to, row, isNewes
   const [left, right] = [x(from), x(Math.min(to, end))];
   const bar = { left, right, middle: y(row), thickness: pitch - 1.5, radius: 3, isNewest };
 
-  const labels = names.map((name) => ({ name, x: roomOn([left, right], marks, textWidth(name, FONT)) }));
+  const labels = names.map((name) => ({
+    name,
+    x: labelPositionOn([left, right], marks, textWidth(name, FONT)),
+  }));
   return renderLeadership(bar, bar.thickness >= FONT ? labels.find((label) => label.x !== null) : undefined);
 }
 

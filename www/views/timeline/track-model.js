@@ -16,8 +16,8 @@ import { lanesOf, rankOf, rows } from "./window.js";
 /**
  * Converts between a time or event number and a fraction of the track's width.
  * @typedef {object} Axis
- * @property {(place: number) => number} shareOf
- * @property {(share: number) => number} placeAt
+ * @property {(place: number) => number} fractionOf
+ * @property {(fraction: number) => number} coordinateAt
  */
 
 /** The number of rows for leaders. More leaders than this at once overlap. */
@@ -58,7 +58,7 @@ export function extentOf(scale, end) {
  * @param {{ at: number, position: number }} moment
  * @param {Scale} scale
  */
-export function placeOf({ at, position }, scale) {
+export function coordinateOf({ at, position }, scale) {
   return scale === "time" ? at : position;
 }
 
@@ -70,7 +70,7 @@ export function placeOf({ at, position }, scale) {
  */
 export function evenAxis(scale, end) {
   const extent = extentOf(scale, end);
-  return { shareOf: (place) => place / extent, placeAt: (share) => share * extent };
+  return { fractionOf: (place) => place / extent, coordinateAt: (fraction) => fraction * extent };
 }
 
 /**
@@ -85,15 +85,15 @@ export function steppedAxis(stops) {
   const whole = stretches + LAST_LABEL;
 
   return {
-    shareOf(place) {
+    fractionOf(place) {
       const next = knots.findIndex((knot) => knot > place);
       if (next < 0) return stretches / whole;
       const [from, to] = [knots[next - 1], knots[next]];
       return (next - 1 + (place - from) / (to - from)) / whole;
     },
-    placeAt(share) {
-      const n = Math.max(0, Math.min(Math.floor(share * whole), stretches - 1));
-      return knots[n] + (share * whole - n) * (knots[n + 1] - knots[n]);
+    coordinateAt(fraction) {
+      const n = Math.max(0, Math.min(Math.floor(fraction * whole), stretches - 1));
+      return knots[n] + (fraction * whole - n) * (knots[n + 1] - knots[n]);
     },
   };
 }
@@ -180,7 +180,7 @@ export function pinOf({ text }) {
  * @param {number[]} marks their positions, in order
  * @param {number} width
  */
-export function roomOn([left, right], marks, width) {
+export function labelPositionOn([left, right], marks, width) {
   let start = left + 5;
   for (const mark of marks) {
     if (mark - MARK_ROOM >= start + width) break;
@@ -204,8 +204,8 @@ export function partitionsOf(actions, scale) {
     current = JSON.stringify(groups);
 
     const last = periods.at(-1);
-    if (last) last.to ??= placeOf(action, scale);
-    if (groups.length > 0) periods.push({ from: placeOf(action, scale), to: null });
+    if (last) last.to ??= coordinateOf(action, scale);
+    if (groups.length > 0) periods.push({ from: coordinateOf(action, scale), to: null });
   }
   return periods;
 }

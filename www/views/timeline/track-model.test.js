@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import {
   extentOf,
+  labelPositionOn,
   leadershipsOf,
   partitionsOf,
   pinOf,
   placeLabels,
-  roomOn,
   steppedAxis,
 } from "./track-model.js";
 import { LEADING } from "./window.js";
@@ -32,9 +32,9 @@ test("the segments of one term's leader form one bar", () => {
 });
 
 test("an experiment's stretches have equal widths, and steps at the same time share a place", () => {
-  const { shareOf, placeAt } = steppedAxis([500, 580, 1_300, 1_400, 1_400]);
-  expect([0, 500, 540, 580, 1_400].map(shareOf)).toEqual([0, 0.2, 0.3, 0.4, 0.8]);
-  expect([0, 0.3, 0.8].map(placeAt)).toEqual([0, 540, 1_400]);
+  const { fractionOf, coordinateAt } = steppedAxis([500, 580, 1_300, 1_400, 1_400]);
+  expect([0, 500, 540, 580, 1_400].map(fractionOf)).toEqual([0, 0.2, 0.3, 0.4, 0.8]);
+  expect([0, 0.3, 0.8].map(coordinateAt)).toEqual([0, 540, 1_400]);
 });
 
 test("a label goes to the right of its tick, to the left at the end, or nowhere if an earlier one is in the way", () => {
@@ -56,9 +56,9 @@ test.each([
 });
 
 test("a leader's bar is labelled in the first gap between its marks, if there is one", () => {
-  expect(roomOn([0, 200], [], 40)).toBe(5);
-  expect(roomOn([0, 200], [10, 30, 150], 40)).toBe(39);
-  expect(roomOn([0, 70], [10, 30], 40)).toBeNull();
+  expect(labelPositionOn([0, 200], [], 40)).toBe(5);
+  expect(labelPositionOn([0, 200], [10, 30, 150], 40)).toBe(39);
+  expect(labelPositionOn([0, 70], [10, 30], 40)).toBeNull();
 });
 
 test("a partition lasts until an action changes its sides", () => {

@@ -8,12 +8,12 @@ import { renderCommits } from "./marks.js";
 import { renderLeader, renderTicks, Strip } from "./strip.js";
 import {
   commitsOf,
+  coordinateOf,
   evenAxis,
   LEADER_ROWS,
   leadershipsOf,
   partitionsOf,
   pinOf,
-  placeOf,
   steppedAxis,
 } from "./track-model.js";
 import { termText } from "./window.js";
@@ -46,7 +46,7 @@ export class Track extends Strip {
 
   /** @param {Player} player */
   axisOf({ scale, visited }) {
-    const stops = this.stops?.map((stop) => placeOf(stop, scale)) ?? [];
+    const stops = this.stops?.map((stop) => coordinateOf(stop, scale)) ?? [];
     const fits = stops.some((stop) => stop > 0 && stop >= visited[scale]);
     return fits ? steppedAxis(stops) : evenAxis(scale, visited[scale]);
   }
@@ -81,7 +81,7 @@ export class Track extends Strip {
     const { flags = [], stops = [] } = this;
     /** @type {(flag: Flag, className: string) => { x: number, label: string, className: string }} */
     const tickOf = (flag, className) => ({
-      x: x(placeOf(flag, scale)),
+      x: x(coordinateOf(flag, scale)),
       label: withNames(flag.label, info),
       className,
     });

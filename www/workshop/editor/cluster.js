@@ -6,7 +6,7 @@ import { css, define, html, nothing } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { checkboxItem } from "../../ui/menu-item.js";
 import { base, controls } from "../../ui/styles.js";
-import { goOn, toFirstStep, toStep } from "../../views/player/controls.js";
+import { performOffer, toFirstStep, toStep } from "../../views/player/controls.js";
 import { OpenRun } from "../../views/player/open-run.js";
 import { stepsOf } from "../../views/player/story/story.js";
 import { noticeStyles, RunElement } from "../../views/run/run-element.js";
@@ -126,7 +126,7 @@ export class ProgramCluster extends RunElement {
       return review;
     });
 
-    if (!start && !prefersReducedMotion()) await goOn(player, "play");
+    if (!start && !prefersReducedMotion()) await performOffer(player, "play");
     return review;
   }
 
@@ -157,7 +157,7 @@ export class ProgramCluster extends RunElement {
         return review;
       });
 
-      if (wasPlaying) await goOn(player, "play");
+      if (wasPlaying) await performOffer(player, "play");
       return review;
     } catch (error) {
       if (error instanceof ProgramError) throw error;
@@ -221,7 +221,7 @@ export class ProgramCluster extends RunElement {
   }
 
   pause() {
-    if (this.player.isPlaying) this.reportErrors(goOn(this.player, "halt"));
+    if (this.player.isPlaying) this.reportErrors(performOffer(this.player, "halt"));
   }
 
   /** Stops showing the run, because it belongs to another program. */
@@ -299,7 +299,7 @@ export class ProgramCluster extends RunElement {
   }
 
   /** @param {Frame} frame */
-  drawAround(frame) {
+  drawAroundStage(frame) {
     const { event, player } = this;
     if (!this.program) return null;
 

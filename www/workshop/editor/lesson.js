@@ -71,7 +71,7 @@ export function renderLesson(page) {
   const on = (/** @type {(detail: any) => unknown} */ handler) => (/** @type {CustomEvent} */ event) =>
     cluster.reportErrors(Promise.resolve(handler(event.detail)));
   const go = (/** @type {string} */ kind) =>
-    kind === "lesson" ? page.navigate(`lesson/${next}`) : presenter.goOn(kind);
+    kind === "lesson" ? page.navigate(`lesson/${next}`) : presenter.performOffer(kind);
 
   const isEdited = program && workbench.draft?.source !== program.source;
   const warning = html`<p class="red">You've changed the program, so the captions may no longer match the run.</p>`;

@@ -12,7 +12,7 @@ import { errorMessage, watchLoadFailures } from "../../ui/failure.js";
 import { capitalise, groupDigits } from "../../ui/format.js";
 import { base, controls } from "../../ui/styles.js";
 import { chipStyles } from "../../views/player/chips.js";
-import { answerKey, isTaken, moveOf } from "../../views/player/keys.js";
+import { answerKey, isHandledByTarget, moveOf } from "../../views/player/keys.js";
 import { VIOLATION } from "../../views/player/story/content.js";
 import { attack } from "../program/attack.js";
 import { checkSyntax } from "../program/compile.js";
@@ -332,7 +332,7 @@ export class WritePage extends BaseElement {
     const isElsewhere = path.some(
       (one) => one instanceof Element && one.matches("header, dialog, .reference, .aside"),
     );
-    if (isElsewhere || event.defaultPrevented || isTaken(event.key, path[0])) return;
+    if (isElsewhere || event.defaultPrevented || isHandledByTarget(event.key, path[0])) return;
 
     if (isFindKey(event) && path.includes(this.editor)) {
       event.preventDefault();

@@ -3,7 +3,7 @@
 import "../../share/picture-box.js";
 import { html } from "../../../ui/element.js";
 import { pictureFile } from "../../../views/pictures/markup.js";
-import { sheet } from "../../../views/pictures/still.js";
+import { svgImage } from "../../../views/pictures/still.js";
 import { paragraph } from "../../../views/pictures/words.js";
 
 /** @import { Play } from "../play.js" */
@@ -31,7 +31,7 @@ function pictureOf({ subject, found }, name) {
   });
 
   const shapes = [...head.shapes, ...rules].map((shape, n) => ({ ...shape, key: String(n) }));
-  return pictureFile(sheet(WIDTH, top + 26, title, shapes, "light"));
+  return pictureFile(svgImage(WIDTH, top + 26, title, shapes, "light"));
 }
 
 /**

@@ -1,7 +1,7 @@
 // The “Random faults” mode. It injects faults into the current run until the user stops it or opens another
 // run, or the run reaches a limit.
 
-import { goOn } from "../../../views/player/controls.js";
+import { performOffer } from "../../../views/player/controls.js";
 import { Chaos } from "./chaos.js";
 
 /** @import { Frame } from "../../../engine/types" */
@@ -25,7 +25,7 @@ export class ChaosMode {
     this.seed += 1;
     this.chaos = new Chaos(player, this.seed);
     redraw();
-    return goOn(player, "play");
+    return performOffer(player, "play");
   }
 
   leave() {

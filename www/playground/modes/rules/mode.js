@@ -54,7 +54,7 @@ export class RulesMode {
     own: () => this.breakInSandbox(),
     search: () => this.page.modes.open("counterexample", { keys: this.keys, isAnother: true }),
     origin: () => this.toOrigin(),
-    return: () => this.page.presenter.goOn("return"),
+    return: () => this.page.presenter.performOffer("return"),
   };
 
   /** @param {Page} page */
@@ -159,7 +159,7 @@ export class RulesMode {
   get link() {
     const { run, story, player } = this.page;
     const whole = run.source.shortLink;
-    if (!whole || !player.frame?.onStory || this.page.presenter.tries > 0) return undefined;
+    if (!whole || !player.frame?.onStory || this.page.presenter.actionCount > 0) return undefined;
     if (this.storyPage.showsAnswer) return { whole, here: `${whole}/answer` };
     return { whole, here: story.now > 0 ? `${whole}/${story.now + 1}` : whole };
   }

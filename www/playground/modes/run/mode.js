@@ -41,7 +41,7 @@ export class RunMode {
     const { next, ending } = lessonAfter(info.title);
     const { offer, showsViolation } = modes.wants;
     const content = presenter.content({
-      searches: !lesson.isFirst || presenter.tries > 0,
+      searches: !lesson.isFirst || presenter.actionCount > 0,
       offer,
       showsViolation,
       away: this.backLabel,
@@ -81,7 +81,7 @@ export class RunMode {
     const isLost = tone === "failure" && !story.onStory;
     if (isLost && offer.kind === "return") return { offer: course, links: [offer, cards] };
     if (!isLost && !(story.onStory && story.isOver)) return {};
-    if (isLost || presenter.tries < TRIES_BEFORE_CHALLENGE) return { links: [...links, course] };
+    if (isLost || presenter.actionCount < TRIES_BEFORE_CHALLENGE) return { links: [...links, course] };
     return offer.isDestructive ? { offer: course, links: [...links, cards] } : {};
   }
 
@@ -129,7 +129,7 @@ export class RunMode {
    */
   scoreContent({ tone, offer, links }) {
     const { story, presenter, lesson } = this.page;
-    const hasKeptTrying = story.endsFree && story.isFree && presenter.tries >= TRIES_BEFORE_CHALLENGE;
+    const hasKeptTrying = story.endsFree && story.isFree && presenter.actionCount >= TRIES_BEFORE_CHALLENGE;
     if (tone !== "solved" && !hasKeptTrying) return {};
 
     // A puzzle that isn't in the course was assigned, so its solution has to be handed in.
@@ -143,7 +143,7 @@ export class RunMode {
     const solved = puzzleKeys().filter((key) => lessons[key]?.moves || key === lesson.key).length;
     return {
       lastAction:
-        tone === "solved" ? `${solved} of ${puzzleKeys().length} solved` : `${presenter.tries} tries`,
+        tone === "solved" ? `${solved} of ${puzzleKeys().length} solved` : `${presenter.actionCount} tries`,
       links: [...links, { kind: "challenge", words: "Challenge a friend" }],
     };
   }
@@ -186,10 +186,10 @@ export class RunMode {
     else if (kind === "resume") location.hash = lesson.origin;
     else if (kind === "late") await modes.open(kind);
     else if (kind === "lesson") await lesson.pick(lessonAfter(title).next?.key ?? "");
-    else if (kind === "challenge") await challengeFriend(this.page, presenter.tries);
+    else if (kind === "challenge") await challengeFriend(this.page, presenter.actionCount);
     else if (kind === "hand-in") await copySolution(this.page);
     else if (kind === "return" && router.returnTo) await this.page.returnToRun();
-    else await presenter.goOn(kind);
+    else await presenter.performOffer(kind);
 
     if (kind === "return") this.showHint();
   }
@@ -210,7 +210,7 @@ export class RunMode {
 
     event.preventDefault();
     if (answer >= 0) this.bar?.answer(answer);
-    else if (!move) reportErrors(player.run.seeAs(pointOfView ?? ""));
+    else if (!move) reportErrors(player.run.setPointOfView(pointOfView ?? ""));
     else if (!event.repeat || (move !== "go" && !player.isBusy)) this.move(move);
     return true;
   }
@@ -223,8 +223,8 @@ export class RunMode {
 
     if (name === "back" && (modes.actOf(name) || !picture)) return reportErrors(this.do(name));
     if (picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;
-    const takesSpace = !playing && (isReplayOver || story.takesSpace);
-    if (name === "go" || (name === "toggle" && takesSpace)) return this.bar?.press();
+    const advancesOnSpace = !playing && (isReplayOver || story.advancesOnSpace);
+    if (name === "go" || (name === "toggle" && advancesOnSpace)) return this.bar?.press();
     return reportErrors(move(player, name === "toggle" ? "play" : name));
   }
 

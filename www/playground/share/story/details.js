@@ -1,7 +1,7 @@
 // The events between a run's key events, such as a vote that is granted or an entry that is stored. Any of them can
 // be a step, and the proposal uses a few to show how its ending came about.
 
-import { actsOf, fits } from "../../../views/player/story/key-steps.js";
+import { authorActionsOf, fits } from "../../../views/player/story/key-steps.js";
 import { record } from "../transcript/record.js";
 
 /** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
@@ -68,7 +68,7 @@ export function withDetails(selected, details) {
   };
 
   // A story about a single action also shows how its election or commit works.
-  const acts = actsOf(selected).length;
+  const acts = authorActionsOf(selected).length;
   const last = selected.at(-1);
   const added = selected
     .slice(1)

@@ -1,7 +1,7 @@
 // Writes a sequence diagram in Mermaid, which many Markdown renderers can draw.
 
 import { withNames } from "../../../ui/names.js";
-import { placesOf } from "../../../views/diagram/columns.js";
+import { endpointsInOrder } from "../../../views/diagram/columns.js";
 
 /** @import { Step } from "./steps.js" */
 
@@ -15,7 +15,7 @@ const HEADS = { arrived: ">>", "in flight": ")", lost: "x" };
  * @param {import("../../../ui/names.js").Naming} [naming]
  */
 export function mermaid(steps, history, naming) {
-  const participants = placesOf(history);
+  const participants = endpointsInOrder(history);
   const all = participants.length > 1 ? `${participants[0]},${participants.at(-1)}` : participants[0];
 
   // A name such as `end` or `a-x` would be taken for Mermaid's syntax, so it's only an alias.

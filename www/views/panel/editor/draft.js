@@ -22,14 +22,14 @@ export function saveDraft(text, isPlayed = false) {
   const isStored = storeText(KEY, text, "sessionStorage");
   storeText(PLAYED, isPlayed ? playedLink() : "", "sessionStorage");
 
-  if (text && !isStored && !isPlayed) addEventListener("beforeunload", ask);
-  else removeEventListener("beforeunload", ask);
+  if (text && !isStored && !isPlayed) addEventListener("beforeunload", confirmUnload);
+  else removeEventListener("beforeunload", confirmUnload);
 }
 
 /**
  * Makes the browser ask for confirmation before leaving the page.
  * @param {Event} event
  */
-function ask(event) {
+function confirmUnload(event) {
   event.preventDefault();
 }

@@ -183,7 +183,7 @@ class TextEditor extends BaseElement {
     });
 
     const draft = savedDraft();
-    if (draft) this.put(draft);
+    if (draft) this.setText(draft);
   }
 
   /** @param {Map<string, unknown>} changed */
@@ -210,22 +210,22 @@ class TextEditor extends BaseElement {
 
     const hasEdits = this.text !== this.taken && this.text !== text;
     if (hasEdits) this.newest = text;
-    else this.take(text);
+    else this.adoptRunText(text);
   }
 
   /**
    * Replaces the editor's text with the run's. Undo restores it.
    * @param {string} text
    */
-  take(text) {
+  adoptRunText(text) {
     this.taken = text;
     this.newest = null;
-    this.put(text);
+    this.setText(text);
     this.check();
   }
 
   /** @param {string} text */
-  put(text) {
+  setText(text) {
     if (this.view) replace(this.view, text);
   }
 
@@ -316,7 +316,7 @@ class TextEditor extends BaseElement {
    * @param {string} text
    */
   receive(text) {
-    this.put(text);
+    this.setText(text);
     if (text === this.openedText) this.accept();
     else this.run();
   }
@@ -354,7 +354,7 @@ class TextEditor extends BaseElement {
     return html`
       <p class="behind">
         This text doesn't match the run on screen.
-        <button @click=${() => this.take(this.newest ?? "")}>Show that run's text</button>
+        <button @click=${() => this.adoptRunText(this.newest ?? "")}>Show that run's text</button>
       </p>`;
   }
 

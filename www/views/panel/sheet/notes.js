@@ -28,7 +28,7 @@ export function renderReference(folded) {
  * Explains the signs that a sheet uses.
  * @param {SheetLineView[]} lines
  */
-export function renderKey(lines) {
+export function renderLegend(lines) {
   const start = html`<p>${renderSign("start")} Good first rule</p>`;
   return html`
     <div class="key">

@@ -10,7 +10,7 @@ import { lineText, withVariables } from "../../player/story/struck.js";
 import { sheetLayouts } from "./layouts.js";
 import { Lighting } from "./lighting.js";
 import { idOf, renderLine } from "./line.js";
-import { renderKey, renderReference } from "./notes.js";
+import { renderLegend, renderReference } from "./notes.js";
 import { sheetStyles } from "./styles.js";
 
 /** @import { Frame, SheetBoxView, SheetLineView } from "../../../engine/types" */
@@ -114,7 +114,7 @@ export class Sheet extends BaseElement {
       <label class="exact"><input type="checkbox"> Show the exact conditions</label>
       <div class="columns" data-count=${columns.length} @keydown=${this.onKey} @click=${this.onClick}>
         ${columns.map(renderColumn)}
-        <div class="notes">${renderReference(this.lighting.sheet?.folded ?? [])}${renderKey(lines)}</div>
+        <div class="notes">${renderReference(this.lighting.sheet?.folded ?? [])}${renderLegend(lines)}</div>
       </div>
       ${this.inSandbox ? html`<div class="footer">${this.renderFooter()}</div>` : nothing}`;
   }

@@ -64,7 +64,7 @@ function stateInUsersRun({ frame: { attempt, told: latest }, impact, reaction, i
   if (attempt?.reached) return "solved";
   if (impact) return "violation";
   if (!latest) return "result";
-  const isPastResult = !reaction?.text || (isStepped && latest.position > reaction.saidAt);
+  const isPastResult = !reaction?.text || (isStepped && latest.position > reaction.captionPosition);
   return isPastResult ? "latest-event" : "result";
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { UNFOLDING } from "../captions.js";
-import { contentOf, spokenOf } from "./content.js";
+import { captionTextOf, contentOf } from "./content.js";
 import { Story } from "./story.js";
 
 const OFFER = /** @type {any} */ ({ kind: "proceed", words: "Just show me", lit: false });
@@ -105,7 +105,7 @@ test("with a rule off and no violation, the ending describes the difference", ()
 
 test("a run that continues from the story with a rule off also ends with the engine's caption", () => {
   const difference = "c1's “set x=2” still has no answer.";
-  const place = { ...ended(), difference, isAhead: true };
+  const place = { ...ended(), difference, continuesWithoutRule: true };
   expect(contentOf(place).text).toBe(difference);
   expect(contentOf({ ...place, moving: true }).text).toBe(
     "The story continues from here, but with one rule switched off.",
@@ -115,7 +115,7 @@ test("a run that continues from the story with a rule off also ends with the eng
 test("a user-controlled run shows the headline, and a solved puzzle says so first", () => {
   const place = ended({ off: [], told: { text: "n2 leads term 2, because …" } });
   const reaction = /** @type {any} */ ({
-    phase: "tells",
+    phase: "reporting",
     text: "n2 was elected.",
     about: "n2.role",
     did: "n1 crashed",
@@ -149,8 +149,10 @@ test("the headline doesn't repeat that the servers have started", () => {
 });
 
 test("a failure is announced before its consequences, and a question after its caption", () => {
-  expect(spokenOf({ tone: "failure", headline: "x=1 is lost.", text: "It was saved." })).toBe(
+  expect(captionTextOf({ tone: "failure", headline: "x=1 is lost.", text: "It was saved." })).toBe(
     "x=1 is lost. It was saved.",
   );
-  expect(spokenOf({ tone: "", headline: "Who leads?", text: "n1 is down." })).toBe("n1 is down. Who leads?");
+  expect(captionTextOf({ tone: "", headline: "Who leads?", text: "n1 is down." })).toBe(
+    "n1 is down. Who leads?",
+  );
 });

@@ -65,7 +65,7 @@ export function withActions(events, actions) {
  * Returns what the author did. A timer that was fired to choose the first leader is part of the start-up.
  * @param {StoryEvent[]} events
  */
-export function actsOf(events) {
+export function authorActionsOf(events) {
   const started = events.find(({ kind }) => kind === "elected")?.position ?? 0;
   return events.filter((event) =>
     event.kind === "action"
@@ -80,9 +80,9 @@ export function actsOf(events) {
  * @param {number} [from] the position before which the story has already been told
  */
 export function storyOf(events, from = 0) {
-  const acts = actsOf(events);
+  const acts = authorActionsOf(events);
   const ends = acts.map((act) => (resultOf(act, events) ?? repairOf(act, acts)).position);
-  const run = { acts, ends, outcomes: outcomesOf(events, acts), harm: harmOf(events) };
+  const run = { acts, ends, outcomes: outcomesOf(events, acts), harm: ruleEffectsAndViolation(events) };
 
   // Start as early as possible. A long run would rather lose an episode than its most important reactions.
   /** @param {number} tiers */
@@ -127,7 +127,7 @@ function tiersFrom(start, { acts, ends, outcomes, harm }) {
  * Returns the first effect of each switched rule, which is an "action" that nobody performed, and the first violation.
  * @param {StoryEvent[]} events
  */
-function harmOf(events) {
+function ruleEffectsAndViolation(events) {
   const effects = events.filter(({ kind, action, servers }) => kind === "action" && !action && servers[0]);
   return effects.concat(events.find(({ kind }) => kind === "violation") ?? []);
 }

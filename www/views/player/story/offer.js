@@ -21,7 +21,7 @@
 
 /**
  * The state that determines the offer.
- * @typedef {object} Place
+ * @typedef {object} OfferContext
  * @property {Story} story
  * @property {Pick<Frame, "storyWaits" | "attempt" | "off" | "ended" | "scriptDone">} frame
  * @property {boolean} [byHand] true in manual mode
@@ -38,7 +38,7 @@
 export const WITHOUT_RULE = { skip: "Skip to the damage", restore: "Switch it on again" };
 
 /**
- * @param {Place} context
+ * @param {OfferContext} context
  * @returns {Offer}
  */
 export function offerOf(context) {
@@ -72,7 +72,7 @@ export function offerAt({ kind, text }) {
 
 /**
  * Returns the offer while a story is replayed without a rule.
- * @param {Place} context
+ * @param {OfferContext} context
  * @returns {Offer}
  */
 function offerWithoutRule({ frame, moving, paused }) {
@@ -83,7 +83,7 @@ function offerWithoutRule({ frame, moving, paused }) {
 
 /**
  * Returns the offer in a run that the user controls.
- * @param {Place} context
+ * @param {OfferContext} context
  * @returns {Offer}
  */
 function offerInOwnRun({ frame, moving, byHand, paused, reaction, searches }) {
@@ -94,14 +94,14 @@ function offerInOwnRun({ frame, moving, byHand, paused, reaction, searches }) {
   if (!act || paused) return moving ? offer("halt", "Pause", false) : offer("play", "Let time run", true);
 
   const { phase, seeksHarm } = reaction ?? {};
-  if (phase === "awaits") return offer("ahead", seeksHarm ? WITHOUT_RULE.skip : "Skip ahead", false);
+  if (phase === "waiting") return offer("ahead", seeksHarm ? WITHOUT_RULE.skip : "Skip ahead", false);
   if (seeksHarm && searches) return offer("breaks", "What breaks?", true);
   return { ...offer("act", act.words, true), isDestructive: act.harms };
 }
 
 /**
  * Returns the offer during a puzzle. It never suggests an action, since that would give the solution away.
- * @param {Place} context
+ * @param {OfferContext} context
  * @param {NonNullable<Frame["attempt"]>} attempt
  * @returns {Offer}
  */

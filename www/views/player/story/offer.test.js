@@ -38,19 +38,19 @@ test("there is always something to do", () => {
 });
 
 test("after an action, the user is offered another action rather than a way out", () => {
-  expect(place(OWN, { ...acted("awaits"), moving: true })).toEqual({
+  expect(place(OWN, { ...acted("waiting"), moving: true })).toEqual({
     kind: "ahead",
     words: "Skip ahead",
     lit: false,
   });
-  for (const phase of ["tells", "runs", "rests"])
+  for (const phase of ["reporting", "running", "idle"])
     expect(place(OWN, acted(phase))).toEqual({
       kind: "act",
       words: "Crash n3 too",
       lit: true,
       isDestructive: true,
     });
-  expect(place(OWN, { ...acted("awaits"), paused: true }).words).toBe("Let time run");
+  expect(place(OWN, { ...acted("waiting"), paused: true }).words).toBe("Let time run");
 });
 
 test("with a rule off, the button skips to the violation and then switches the rule back on", () => {

@@ -64,7 +64,7 @@ export function stepAt(steps, line, pause) {
  * True if a pause only affects the user's view, not the run.
  * @param {Pause} pause
  */
-export function isPersonal({ does }) {
+export function onlyChangesView({ does }) {
   return does === "back" || does === "without";
 }
 
@@ -172,7 +172,7 @@ export class Story {
   /**
    * True if Space acts as the story's main button. In a run the user controls, it starts playback instead.
    */
-  get takesSpace() {
+  get advancesOnSpace() {
     return (
       this.steps.length > 0 && (this.pause !== null || (this.onStory && (this.hasMoreSteps || this.isOver)))
     );
@@ -205,15 +205,17 @@ export class Story {
   }
 
   /** The latest question that the run has decided. It stays available until the end of the following step. */
-  get decided() {
+  get decidedQuestion() {
     const asked = this.asked.get(this.steps[this.now - (this.step?.kind === "ask" ? 0 : 1)]?.line ?? -1);
     return asked && asked.right !== null && this.pause?.line !== asked.line ? asked : null;
   }
 
   /** The correct answer to that question, once the story has explained what happened. */
   get outcome() {
-    const { decided, pause } = this;
-    return decided && (pause || this.isOver) ? decided.answers[decided.right ?? 0].text : "";
+    const { decidedQuestion, pause } = this;
+    return decidedQuestion && (pause || this.isOver)
+      ? decidedQuestion.answers[decidedQuestion.right ?? 0].text
+      : "";
   }
 
   /**
@@ -221,7 +223,7 @@ export class Story {
    * @returns {Verdict | null}
    */
   get verdict() {
-    const asked = this.decided;
+    const asked = this.decidedQuestion;
     const answer = this.answers.get(asked?.line ?? -1);
     if (!asked || answer === undefined) return null;
 
@@ -268,19 +270,19 @@ export class Story {
   }
 
   /**
-   * Schedules `goOn` if autoplay is on and nothing is holding the clock.
+   * Schedules `advance` if autoplay is on and nothing is holding the clock.
    * @param {boolean} held
-   * @param {() => void} goOn
+   * @param {() => void} advance
    */
-  watch(held, goOn) {
+  scheduleAutoplay(held, advance) {
     const { pause } = this;
-    const advances = this.autoplay && this.onStory && !held && pause && !isPersonal(pause);
+    const advances = this.autoplay && this.onStory && !held && pause && !onlyChangesView(pause);
     const waiting = advances ? `${this.now} ${pause.line}` : "";
     if (waiting === this.waiting) return;
 
     this.stopTimer();
     this.waiting = waiting;
-    if (waiting) this.timer = setTimeout(goOn, this.autoplayDelay);
+    if (waiting) this.timer = setTimeout(advance, this.autoplayDelay);
   }
 
   /** Cancels the autoplay timer. */

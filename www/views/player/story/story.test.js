@@ -81,35 +81,35 @@ test("an answer and its outcome are preserved when more questions follow", () =>
 
 test("autoplay waits for the reading time and only continues once", () => {
   const story = begun();
-  const goOn = vi.fn();
+  const advance = vi.fn();
   story.update(frame({ line: 7, pause: stop }));
-  story.watch(false, goOn);
+  story.scheduleAutoplay(false, advance);
   vi.advanceTimersByTime(60_000);
-  expect(goOn).not.toHaveBeenCalled();
+  expect(advance).not.toHaveBeenCalled();
   story.autoplay = true;
-  story.watch(false, goOn);
+  story.scheduleAutoplay(false, advance);
   vi.advanceTimersByTime(1_000);
-  story.watch(false, goOn);
+  story.scheduleAutoplay(false, advance);
   vi.advanceTimersByTime(999);
-  expect(goOn).not.toHaveBeenCalled();
+  expect(advance).not.toHaveBeenCalled();
   vi.advanceTimersByTime(2);
-  expect(goOn).toHaveBeenCalledTimes(1);
+  expect(advance).toHaveBeenCalledTimes(1);
 });
 
 test("autoplay waits while the clock is held, off the story and at pauses meant for the user", () => {
   const story = begun();
-  const goOn = vi.fn();
+  const advance = vi.fn();
   story.autoplay = true;
   story.update(frame({ line: 7, pause: stop }));
-  story.watch(true, goOn);
+  story.scheduleAutoplay(true, advance);
   vi.advanceTimersByTime(60_000);
   story.update(frame({ line: 7, pause: stop, onStory: false }));
-  story.watch(false, goOn);
+  story.scheduleAutoplay(false, advance);
   vi.advanceTimersByTime(60_000);
   story.update(frame({ line: 7, pause: { ...stop, kind: "invite", does: "without" } }));
-  story.watch(false, goOn);
+  story.scheduleAutoplay(false, advance);
   vi.advanceTimersByTime(60_000);
-  expect(goOn).not.toHaveBeenCalled();
+  expect(advance).not.toHaveBeenCalled();
 });
 
 test("a story is over after its last step, even if that step is a pause", () => {

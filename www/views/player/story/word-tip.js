@@ -33,7 +33,7 @@ export class WordTip {
    * Loads a protocol's glossary.
    * @param {string} protocol the protocol's key, or an empty string
    */
-  async learn(protocol) {
+  async useGlossaryOf(protocol) {
     if (protocol === this.protocol) return;
     this.protocol = protocol;
 

@@ -29,7 +29,7 @@ export class Pacing {
   to = -1;
 
   /** Clears the known beats, because the run has changed. */
-  forget() {
+  clearBeats() {
     this.beats = [];
     this.from = 0;
     this.to = -1;
@@ -40,7 +40,7 @@ export class Pacing {
    * @param {number} at
    * @param {number} [end] a time that the range must reach
    */
-  wants(at, end = 0) {
+  rangeToFetch(at, end = 0) {
     if (this.even || this.isShared) return null;
     if (this.from <= Math.max(0, at - MARGIN) && this.to >= Math.max(at + MARGIN, end)) return null;
     const begun = at - (at % MARGIN);
@@ -52,7 +52,7 @@ export class Pacing {
    * @param {number} to how far the run has been simulated
    * @param {Float64Array} beats rows of [from, to]
    */
-  learn(from, to, beats) {
+  setBeats(from, to, beats) {
     this.from = from;
     this.to = to;
 

@@ -5,7 +5,7 @@ const MS = 1000;
 
 function paced(beats, to = 20_000 * MS) {
   const pacing = new Pacing();
-  pacing.learn(0, to, Float64Array.from(beats.flat().map((ms) => ms * MS)));
+  pacing.setBeats(0, to, Float64Array.from(beats.flat().map((ms) => ms * MS)));
   return pacing;
 }
 
@@ -67,8 +67,8 @@ test("at a constant rate, quiet periods aren't shortened", () => {
 
 test("beats around the cursor are requested before they are needed", () => {
   const pacing = new Pacing();
-  expect(pacing.wants(0)).toEqual({ from: 0, to: 10_000 * MS });
-  pacing.learn(0, 10_000 * MS, new Float64Array());
-  expect(pacing.wants(4_000 * MS)).toBeNull();
-  expect(pacing.wants(6_000 * MS)).toEqual({ from: 1_000 * MS, to: 15_000 * MS });
+  expect(pacing.rangeToFetch(0)).toEqual({ from: 0, to: 10_000 * MS });
+  pacing.setBeats(0, 10_000 * MS, new Float64Array());
+  expect(pacing.rangeToFetch(4_000 * MS)).toBeNull();
+  expect(pacing.rangeToFetch(6_000 * MS)).toEqual({ from: 1_000 * MS, to: 15_000 * MS });
 });

@@ -80,7 +80,7 @@ export class Playback {
     await this.#lookAhead();
     if (!this.clock.isRunning) return;
 
-    const goal = this.#goalIn(ms);
+    const goal = this.#timeAfter(ms);
     if (this.#advanceClock(goal)) return;
 
     const before = this.run.frame;
@@ -101,12 +101,12 @@ export class Playback {
    * Returns the simulated time reached after `ms` of screen time, without passing the next story step.
    * @param {number} ms
    */
-  #goalIn(ms) {
+  #timeAfter(ms) {
     const { at } = this.run;
     const pacing = this.pacing;
     const { stretch } = this.storyPace;
     const end = stretch?.end.at ?? Number.POSITIVE_INFINITY;
-    const hurry = stretch ? stretch.hurry(pacing.between(at, end)) : 1;
+    const hurry = stretch ? stretch.speedUpFor(pacing.between(at, end)) : 1;
     const goal = Math.round(pacing.advance(at, ms * hurry));
     return Math.max(at + 1, Math.min(goal, Math.max(end, at + 1), this.player.deadline));
   }
@@ -160,7 +160,7 @@ export class Playback {
 
   /** Fetches the beats (periods of activity) around the cursor. */
   async #lookAhead() {
-    const wanted = this.pacing.wants(this.run.at, this.storyPace.stretch?.end.at);
+    const wanted = this.pacing.rangeToFetch(this.run.at, this.storyPace.stretch?.end.at);
     if (!wanted) return;
 
     const { from, to } = wanted;
@@ -168,6 +168,6 @@ export class Playback {
       ["ahead", [to]],
       ["window", [from, to, 1, "time"]],
     ]);
-    this.pacing.learn(from, to, /** @type {TimelineWindow} */ (window).beats);
+    this.pacing.setBeats(from, to, /** @type {TimelineWindow} */ (window).beats);
   }
 }

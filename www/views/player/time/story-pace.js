@@ -69,7 +69,7 @@ export class Stretch {
    * Returns the speed-up needed to finish in the remaining time.
    * @param {number} usual how long the rest would take at normal speed, in milliseconds
    */
-  hurry(usual) {
+  speedUpFor(usual) {
     return Math.max(1, usual / Math.max(1, this.left));
   }
 
@@ -108,7 +108,7 @@ export class StoryPace {
    * @param {number[]} lines
    * @param {Frame[]} frames the frame at each line
    */
-  learn(lines, frames) {
+  recordMarks(lines, frames) {
     for (const [n, line] of lines.entries()) this.marks.set(line, markOf(line, frames[n]));
   }
 

@@ -18,11 +18,11 @@ test("upcoming story lines are listed up to the next pause", () => {
 
 test("a long stretch is sped up to fit its time limit, and a short one isn't", () => {
   const stretch = new Stretch(mark("n1 1"), mark("n1 1"));
-  expect(stretch.hurry(1_000)).toBe(1);
-  expect(stretch.hurry(38_000)).toBeCloseTo(10);
+  expect(stretch.speedUpFor(1_000)).toBe(1);
+  expect(stretch.speedUpFor(38_000)).toBeCloseTo(10);
   expect(stretch.left).toBeLessThanOrEqual(4_000);
   stretch.pass(stretch.left / 2);
-  expect(stretch.hurry(19_000)).toBeCloseTo(10); // evenly
+  expect(stretch.speedUpFor(19_000)).toBeCloseTo(10); // evenly
 });
 
 test("a stretch with a leader change takes longer, but at most five seconds", () => {
