@@ -29,7 +29,7 @@ async function playWith(protocol, seed) {
   while (player.at < MINUTE) {
     run.run(player.deadline);
     Object.assign(player, { frame: run.frame(), at: run.frame().at });
-    await chaos.follow();
+    await chaos.injectIfDue();
   }
   const faults = run.text().match(/^(crash|pause|partition|cut) /gm) ?? [];
   return { fingerprint: run.fingerprint(), frame: run.frame(), faults: faults.length };
@@ -61,7 +61,7 @@ test("ending chaos mode while a fault is being injected clears the player's dead
   const player = { setSpeed() {}, setDeadline, moving: true, at: 0, frame, move: async () => {} };
   const chaos = new Chaos(player, 1);
   player.at = player.deadline;
-  const fault = chaos.follow();
+  const fault = chaos.injectIfDue();
   chaos.end();
   await fault;
   expect(player.deadline).toBe(Number.POSITIVE_INFINITY);

@@ -5,7 +5,7 @@ import { PROTOCOLS } from "../../www/content/protocols.js";
 import { openingRun, questionOf, recordedStory } from "../../www/content/rule-stories.js";
 import { openRoute } from "../../www/playground/app/routes.js";
 import { RulesMode } from "../../www/playground/modes/rules/mode.js";
-import { clusterSwitching } from "../../www/playground/modes/rules/sheet-page.js";
+import { clusterWithRuleSwitched } from "../../www/playground/modes/rules/sheet-page.js";
 import { Run } from "./engines.js";
 import { RoutedPage } from "./player/routed-page.js";
 
@@ -14,7 +14,7 @@ vi.mock("../../www/ui/theme.js", () => ({})); // it needs a document
 const rulesOf = (protocol) => Run.fromText(openingRun(protocol)).rules();
 
 function rulesMode() {
-  const modes = { linked: () => false, enter: (to, _, request) => mode.enter(to, request) };
+  const modes = { nameForLink: () => false, enter: (to, _, request) => mode.enter(to, request) };
   const mode = new RulesMode(Object.assign(new RoutedPage(), { modes, runMode: {}, redraw() {} }));
   return mode;
 }
@@ -47,7 +47,7 @@ test.each(PROTOCOLS)(
   "$name: a link to the sandbox switches its rule and sets its option",
   ({ key: protocol }) => {
     for (const rule of rulesOf(protocol).filter(({ key }) => !recordedStory(protocol, key))) {
-      const run = Run.fromText(clusterSwitching(protocol, rule));
+      const run = Run.fromText(clusterWithRuleSwitched(protocol, rule));
       expect(run.rules().find(({ key }) => key === rule.key)).toMatchObject({
         on: !rule.on,
         inactiveWithout: null,

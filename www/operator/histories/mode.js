@@ -57,7 +57,7 @@ export class HistoryMode {
      */
     this.step = null;
     this.name = "";
-    this.acts = {
+    this.handlers = {
       choose: () => chooseFiles((files) => page.reportErrors(this.read(files[0]))),
       example: () => this.read(new File([example], "an example")),
       others: () => this.set({ history: null }),
@@ -136,7 +136,7 @@ export class HistoryMode {
    * @param {Content} _run
    * @returns {Content}
    */
-  words(_run) {
+  barContent(_run) {
     const { history, shown, step, name } = this;
     const back = this.page.router.returnTo ? [BACK] : [];
     if (!history)

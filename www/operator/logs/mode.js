@@ -42,7 +42,7 @@ export class LogsMode {
   line = "";
   /** True while the details are shown. */
   showsAll = false;
-  acts = {
+  handlers = {
     choose: () => chooseFiles((files) => this.page.modes.open("logs", files), true),
     example: () => this.page.navigate((to) => this.showExample(to)),
     watch: () => this.watch(),
@@ -161,7 +161,7 @@ export class LogsMode {
     return format((Math.round(begins * 1000) + at) / 1000);
   };
 
-  words() {
+  barContent() {
     const { content, page } = this;
     const back = page.router.returnTo ? [{ kind: "return", words: "Back to your run" }] : [];
     return { ...content, links: [...content.links, ...back] };

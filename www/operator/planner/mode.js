@@ -46,7 +46,7 @@ export class PlanMode {
   copied = "";
   /** Identifies the latest request, so that results of earlier ones are ignored. */
   requestId = 0;
-  acts = {
+  handlers = {
     worst: () =>
       this.page.navigate(async (to) => to.open({ text: await this.session?.call("worst") }, { plays: true })),
     copy: () => this.copy(this.summary),
@@ -137,7 +137,7 @@ export class PlanMode {
    * @param {Content} base
    * @returns {Content}
    */
-  words(base) {
+  barContent(base) {
     const { answer } = this;
     if (!answer) return { ...base, headline: "How long do writes stop when the leader crashes?" };
 

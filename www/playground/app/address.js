@@ -151,7 +151,7 @@ export class Address {
   }
 
   /** Called when no navigation is left that could open the entry. */
-  settle() {
+  failIfStillOpening() {
     if (this.entry === "opening") this.entry = "failed";
   }
 

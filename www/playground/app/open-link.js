@@ -48,7 +48,7 @@ export async function openLink({ connection, modes, lesson }, pasted, to) {
   const link = await repaired(connection, pasted);
   to.failure = "";
 
-  const mode = modes.linked(link);
+  const mode = modes.nameForLink(link);
   if (mode) return modes.enter(to, mode, link);
 
   const named = await parseLessonAddress(link.replace(RULE_OFF, ""));

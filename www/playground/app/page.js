@@ -6,7 +6,7 @@ import { FirstScreen } from "./first-screen.js";
 import { LessonPicture } from "./lesson-picture.js";
 import { PageSandbox } from "./page-sandbox.js";
 import { ShownLesson } from "./shown-lesson.js";
-import { TextOfRun } from "./text-of-run.js";
+import { ScenarioText } from "./text-of-run.js";
 
 /** @import { App } from "./app.js" */
 /** @import { Page } from "../modes/types" */
@@ -56,7 +56,7 @@ export function pageOf(app) {
   page.lessonPicture = new LessonPicture(app);
   page.firstScreen = new FirstScreen(page);
   page.sandbox = new PageSandbox(app);
-  page.scenarioText = new TextOfRun(page);
+  page.scenarioText = new ScenarioText(page);
   page.runMode = new RunMode(page);
   return page;
 }

@@ -34,7 +34,7 @@ export function isInSandbox({ sandbox, modes }) {
  * Renders the name of the current view, after its chapter if it's a lesson.
  * @param {Page} page
  */
-export function renderPath(page) {
+export function renderBreadcrumb(page) {
   const { lesson, title } = currentView(page);
   const name = lesson?.title ?? experimentName(title);
   if (!name || page.modes.wants.sheet || [START_TITLE, FREE].includes(name)) return nothing;

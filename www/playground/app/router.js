@@ -82,7 +82,7 @@ export class Router {
       return false;
     } finally {
       for (const run of to.runs) if (run !== host.player.run && run !== this.returnTo) run.close();
-      if (!to.signal.aborted) host.address.settle();
+      if (!to.signal.aborted) host.address.failIfStillOpening();
     }
   }
 

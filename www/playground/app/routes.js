@@ -26,7 +26,7 @@ const RULE_ROUTE = /^rule\/([\w-]+)\/([\w-]+)$/;
  */
 export async function openRoute(page, name, to) {
   const { modes, sandbox, player, address } = page;
-  const linked = modes.linked(name);
+  const linked = modes.nameForLink(name);
   if (linked) return modes.enter(to, linked, name);
   if (["drop", "quiz", "logs", "history"].includes(name)) return modes.enter(to, name);
   if (PROTOCOLS.some(({ key }) => key === name))

@@ -98,7 +98,7 @@ async function shareableOf(page) {
  * @param {Page} page
  */
 function isOnStory({ story, lesson }) {
-  return story.steps.length > 0 && story.onStory && !lesson.isOwn;
+  return story.steps.length > 0 && story.onStory && !lesson.isUsersOwnRun;
 }
 
 /**
@@ -128,7 +128,7 @@ async function sharedStoryOf(page, info, { at, position }) {
   if (page.player.isFixed || info.rival) return null;
   const text = await page.run.do("text");
 
-  const edited = revived(page.run.notes.edits.draft);
+  const edited = restoreDraft(page.run.notes.edits.draft);
   if (isOnStory(page)) {
     if (isBuiltIn(info.title))
       return { text, preset: { ...STORY, hasEverydayWords: usesEverydayWords(info.title) } };
@@ -139,7 +139,7 @@ async function sharedStoryOf(page, info, { at, position }) {
   const now = { at, position };
   const hasCaptions = await hasAuthoredCaptions(page);
   // A run that was reopened from the Scenario tab may still begin like the one that was edited.
-  const earlier = edited ?? revived(page.run.notes.earlierDraft);
+  const earlier = edited ?? restoreDraft(page.run.notes.earlierDraft);
   return {
     hasCaptions,
     // Edits that were made to this run since it was opened are newer than the captions in its scenario.
@@ -150,7 +150,7 @@ async function sharedStoryOf(page, info, { at, position }) {
 }
 
 /** @param {Shareable["edits"]["draft"]} stored */
-const revived = (stored) => (stored ? Object.assign(new Draft(""), stored, { isEdited: true }) : null);
+const restoreDraft = (stored) => (stored ? Object.assign(new Draft(""), stored, { isEdited: true }) : null);
 
 /**
  * Returns a story that was shared earlier, with any edits that its author has made since.
@@ -182,7 +182,7 @@ function viewAddress({ modes, address, run: { source }, player }) {
   const { activity } = modes;
   if (!activity) return player.frame ? "" : location.href;
   if (!modes.wants.picture && !("files" in source)) return "";
-  if (modes.linked(address.fragment) === activity) return address.withLink(address.fragment);
+  if (modes.nameForLink(address.fragment) === activity) return address.withLink(address.fragment);
   return new URL(playgroundUrl(`?play=${activity}`), address.withLink("")).href;
 }
 
@@ -238,7 +238,7 @@ async function singleRun(page, address, whole, title, sentence = "", labels = pa
   const headline = given ? null : await headlineOnScreen(page);
   const finding = headline ? `${headline.title} ${detailsOf(headline)}` : given;
   const words = { address, whole, title, labels, finding: finding.trim() };
-  const caption = given || ownWords(page);
+  const caption = given || freePlaySummary(page);
   const { frame, info } = /** @type {{ frame: Frame, info: Info }} */ (page.player);
 
   return {
@@ -293,7 +293,7 @@ async function reworded(page, title, sentence, names) {
   if (!isNew) return sharedRun(page);
 
   const shared = await page.run.do("shared", title, sentence);
-  const { here, whole, text } = isRenamed ? await renamedAside(shared, names) : shared;
+  const { here, whole, text } = isRenamed ? await renameInScratchEngine(shared, names) : shared;
 
   const link = page.address.withLink(here);
   return {
@@ -311,7 +311,7 @@ async function reworded(page, title, sentence, names) {
  * @param {import("../../engine/types").Shared} shared
  * @param {string[]} names
  */
-function renamedAside(shared, names) {
+function renameInScratchEngine(shared, names) {
   const engine = new Engine((alone) => shareHost(alone));
   return renamed(engine, shared, names).finally(() => engine.close());
 }
@@ -321,6 +321,6 @@ function renamedAside(shared, names) {
  * which the image already describes.
  * @param {Page} page
  */
-function ownWords({ story, runMode, player }) {
+function freePlaySummary({ story, runMode, player }) {
   return story.isFree && !player.frame?.harm ? captionTextOf(runMode.content) : "";
 }

@@ -61,7 +61,7 @@ export class ShownLesson {
    * True once the user has left the story or acted after its end. Moves in a puzzle count as part of the
    * story.
    */
-  get isOwn() {
+  get isUsersOwnRun() {
     const { story, player } = this.page;
     return !player.frame?.attempt && (!story.onStory || story.isContinued);
   }
@@ -83,14 +83,14 @@ export class ShownLesson {
 
     if (!this.stepLink || this.origin) return null;
     if (firstScreen.invitation && !sandbox.isChosen) return "";
-    if (story.onStory && !this.isOwn) return this.stepLink;
+    if (story.onStory && !this.isUsersOwnRun) return this.stepLink;
     const isInvited =
       player.isWithoutRule && story.last?.pause?.does === "without" && presenter.actionCount === 0;
     return isInvited && !sandbox.isChosen ? this.stepLink + RULE_OFF : null;
   }
 
   /** A key made of the current step and whether the story has ended. */
-  get position() {
+  get progressKey() {
     return `${this.page.story.now} ${this.page.story.isOver}`;
   }
 
@@ -100,7 +100,7 @@ export class ShownLesson {
     const { story, player } = this.page;
     if (this.isFirst && (story.isOver || player.frame?.harm)) noteCard(RULE_CARDS[0].name);
 
-    if (this.position === this.jumpedTo) return;
+    if (this.progressKey === this.jumpedTo) return;
     this.jumpedTo = "";
 
     const { now, steps, isOver, onStory } = story;
@@ -123,7 +123,7 @@ export class ShownLesson {
   /** True if the user hasn't changed the built-in run. */
   get isUnchanged() {
     const { story, player } = this.page;
-    return story.onStory && !this.isOwn && !player.frame?.off.length;
+    return story.onStory && !this.isUsersOwnRun && !player.frame?.off.length;
   }
 
   /**
@@ -131,7 +131,7 @@ export class ShownLesson {
    */
   get title() {
     const { title = "" } = this.page.player.info ?? {};
-    return this.isOwn && isBuiltIn(title) ? FREE : title;
+    return this.isUsersOwnRun && isBuiltIn(title) ? FREE : title;
   }
 
   /**
@@ -229,7 +229,7 @@ export class ShownLesson {
     await toNamedStep(cursor, this.page.story, step);
 
     const isAhead = step > Math.max(1, courseProgress().lessons[this.key]?.step ?? 0);
-    this.jumpedTo = isAhead ? this.position : "";
+    this.jumpedTo = isAhead ? this.progressKey : "";
     const error = this.key && progressError();
     if (error) this.page.notify(error);
   }

@@ -32,7 +32,7 @@ function show(name, properties) {
 }
 
 /** Says that a dialog didn't load. The live page's notice would need a download of its own. */
-function reportLostPart() {
+function reportLoadFailure() {
   const notice = Object.assign(document.createElement("p"), { id: "lost", role: "alert", popover: "auto" });
   notice.textContent = "This couldn't be loaded. Check your connection and reload the page.";
   document.getElementById(notice.id)?.remove();
@@ -84,5 +84,5 @@ menu.querySelector(".to-search")?.addEventListener("click", () => menu.hidePopov
 for (const button of header.querySelectorAll("button[data-press]"))
   button.addEventListener("click", () => {
     /** @type {HTMLElement | null} */ (header.querySelector(":popover-open"))?.hidePopover();
-    ACTIONS[button.getAttribute("data-press") ?? ""]()?.catch(reportLostPart);
+    ACTIONS[button.getAttribute("data-press") ?? ""]()?.catch(reportLoadFailure);
   });

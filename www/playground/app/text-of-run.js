@@ -7,7 +7,7 @@ import { figureIn } from "./pasted-snippet.js";
 
 /** @import { Page } from "../modes/types" */
 
-export class TextOfRun {
+export class ScenarioText {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
@@ -43,7 +43,7 @@ export class TextOfRun {
 
   /** Lets the user drop files and paste embed code anywhere on the page. */
   listen() {
-    addEventListener("dragover", allow, { capture: true });
+    addEventListener("dragover", allowFileDrop, { capture: true });
     addEventListener("drop", this.onDrop, { capture: true });
     addEventListener("paste", this.onPaste, { capture: true });
   }
@@ -78,6 +78,6 @@ export class TextOfRun {
  * Allows the drop. Otherwise the browser would navigate to the file.
  * @param {DragEvent} event
  */
-function allow(event) {
+function allowFileDrop(event) {
   if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
 }

@@ -21,7 +21,7 @@ export function icon(path) {
  * @param {Page} page
  * @returns {(choice: (event: Event) => unknown) => (event: Event) => void}
  */
-export function chooser(page) {
+export function closingMenuFirst(page) {
   return (choice) => (event) => {
     openMenu(page.root)?.hidePopover();
     choice(event);
@@ -34,7 +34,7 @@ export function chooser(page) {
  */
 export function renderOptions(page) {
   const { modes, player } = page;
-  const choose = chooser(page);
+  const choose = closingMenuFirst(page);
   const showsRun =
     !modes.replacingMode &&
     !modes.wants.sheet &&
@@ -82,7 +82,7 @@ function changesOf({ off, extra }) {
  * @param {Page} page
  */
 function otherStories(page) {
-  const choose = chooser(page);
+  const choose = closingMenuFirst(page);
   const open = (/** @type {string} */ key) => {
     page.runMode.bar?.focusButton(); // so that key presses go to the player
     page.enter(key);

@@ -97,7 +97,7 @@ export class ComparisonTables extends BaseElement {
     return html`
       <p>${comparison.sentence}</p>
       <p class="dim">${comparison.terms}</p>
-      ${this.renderLacks(comparison)}
+      ${this.renderUnsupportedSettings(comparison)}
       <h2 id="counted">Statistics</h2>
       <table class="counts" aria-labelledby="counted">
         ${head("Measure", names)}
@@ -114,7 +114,7 @@ export class ComparisonTables extends BaseElement {
    * Lists the scenario settings that a protocol doesn't support.
    * @param {Comparison} comparison
    */
-  renderLacks({ sides }) {
+  renderUnsupportedSettings({ sides }) {
     if (sides.every(({ lacks }) => lacks.length === 0)) return nothing;
 
     const items = sides.flatMap(({ name, lacks }) =>

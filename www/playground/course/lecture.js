@@ -33,7 +33,7 @@ export function lectureOf(chapters, chosen) {
  * Returns the URL that opens the lecture in presentation mode.
  * @param {Lecture} lecture
  */
-export function presented({ address }) {
+export function presentationUrl({ address }) {
   return address.replace("?", "?present&");
 }
 
@@ -60,7 +60,7 @@ export function planLectures(chapters) {
     if (!lecture) return;
 
     begin.href = playgroundUrl(lecture.address);
-    present.href = playgroundUrl(presented(lecture));
+    present.href = playgroundUrl(presentationUrl(lecture));
     copy.textContent = "Copy link";
   };
 

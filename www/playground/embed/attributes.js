@@ -26,7 +26,7 @@ export async function sourceOf(element) {
   const src = element.getAttribute("src");
   if (src !== null) return { text: await fetchText(new URL(src, document.baseURI)) };
 
-  await parsed();
+  await whenDocumentParsed();
   const inside = inlineSource(element);
   if (inside && "link" in inside) return runOf(inside.link);
   return inside ?? { text: element.hasAttribute("sandbox") ? freshCluster(FIRST) : PLAIN };
@@ -51,7 +51,7 @@ export async function runOf(fragment) {
 }
 
 /** Waits until the page is parsed, so that the element's text is complete. */
-async function parsed() {
+async function whenDocumentParsed() {
   if (document.readyState !== "loading") return;
   await new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve, { once: true }));
 }
@@ -137,7 +137,7 @@ export const hasPicture = (parts) => ["stage", "servers", "logs", "messages"].so
  * Returns the error message for unknown parts, or an empty string if there are none.
  * @param {string[]} unknown
  */
-export function unknownText(unknown) {
+export function unknownPartsError(unknown) {
   if (unknown.length === 0) return "";
   return `show: unknown part “${unknown.join(" ")}”. Valid parts: ${PARTS.join(", ")}.`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { partsOf, readUpTo, unknownText } from "./attributes.js";
+import { partsOf, readUpTo, unknownPartsError } from "./attributes.js";
 
 test("a response is only read up to the scenario size limit", async () => {
   let sent = 0;
@@ -30,6 +30,6 @@ test("unknown parts in `show` are reported", () => {
   ]);
   expect([...partsOf(" stage, rows ").parts]).toEqual(["stage", "rows"]);
   expect(partsOf("stage  lanes").unknown).toEqual(["lanes"]);
-  expect(unknownText(["lanes"])).toContain("“lanes”");
-  expect(unknownText([])).toBe("");
+  expect(unknownPartsError(["lanes"])).toContain("“lanes”");
+  expect(unknownPartsError([])).toBe("");
 });

@@ -40,7 +40,7 @@ export function figureContent(figure) {
 export function showsHeadline({ player, story, steps, cameFrom }) {
   const { frame, info } = player;
   if (!frame || !info) return false;
-  const isOwnRun = story.isFree && steps.isAway && !player.isWithoutRule && !cameFrom && !frame.attempt;
+  const isOwnRun = story.isFree && steps.hasLeftSteps && !player.isWithoutRule && !cameFrom && !frame.attempt;
   return hasHeadline({ frame, info: isOwnRun ? { ...info, story: [] } : info });
 }
 
@@ -53,7 +53,7 @@ export function showsHeadline({ player, story, steps, cameFrom }) {
  */
 export function bandContent(figure, content) {
   const { steps, story, player } = figure;
-  const isLeft = steps.hasStory && steps.isAway && story.now >= 0 && !player.frame?.attempt;
+  const isLeft = steps.hasStory && steps.hasLeftSteps && story.now >= 0 && !player.frame?.attempt;
   const links = content.links.map((link) =>
     isLeft && link.kind === "return" ? { ...link, words: `Back to step ${story.now + 1}` } : link,
   );
@@ -66,7 +66,7 @@ export function bandContent(figure, content) {
  */
 function offerOfEvents({ steps, player }) {
   if (!steps.isAtEnd) return { kind: "event", words: "Next", lit: true };
-  if (steps.isScripted && !steps.isAway) return { kind: "rewind", words: "Watch again", lit: true };
+  if (steps.isScripted && !steps.hasLeftSteps) return { kind: "rewind", words: "Watch again", lit: true };
   return player.isPlaying
     ? { kind: "halt", words: "Pause", lit: false }
     : { kind: "play", words: "Let time run", lit: true };

@@ -10,7 +10,7 @@ export class FigureInput {
   /** @param {import("./figure.js").Figure} figure */
   constructor(figure) {
     this.figure = figure;
-    hideKeysFromHost(figure.renderRoot, (event) => this.#passesOn(event));
+    hideKeysFromHost(figure.renderRoot, (event) => this.#leavesKeyToHost(event));
   }
 
   /** @param {KeyboardEvent} event */
@@ -23,7 +23,7 @@ export class FigureInput {
     if (this.figure.sandbox?.onKey(event)) return;
     if (
       event.defaultPrevented ||
-      this.#passesOn(event) ||
+      this.#leavesKeyToHost(event) ||
       isHandledByTarget(event.key, event.composedPath()[0])
     )
       return;
@@ -41,11 +41,11 @@ export class FigureInput {
    * True for a slide clicker's key once there is no step in that direction, so that the deck can move on.
    * @param {KeyboardEvent} event
    */
-  #passesOn({ key }) {
+  #leavesKeyToHost({ key }) {
     const { steps, sandbox } = this.figure;
     if (sandbox?.isOpen) return false;
     if (key === "PageUp")
-      return !steps.isAway && steps.list.length > 0 && steps.now <= (steps.hasStory ? 0 : -1);
+      return !steps.hasLeftSteps && steps.list.length > 0 && steps.now <= (steps.hasStory ? 0 : -1);
     return key === "PageDown" && steps.isAtEnd;
   }
 
@@ -77,7 +77,7 @@ export class FigureInput {
   back() {
     this.figure.story.autoplay = false;
     const { steps, presenter, sandbox } = this.figure;
-    const isAtEvents = steps.followsEvents && !steps.isAway && !sandbox?.isOpen;
+    const isAtEvents = steps.followsEvents && !steps.hasLeftSteps && !sandbox?.isOpen;
     return this.figure.reportErrors(isAtEvents ? steps.back() : presenter.goBack());
   }
 

@@ -23,7 +23,7 @@ export function renderFigure(figure) {
   const { parts } = figure.shown;
   const { player } = figure;
   const content = figureContent(figure);
-  const hasRows = hasTimeline(figure) && !player.info?.comparison && figure.hasWords;
+  const hasRows = hasTimeline(figure) && !player.info?.comparison && figure.isStoryBarReady;
 
   const timeline = html`
     <playground-overview .player=${player} .renderKey=${figure.renderKey}></playground-overview>`;
@@ -36,10 +36,10 @@ export function renderFigure(figure) {
       aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1"
       @keydown=${figure.input.onKey} ${figure.box.target}>
       ${parts.has("caption") ? figureNotes(figure, parts, content) : nothing}
-      ${figure.hasWords ? renderPicture(figure, withAnswers(captionTextOf(content), player.frame)) : nothing}
+      ${figure.isStoryBarReady ? renderPicture(figure, withAnswers(captionTextOf(content), player.frame)) : nothing}
       ${hasRows ? timeline : nothing}
       ${player.frame || figure.notice ? nothing : loading}
-      ${content && figure.hasWords ? renderBand(figure, content) : nothing}
+      ${content && figure.isStoryBarReady ? renderBand(figure, content) : nothing}
       ${figure.renderNotice()}
       ${figure.menus?.render() ?? nothing}
       <p class="sr" aria-live="polite">${announcementOf(content)}</p>
@@ -80,7 +80,7 @@ function renderBand(figure, content) {
   const { parts } = figure.shown;
   const { steps, samples, player, story } = figure;
   // In a story or a recording, healing the partition would only derail what the figure is showing.
-  const isOwnRun = story.isFree && (steps.isAway || !steps.isScripted);
+  const isOwnRun = story.isFree && (steps.hasLeftSteps || !steps.isScripted);
   const canHeal = isOwnRun && parts.has("actions") && (player.frame?.cuts.length ?? 0) > 0;
   const healed = player.frame?.groups.length ? "the partition" : "the cut links";
   const heal = html`<button class="plain" slot="tools" aria-label="Heal ${healed}"
@@ -91,6 +91,6 @@ function renderBand(figure, content) {
     ${canHeal ? heal : nothing}
     ${hasLink ? figure.playgroundLink.render() : nothing}`;
 
-  const band = { parts, samples, steps: steps.list, now: steps.now, isAway: steps.isAway };
+  const band = { parts, samples, steps: steps.list, now: steps.now, hasLeftSteps: steps.hasLeftSteps };
   return figureBar(figure, bandContent(figure, content), tools, band);
 }

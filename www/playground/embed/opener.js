@@ -7,7 +7,7 @@ import { track } from "../../ui/pending.js";
 import { surveyStory } from "../../views/log-grid/survey.js";
 import { toFirstStep, toNamedStep } from "../../views/player/controls.js";
 import { OpenRun } from "../../views/player/open-run.js";
-import { runOf, sourceOf, unknownText } from "./attributes.js";
+import { runOf, sourceOf, unknownPartsError } from "./attributes.js";
 import { EventReporter } from "./events.js";
 import { fragmentOf, inlineSource } from "./inline.js";
 import { preparePrint } from "./printing.js";
@@ -111,7 +111,7 @@ export class FigureOpener {
    * @param {FindSource} find
    */
   openNext(find) {
-    if (this.figure.isGone) return Promise.reject(new Error(GONE));
+    if (this.figure.isRemoved) return Promise.reject(new Error(GONE));
 
     const before = this.opening ?? Promise.resolve();
     this.figure.connection.cancelSlowOpenings();
@@ -138,7 +138,7 @@ export class FigureOpener {
 
       this.#source = find;
       figure.cameFrom = null;
-      figure.notify(unknownText(figure.shown.unknown));
+      figure.notify(unknownPartsError(figure.shown.unknown));
       figure.reporter = new EventReporter(figure);
 
       await figure.beginRun(run, async (cursor) => {
@@ -238,7 +238,7 @@ export class FigureOpener {
 
     await this.#finishCalls();
     const permission = next.permission();
-    if (this.#queued > 1 || figure.isGone) next.withdraw();
+    if (this.#queued > 1 || figure.isRemoved) next.withdraw();
     else {
       figure.player.show();
       figure.notify("");

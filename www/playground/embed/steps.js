@@ -60,7 +60,7 @@ export class FigureSteps {
   }
 
   /** True if the user has acted, so that the steps no longer describe the run. */
-  get isAway() {
+  get hasLeftSteps() {
     const { story, run } = this.figure;
     return this.hasStory ? !story.onStory : this.opened !== run.revision;
   }
@@ -74,7 +74,7 @@ export class FigureSteps {
   /** The steps as the slider needs them. A key event's `line` is its index. */
   get list() {
     if (this.hasStory) return this.figure.story.steps;
-    return this.isAway ? [] : this.events.map((_, line) => ({ line }));
+    return this.hasLeftSteps ? [] : this.events.map((_, line) => ({ line }));
   }
 
   /** The index of the current step, or −1 before the first. */
@@ -86,7 +86,7 @@ export class FigureSteps {
 
   get isAtStep() {
     const { frame } = this.figure.player;
-    if (!frame || this.isAway) return false;
+    if (!frame || this.hasLeftSteps) return false;
     return this.hasStory
       ? frame.pause !== null || frame.scriptDone
       : this.events[this.now]?.position === frame.position;
@@ -95,9 +95,9 @@ export class FigureSteps {
   /** True if there is no further step. */
   get isAtEnd() {
     const { story, player, run } = this.figure;
-    if (this.hasStory && !this.isAway) return story.isOver;
+    if (this.hasStory && !this.hasLeftSteps) return story.isOver;
     if (!this.canFindEvents) return false;
-    if (!this.isAway) return this.now === this.events.length - 1;
+    if (!this.hasLeftSteps) return this.now === this.events.length - 1;
     return this.end?.revision === run.revision && (player.frame?.position ?? 0) >= (this.end?.position ?? 0);
   }
 
@@ -140,8 +140,8 @@ export class FigureSteps {
     const index = Math.min(story.now + 1, story.steps.length - 1);
     const isLast = index === story.now;
     const { pause } = story;
-    const jumps = this.isAway || this.skipsPlayback || (pause !== null && onlyChangesView(pause));
-    if (jumps && (!isLast || this.isAway)) await this.goTo(index);
+    const jumps = this.hasLeftSteps || this.skipsPlayback || (pause !== null && onlyChangesView(pause));
+    if (jumps && (!isLast || this.hasLeftSteps)) await this.goTo(index);
     else await this.playToStep(index, isLast);
     return true;
   }
@@ -174,7 +174,7 @@ export class FigureSteps {
     const { player, run } = this.figure;
     const jumps = this.skipsPlayback;
     const position = player.frame?.position ?? 0;
-    const events = this.isAway ? (await this.lookAhead()).events : this.events;
+    const events = this.hasLeftSteps ? (await this.lookAhead()).events : this.events;
     const event = events.find((one) => one.position > position);
     if (!event || !player.frame) {
       this.end = { revision: run.revision, position };

@@ -91,11 +91,11 @@ export class BuildMode {
    * @param {Content} alone
    * @returns {Content}
    */
-  words(alone) {
+  barContent(alone) {
     return this.play ? contentOf(this.play, alone) : alone;
   }
 
-  get acts() {
+  get handlers() {
     return this.play ? actsOf(this.play) : {};
   }
 

@@ -26,7 +26,7 @@ export class Modes {
   }
 
   /** The modes that are open, in the registry's order. */
-  get on() {
+  get openModes() {
     return Object.keys(this.registry)
       .flatMap((name) => this.loaded.get(name) ?? [])
       .filter(({ isOpen }) => isOpen);
@@ -37,19 +37,19 @@ export class Modes {
    * @returns {Wants & Required<Pick<Wants, "menu">>}
    */
   get wants() {
-    const all = this.on.map(({ wants = {} }) => wants);
+    const all = this.openModes.map(({ wants = {} }) => wants);
     const given = all.flatMap((wants) => Object.entries(wants)).filter(([, value]) => value);
     return { ...Object.fromEntries(given), menu: all.flatMap(({ menu = [] }) => menu) };
   }
 
   /** The screens that the modes ask for. */
   get screens() {
-    return this.on.flatMap(({ wants }) => wants?.screen ?? []);
+    return this.openModes.flatMap(({ wants }) => wants?.screen ?? []);
   }
 
   /** The open mode that replaces the run, or null. */
   get replacingMode() {
-    return this.on.find(({ replacesRun }) => replacesRun) ?? null;
+    return this.openModes.find(({ replacesRun }) => replacesRun) ?? null;
   }
 
   /** The name of the open activity, such as a game or the planner, or an empty string. */
@@ -143,13 +143,13 @@ export class Modes {
    * Returns the name of the mode that a link opens, or undefined if it's a link to a run.
    * @param {string} fragment
    */
-  linked(fragment) {
+  nameForLink(fragment) {
     return Object.keys(this.registry).find((name) => this.registry[name].link?.test(fragment));
   }
 
   /** Called when the screen changes. Ends every mode that doesn't persist across runs. */
   leave() {
-    for (const mode of this.on) if (!mode.stays) mode.leave();
+    for (const mode of this.openModes) if (!mode.stays) mode.leave();
   }
 
   /**
@@ -171,32 +171,34 @@ export class Modes {
   /** Closes the last tool that can be dismissed, or else returns to the user's run. */
   dismiss() {
     const { router } = this.page;
-    const tool = this.on.findLast(({ isDismissible }) => isDismissible);
+    const tool = this.openModes.findLast(({ isDismissible }) => isDismissible);
     if (tool) tool.leave();
     else if (router.returnTo && !this.replacingMode) this.page.returnToRun();
   }
 
   /** @param {Frame} frame */
   onFrame(frame) {
-    for (const mode of this.on) mode.onFrame?.(frame);
+    for (const mode of this.openModes) mode.onFrame?.(frame);
   }
 
   /**
    * Returns the story bar's content after every open mode has adjusted it.
    * @param {Content | null} content the run's own content, if any
    */
-  words(content) {
+  barContent(content) {
     const { replacingMode } = this;
-    if (replacingMode) return replacingMode.words?.(ALONE) ?? null;
-    return content && this.on.reduce((current, mode) => mode.words?.(current) ?? current, content);
+    if (replacingMode) return replacingMode.barContent?.(ALONE) ?? null;
+    return (
+      content && this.openModes.reduce((current, mode) => mode.barContent?.(current) ?? current, content)
+    );
   }
 
   /**
    * Returns a mode's handler for a button, or undefined if the run should handle it.
    * @param {string} kind
    */
-  actOf(kind) {
-    return this.on.map(({ acts }) => acts?.[kind]).find(Boolean);
+  handlerFor(kind) {
+    return this.openModes.map(({ handlers }) => handlers?.[kind]).find(Boolean);
   }
 
   /**
@@ -204,7 +206,7 @@ export class Modes {
    * @returns {boolean} true if the key was handled
    */
   onKey(event) {
-    if (this.on.some((mode) => mode.onKey?.(event))) return true;
+    if (this.openModes.some((mode) => mode.onKey?.(event))) return true;
     if (event.defaultPrevented || isHandledByTarget(event.key, event.composedPath()[0])) return false;
 
     const opened = Object.keys(this.registry).find((name) => this.registry[name].key?.(event));

@@ -66,11 +66,11 @@ test("opening another run ends ordinary modes, while a persistent mode is ended 
   const all = modes();
   for (const item of all.menuItems("menu")) await item.open();
   all.leave();
-  expect(all.on).toEqual([all.loaded.get("layer")]);
+  expect(all.openModes).toEqual([all.loaded.get("layer")]);
   const [, layer] = all.menuItems("menu");
   expect(layer.name).toBe("End the layer");
   layer.open();
-  expect(all.on).toEqual([]);
+  expect(all.openModes).toEqual([]);
 });
 
 test("a mode only overrides what it asks for, and every mode's menu entries are kept", async () => {

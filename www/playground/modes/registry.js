@@ -23,7 +23,7 @@ export const MODES = {
   },
   late: { load: async () => (await track(import("./late/mode.js"))).TooLate, isTool: true, option: true },
   drop: {
-    load: async () => (await track(import("./drop/mode.js"))).DropMode,
+    load: async () => (await track(import("./drop/mode.js"))).RuleCardsMode,
     section: "learn",
     link: /^six-rules$/,
   },

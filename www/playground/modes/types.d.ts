@@ -12,7 +12,7 @@ import type { App } from "../app/app.js";
 import type { FirstScreen } from "../app/first-screen.js";
 import type { ShownLesson } from "../app/shown-lesson.js";
 import type { PageSandbox } from "../app/page-sandbox.js";
-import type { TextOfRun } from "../app/text-of-run.js";
+import type { ScenarioText } from "../app/text-of-run.js";
 import type { Modes } from "./modes.js";
 import type { RunMode } from "./run/mode.js";
 
@@ -31,7 +31,7 @@ export interface Mode {
 
   /** True if Escape ends the mode. */
   isDismissible?: boolean;
-  /** True if the mode has no run. `words` then receives empty content. */
+  /** True if the mode has no run. `barContent` then receives empty content. */
   replacesRun?: boolean;
   /** True if the mode stays open when another run opens. */
   stays?: boolean;
@@ -45,9 +45,9 @@ export interface Mode {
   /** What the mode wants on screen now. */
   readonly wants?: Wants;
   /** Returns the story bar's content, replacing or extending the run's. */
-  words?(run: Content): Content;
+  barContent?(run: Content): Content;
   /** Handlers by kind: for the mode's buttons, and for `back`, `answer` and `step`. The run handles the rest. */
-  acts?: Record<string, (detail?: any) => unknown>;
+  handlers?: Record<string, (detail?: any) => unknown>;
   /** Called with each frame before it's drawn. */
   onFrame?(frame: Frame): void;
   /** Handles a key press. Returns true if the page should ignore it. */
@@ -128,7 +128,7 @@ export interface Page {
   lesson: ShownLesson;
   firstScreen: FirstScreen;
   sandbox: PageSandbox;
-  scenarioText: TextOfRun;
+  scenarioText: ScenarioText;
   returnToRun: App["returnToRun"];
   navigate: App["navigate"];
   openText: App["openText"];

@@ -28,13 +28,13 @@ export async function hideAnswer(calls, results, ask) {
 
   const mentioned = calls.flatMap(([method], n) => positions(method, results[n]));
   const wanted = [...new Set(mentioned)];
-  if (wanted.length === 0) return results.map((result, n) => hidden(calls[n][0], result, () => ""));
+  if (wanted.length === 0) return results.map((result, n) => redactResult(calls[n][0], result, () => ""));
 
   const questions = wanted.map((position) => /** @type {Call} */ (["explain", [position]]));
   const events = /** @type {Explanation[]} */ (await ask(questions));
   /** @type {Describe} */
   const describe = (position) => events[wanted.indexOf(position)].event;
-  return results.map((result, n) => hidden(calls[n][0], result, describe));
+  return results.map((result, n) => redactResult(calls[n][0], result, describe));
 }
 
 /**
@@ -55,11 +55,11 @@ function positions(method, result) {
  * @param {unknown} result
  * @param {Describe} describe
  */
-function hidden(method, result, describe) {
+function redactResult(method, result, describe) {
   switch (method) {
     case "frame": {
       const frame = /** @type {Frame} */ (result);
-      const covered = (/** @type {Caption | null} */ caption) =>
+      const redactCaption = (/** @type {Caption | null} */ caption) =>
         caption && { ...caption, text: describe(caption.position), rule: null, authored: false };
       return {
         ...frame,
@@ -67,8 +67,8 @@ function hidden(method, result, describe) {
         harm: undefined,
         outcome: undefined,
         off: [],
-        caption: covered(frame.caption),
-        told: covered(frame.told),
+        caption: redactCaption(frame.caption),
+        told: redactCaption(frame.told),
       };
     }
     case "moments":

@@ -8,11 +8,11 @@ import { startSearchWorker } from "../../workers.js";
 import { runSearch } from "./search-loop.js";
 
 /** @import { SearchView } from "../../engine/types" */
-/** @import { SearchOrder } from "./search-loop.js" */
+/** @import { SearchRequest } from "./search-loop.js" */
 
 /** @typedef {{ view?: SearchView, error?: string, inPage?: boolean }} SearchUpdate */
 /** @typedef {{ close: () => void }} SearchWorker */
-/** @typedef {(order: SearchOrder, onupdate: (update: SearchUpdate) => void) => SearchWorker} Start */
+/** @typedef {(request: SearchRequest, onupdate: (update: SearchUpdate) => void) => SearchWorker} Start */
 
 /**
  * The combined progress of all the searches.
@@ -30,22 +30,22 @@ import { runSearch } from "./search-loop.js";
 
 export class ParallelSearch {
   /**
-   * @param {Omit<SearchOrder, "seed">} order
+   * @param {Omit<SearchRequest, "seed">} request
    * @param {number[]} seeds
    * @param {(progress: Progress) => void} onprogress
    * @param {{ start?: Start, clock?: () => number }} [parts]
    */
-  constructor(order, seeds, onprogress, { start = startSearch, clock = () => performance.now() } = {}) {
+  constructor(request, seeds, onprogress, { start = startSearch, clock = () => performance.now() } = {}) {
     this.onprogress = onprogress;
     this.clock = clock;
     this.began = clock();
-    this.of = order.runs * seeds.length;
+    this.of = request.runs * seeds.length;
     this.inPage = false;
     this.error = "";
     this.over = false;
     /** @type {(SearchView | null)[]} */
     this.views = seeds.map(() => null);
-    this.workers = seeds.map((seed, n) => start({ ...order, seed }, (update) => this.update(n, update)));
+    this.workers = seeds.map((seed, n) => start({ ...request, seed }, (update) => this.update(n, update)));
   }
 
   /**
@@ -115,11 +115,11 @@ const IN_PAGE = {
 
 /**
  * Starts one search, in a worker or on the main thread.
- * @param {SearchOrder} order
+ * @param {SearchRequest} request
  * @param {(update: SearchUpdate) => void} onupdate
  * @returns {SearchWorker}
  */
-function startSearch(order, onupdate) {
+function startSearch(request, onupdate) {
   let over = false;
   const report = (/** @type {SearchView} */ view) => onupdate({ view, inPage: remote.local !== null });
   const remote = new Remote(
@@ -127,12 +127,12 @@ function startSearch(order, onupdate) {
     async () => {
       const { Search } = await loadSearch();
       const pace = { ...IN_PAGE, isOver: () => over };
-      return { search: (/** @type {SearchOrder} */ order) => runSearch(Search, order, pace, report) };
+      return { search: (/** @type {SearchRequest} */ request) => runSearch(Search, request, pace, report) };
     },
     { onprogress: report },
   );
 
-  remote.call("search", order).catch((error) => onupdate({ error: messageOf(error) }));
+  remote.call("search", request).catch((error) => onupdate({ error: messageOf(error) }));
 
   return {
     close: () => {

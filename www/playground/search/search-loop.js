@@ -4,7 +4,7 @@
 
 /**
  * What to search: a protocol with varying settings, or the settings of the scenario in `text`.
- * @typedef {{ protocol: string, text?: string, without: string[], seed: number, runs: number }} SearchOrder
+ * @typedef {{ protocol: string, text?: string, without: string[], seed: number, runs: number }} SearchRequest
  */
 
 /**
@@ -21,13 +21,13 @@ const REPORT_MS = 100;
 /**
  * Runs a search to completion, reporting progress periodically and at the end.
  * @param {SearchConstructor} maker
- * @param {SearchOrder} order
+ * @param {SearchRequest} request
  * @param {Pace} pace
  * @param {(view: SearchView) => void} report
  */
-export async function runSearch(maker, order, pace, report) {
+export async function runSearch(maker, request, pace, report) {
   const { sliceMs, rest, isOver, clock = () => performance.now() } = pace;
-  const search = begin(maker, order);
+  const search = begin(maker, request);
   let events = 500;
   let reportedAt = clock();
 
@@ -43,7 +43,7 @@ export async function runSearch(maker, order, pace, report) {
       }
       if (!isPlaying) return;
 
-      events = paced(events, now - began, sliceMs);
+      events = nextSliceSize(events, now - began, sliceMs);
       await rest();
     }
   } finally {
@@ -53,7 +53,7 @@ export async function runSearch(maker, order, pace, report) {
 
 /**
  * @param {SearchConstructor} maker
- * @param {SearchOrder} order
+ * @param {SearchRequest} request
  * @returns {Search}
  */
 function begin(maker, { protocol, text, without, seed, runs }) {
@@ -68,7 +68,7 @@ function begin(maker, { protocol, text, without, seed, runs }) {
  * @param {number} took
  * @param {number} sliceMs
  */
-function paced(events, took, sliceMs) {
+function nextSliceSize(events, took, sliceMs) {
   if (took > sliceMs) return Math.max(50, Math.floor(events / 2));
   return took < sliceMs / 2 ? events * 2 : events;
 }

@@ -5,14 +5,14 @@ import { serve } from "../../engine/worker/serve.js";
 import { lastChanceService } from "./last-chance.js";
 import { runSearch } from "./search-loop.js";
 
-/** @import { SearchOrder } from "./search-loop.js" */
+/** @import { SearchRequest } from "./search-loop.js" */
 
 const PACE = { sliceMs: 50, rest: async () => {}, isOver: () => false };
 
 serve(async (report) => {
   const { Search, Futures } = await loadSearch();
   return {
-    search: (/** @type {SearchOrder} */ order) => runSearch(Search, order, PACE, report),
+    search: (/** @type {SearchRequest} */ request) => runSearch(Search, request, PACE, report),
     ...lastChanceService(Futures),
   };
 });

@@ -275,7 +275,7 @@ export class Sharing {
     const { story } = this;
     if (!story) return;
 
-    const { text, fragment } = await story.written();
+    const { text, fragment } = await story.textAndLink();
     const { here, phone } = this.shareable.locate(fragment);
     /** @param {string} form */
     const write = (form) => story.transcript(form, here);

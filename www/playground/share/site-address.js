@@ -25,7 +25,7 @@ export function isLocal(site = siteAddress()) {
 /** Returns the URL of the site's folder, or an empty string for a file with no site. */
 export function siteAddress() {
   if (!isFile()) return new URL("./", location.href).href;
-  return named("link[rel=canonical]", "href");
+  return headAttribute("link[rel=canonical]", "href");
 }
 
 /** Returns the URL of the example article, or an empty string for a file with no site. */
@@ -39,7 +39,7 @@ export function articleAddress() {
  * @param {string} key
  */
 export function lessonPage(key) {
-  const folder = named("meta[name=lesson-pages]", "content");
+  const folder = headAttribute("meta[name=lesson-pages]", "content");
   const site = siteAddress();
   return key && folder && site && new URL(`${folder}${key}.html`, site).href;
 }
@@ -66,6 +66,6 @@ export async function allowsCrossOrigin(root) {
  * @param {string} selector
  * @param {string} attribute
  */
-function named(selector, attribute) {
+function headAttribute(selector, attribute) {
   return document.head.querySelector(selector)?.getAttribute(attribute) ?? "";
 }

@@ -24,7 +24,7 @@ import { captionOf } from "./story-moments.js";
  * @property {import("../log-grid/survey.js").Survey | null} survey the frames of its story's steps
  * @property {import("../stage/stage.js").Stage | null} stage
  * @property {import("./story.js").Appearance} [appearance] the parts that it shows, if it has a choice
- * @property {unknown} [cover] if this hides the run, the element is printed as it appears on screen
+ * @property {unknown} [printsScreen] if this hides the run, the element is printed as it appears on screen
  */
 
 /** @type {Set<PrintableElement>} */
@@ -45,9 +45,10 @@ export function printAsPicture(element) {
  * steps would give away its solution.
  * @param {PrintableElement} element
  */
-function stripOf({ player: { frame, info }, survey, stage, cover, appearance }) {
+function stripOf({ player: { frame, info }, survey, stage, printsScreen, appearance }) {
   const steps = info ? stepsOf(info) : [];
-  if (cover || !info || !frame?.onStory || frame.sides || survey?.steps.length !== steps.length) return null;
+  if (printsScreen || !info || !frame?.onStory || frame.sides || survey?.steps.length !== steps.length)
+    return null;
   if (steps.some(({ kind }) => kind === "goal")) return null;
 
   const moments = survey.steps.map(({ frame, losses }, n) => ({
@@ -67,9 +68,9 @@ function stripOf({ player: { frame, info }, survey, stage, cover, appearance }) 
  * case the element is printed as it appears on screen.
  * @param {PrintableElement} element
  */
-function pictureOf({ player, stage, cover, appearance }) {
+function pictureOf({ player, stage, printsScreen, appearance }) {
   const { frame, info, window } = player;
-  if (cover || !frame || !info) return null;
+  if (printsScreen || !frame || !info) return null;
 
   const headline = hasHeadline({ frame, info }) ? FeedSource.of(player).headline : null;
   const losses = player.run.losses.recent(frame, window?.actions);

@@ -85,9 +85,9 @@ export function isHandledByTarget(key, target) {
  * Stops keys handled inside a shadow root from reaching the host page, which may have the same shortcuts. A
  * key pressed inside stays captured until it is released, even if it moved the focus.
  * @param {ShadowRoot} root
- * @param {(event: KeyboardEvent) => boolean} passesOn true for a press that is left to the host page after all
+ * @param {(event: KeyboardEvent) => boolean} leavesKeyToHost true for a press that is left to the host page after all
  */
-export function hideKeysFromHost(root, passesOn) {
+export function hideKeysFromHost(root, leavesKeyToHost) {
   /** @type {Set<string>} */
   const captured = new Set();
 
@@ -95,7 +95,7 @@ export function hideKeysFromHost(root, passesOn) {
   const capture = (event) => {
     const target = event.composedPath()[0];
     const hasModifier = event.ctrlKey || event.altKey || event.metaKey;
-    const isForHost = event.key === "Tab" || event.key === "Escape" || passesOn(event);
+    const isForHost = event.key === "Tab" || event.key === "Escape" || leavesKeyToHost(event);
     const isUsed =
       !hasModifier && !isForHost && (moveOf(event) !== null || isHandledByTarget(event.key, target));
     if (isUsed) captured.add(event.code);

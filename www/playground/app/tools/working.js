@@ -27,7 +27,7 @@ export const workingStyles = css`
   }
 `;
 
-export class Working {
+export class BusyIndicator {
   /** @param {Element} host */
   constructor(host) {
     this.host = host;

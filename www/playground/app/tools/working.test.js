@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { Working } from "./working.js";
+import { BusyIndicator } from "./working.js";
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
 test("shows the bar until every slow task finishes, and never for fast tasks", async () => {
   const seen = [];
-  const working = new Working({ toggleAttribute: (name, isOn) => seen.push(`${name} ${isOn}`) });
-  const after = (ms) => working.during(new Promise((done) => setTimeout(done, ms)));
+  const busyIndicator = new BusyIndicator({ toggleAttribute: (name, isOn) => seen.push(`${name} ${isOn}`) });
+  const after = (ms) => busyIndicator.during(new Promise((done) => setTimeout(done, ms)));
   const all = [after(100), after(500), after(900)];
   await vi.advanceTimersByTimeAsync(140);
   expect(seen).toEqual([]);

@@ -30,21 +30,21 @@ export class Chaos {
     /** The playback speed to restore afterwards. */
     this.speedBefore = player.speed;
     player.setSpeed(SPEED);
-    this.wait();
+    this.scheduleNextFault();
   }
 
   /**
    * Returns a pseudo-random integer below `end`.
    * @param {number} end
    */
-  draw(end) {
+  randomBelow(end) {
     this.drawn += 1;
     return hash32(this.seed, this.drawn) % end;
   }
 
   /** Schedules the next fault. Playback won't skip past that deadline. */
-  wait() {
-    this.player.setDeadline(this.player.at + MIN_DELAY + this.draw(MAX_EXTRA_DELAY));
+  scheduleNextFault() {
+    this.player.setDeadline(this.player.at + MIN_DELAY + this.randomBelow(MAX_EXTRA_DELAY));
   }
 
   end() {
@@ -54,18 +54,19 @@ export class Chaos {
   }
 
   /** Injects the next fault if it's due. */
-  async follow() {
+  async injectIfDue() {
     const { player } = this;
     if (this.busy || !player.moving || player.at < player.deadline) return;
 
     this.busy = true;
     try {
       await player.move(async (cursor) => {
-        for (const line of linesOf(cursor.frame, (end) => this.draw(end))) await cursor.act(["act", [line]]);
+        for (const line of linesOf(cursor.frame, (end) => this.randomBelow(end)))
+          await cursor.act(["act", [line]]);
       });
     } finally {
       this.busy = false;
-      if (!this.hasEnded) this.wait(); // without a new deadline, playback would stall
+      if (!this.hasEnded) this.scheduleNextFault(); // without a new deadline, playback would stall
     }
   }
 }
@@ -82,9 +83,9 @@ export function linesOf({ nodes, clients, cuts }, draw) {
   const idle = clients.filter(({ ops }) => ops.at(-1)?.outcome !== "pending");
   const requests = idle.length ? [`submit ${pick(idle)} set x=${1 + draw(99)}`] : [];
 
-  const works = (/** @type {NodeFrame} */ { up, paused, disk }) => up && !paused && !disk?.faulty;
-  const working = nodes.filter(works);
-  const failed = nodes.filter((node) => !works(node));
+  const isHealthy = (/** @type {NodeFrame} */ { up, paused, disk }) => up && !paused && !disk?.faulty;
+  const working = nodes.filter(isHealthy);
+  const failed = nodes.filter((node) => !isHealthy(node));
   const mayLose = working.length - 1 > nodes.length / 2;
   if (failed.length && (!mayLose || draw(2))) {
     const { name, up, paused } = failed[draw(failed.length)];

@@ -39,7 +39,7 @@ export class ChaosMode {
     if (frame.ended) return this.leave();
 
     // The faults fit the frame, so the engine only refuses one at a limit, and it would refuse the rest too.
-    this.chaos?.follow().catch((error) => {
+    this.chaos?.injectIfDue().catch((error) => {
       this.leave();
       this.page.fail("Random faults stopped", error);
     });

@@ -30,7 +30,7 @@ export class ComparisonMode {
   branches = null;
   /** True if the tables are shown instead of the lanes. */
   showsTables = false;
-  acts = {
+  handlers = {
     numbers: () => {
       this.showsTables = !this.showsTables;
       this.page.redraw();
@@ -125,7 +125,7 @@ export class ComparisonMode {
    * @param {Content} content
    * @returns {Content}
    */
-  words(content) {
+  barContent(content) {
     const { comparison, branches, page } = this;
     const { story, player } = page;
     const hasStory = story.steps.length > 0;
@@ -167,7 +167,7 @@ export class ComparisonMode {
         branches,
         side,
         (shown) => page.navigate((to) => this.showBranches(to, branches.all, shown)),
-        (id) => page.reportErrors(this.take(id)),
+        (id) => page.reportErrors(this.continueWithBranch(id)),
       );
     /** @param {CustomEvent} event */
     const answer = ({ detail }) => page.reportErrors(page.runMode.do("answer", detail));
@@ -183,7 +183,7 @@ export class ComparisonMode {
    * Continues with a branch.
    * @param {number} id
    */
-  async take(id) {
+  async continueWithBranch(id) {
     if (await this.page.returnToRun()) await this.page.act(["switchBranch", [id]]);
   }
 

@@ -5,7 +5,7 @@ import { Engine } from "../../../engine/engine.js";
 import { startHost } from "../../../engine/worker-host.js";
 import { ParallelSearch } from "../../search/parallel-search.js";
 import { brokenRuleStory } from "../../share/story/broken-rule.js";
-import { searchWords } from "./words.js";
+import { searchContent } from "./words.js";
 
 /** @import { RuleView } from "../../../engine/types" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
@@ -31,7 +31,7 @@ export class Counterexample {
   /** The next seed to search from. */
   seed = 1;
   cancel = () => this.leave();
-  acts = { cancel: this.cancel, more: () => this.more() };
+  handlers = { cancel: this.cancel, more: () => this.searchAgain() };
 
   /** @param {Page} page */
   constructor(page) {
@@ -57,11 +57,11 @@ export class Counterexample {
     // The search ends in a navigation, which mustn't overtake one that the user starts later.
     router.signal.addEventListener("abort", this.cancel);
     sandbox.close();
-    this.more();
+    this.searchAgain();
   }
 
   /** Searches from new seeds. */
-  more() {
+  searchAgain() {
     const { page } = this;
     const seeds = Array.from({ length: SEARCHES }, (_, n) => this.seed + n);
     this.seed += SEARCHES;
@@ -91,13 +91,13 @@ export class Counterexample {
     // The search stays on screen until its story replaces it.
     page.router.signal.removeEventListener("abort", this.cancel);
     const rulesPage = page.modes.loaded.get("rules");
-    if (rulesPage?.isOpen) await rulesPage.acts?.story(text);
+    if (rulesPage?.isOpen) await rulesPage.handlers?.story(text);
     else await page.modes.open("rules", { text, from: "run" });
   }
 
   /** @param {Content} content */
-  words(content) {
-    return { ...content, ...searchWords(this) };
+  barContent(content) {
+    return { ...content, ...searchContent(this) };
   }
 
   leave() {

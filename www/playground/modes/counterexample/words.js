@@ -14,7 +14,7 @@ const BACK = { kind: "cancel", words: "Back" };
  * @param {Counterexample} mode
  * @returns {Partial<Content>}
  */
-export function searchWords({ rules, progress }) {
+export function searchContent({ rules, progress }) {
   const heading = `Rule off: ${rules.map(({ words }) => words).join(" ")}`;
   const here = { ...ALONE, heading, links: [BACK], badge: null };
 

@@ -69,7 +69,7 @@ const CARDS = RULE_CARDS.map(({ name, rule }) => ({
   ...DETAILS[name],
 }));
 
-export class DropMode {
+export class RuleCardsMode {
   isOpen = false;
   replacesRun = true;
   title = "Six rules";
@@ -78,7 +78,7 @@ export class DropMode {
    * @type {PictureInput[]}
    */
   moments = [];
-  acts = {
+  handlers = {
     card: () => this.play(this.next),
     rules: () => this.page.modes.open("rules", { protocol: FIRST }),
     challenge: () => this.challenge(),
@@ -140,7 +140,7 @@ export class DropMode {
   }
 
   /** @returns {Content} */
-  words() {
+  barContent() {
     const { next } = this;
     const all = { kind: "rules", words: "Show all rules" };
     if (next < 0)

@@ -60,7 +60,7 @@ export class TooLate {
    * @param {Content} content
    * @returns {Content}
    */
-  words(content) {
+  barContent(content) {
     return { ...content, tone: "", text: "", headline: this.headline, detail: REASON, about: "" };
   }
 

@@ -46,7 +46,7 @@ export class Presentation {
   link = null;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   timer = undefined;
-  acts = { code: () => this.show("") };
+  handlers = { code: () => this.toggleCover("") };
 
   /** @param {Page} page */
   constructor(page) {
@@ -63,7 +63,7 @@ export class Presentation {
   }
 
   leave() {
-    this.show("");
+    this.toggleCover("");
     clearTimeout(this.timer);
     removeEventListener("pointermove", this.onPointer);
     document.removeEventListener("fullscreenchange", this.onFullScreen);
@@ -81,12 +81,12 @@ export class Presentation {
 
   onPointer = () => {
     clearTimeout(this.timer);
-    this.setStill(false);
-    this.timer = setTimeout(() => this.setStill(true), IDLE_MS);
+    this.setPointerStill(false);
+    this.timer = setTimeout(() => this.setPointerStill(true), IDLE_MS);
   };
 
   /** @param {boolean} isStill */
-  setStill(isStill) {
+  setPointerStill(isStill) {
     if (isStill !== this.isStill) this.page.redraw();
     this.isStill = isStill;
   }
@@ -116,7 +116,7 @@ export class Presentation {
     const autoplayItem = menuItem(story.autoplay ? "Stop autoplay" : "Autoplay", autoplay);
     return [
       menuItem("Full screen (F)", () => this.enterFullScreen()),
-      menuItem("Blank screen (B)", () => this.show("blank")),
+      menuItem("Blank screen (B)", () => this.toggleCover("blank")),
       ...(modes.replacingMode ? [] : [menuItem("QR code (Q)", () => this.showCode())]),
       ...(modes.replacingMode || story.steps.length === 0 ? [] : [autoplayItem]),
       menuItem("Stop presenting", () => this.leave()),
@@ -126,7 +126,7 @@ export class Presentation {
   /** @param {KeyboardEvent} event */
   onKey(event) {
     if (event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey) return false;
-    const act = this.actOf(event);
+    const act = this.handlerFor(event);
     if (act) event.preventDefault();
     act?.();
     return act !== null;
@@ -136,10 +136,10 @@ export class Presentation {
    * @param {KeyboardEvent} event
    * @returns {(() => unknown) | null}
    */
-  actOf(event) {
+  handlerFor(event) {
     const key = event.key.toLowerCase();
-    if (this.shown && (key === "escape" || moveOf(event))) return () => this.show("");
-    if (key === "b") return () => this.show("blank");
+    if (this.shown && (key === "escape" || moveOf(event))) return () => this.toggleCover("");
+    if (key === "b") return () => this.toggleCover("blank");
     if (key === "q" && !this.page.modes.replacingMode) return () => this.showCode();
     if (key === "f") return () => this.enterFullScreen();
     return key === "escape" && !this.page.root.querySelector(".notice") ? () => this.leave() : null;
@@ -149,7 +149,7 @@ export class Presentation {
    * Pauses the run and covers it. Requesting the current cover again returns to the run.
    * @param {"" | "blank" | "code"} what
    */
-  show(what) {
+  toggleCover(what) {
     const { page, shown } = this;
     if (shown) page.player.release("cover");
     this.shown = what === shown ? "" : what;
@@ -161,7 +161,7 @@ export class Presentation {
     const { page } = this;
     const show = (/** @type {PhoneLink} */ link) => {
       this.link = link;
-      this.show("code");
+      this.toggleCover("code");
     };
     return page.reportErrors(phoneLink(page).then(show)); // fails while the quiz is hiding its answer
   }
@@ -178,7 +178,7 @@ export class Presentation {
    * @param {Content} run
    * @returns {Content}
    */
-  words(run) {
+  barContent(run) {
     const { link } = this;
     if (this.shown !== "code" || !link) return run;
     const offer = { kind: "code", words: "Back to the run", lit: true };
@@ -192,7 +192,7 @@ export class Presentation {
 
   renderBlank() {
     return html`
-      <div class="blank" role="status" @click=${() => this.show("")}>
+      <div class="blank" role="status" @click=${() => this.toggleCover("")}>
         <span class="sr">The screen is blank. Press B to see the run.</span>
       </div>`;
   }

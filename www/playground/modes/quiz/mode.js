@@ -58,7 +58,7 @@ export class RuleQuiz {
   asked = new Set();
   /** The position of the violation. */
   end = Number.POSITIVE_INFINITY;
-  acts = {
+  handlers = {
     start: () => this.page.modes.open("quiz"),
     watch: () => this.watch(),
     tell: () => this.pick(""),
@@ -154,7 +154,7 @@ export class RuleQuiz {
    * @param {Content} run
    * @returns {Content}
    */
-  words(run) {
+  barContent(run) {
     const { view } = this;
     if (!view) return run;
     const { isAnswered, rules } = view;

@@ -12,7 +12,7 @@ const MANUAL = { kind: "manual", words: "Watch the manual run" };
 export class RivalMode {
   /** @type {"" | "both" | "manual" | "computer"} */
   shows = "";
-  acts = { manual: () => this.watch("manual"), computer: () => this.watch("computer") };
+  handlers = { manual: () => this.watch("manual"), computer: () => this.watch("computer") };
 
   /** @param {Page} page */
   constructor(page) {
@@ -54,7 +54,7 @@ export class RivalMode {
    * @param {Content} content
    * @returns {Content}
    */
-  words(content) {
+  barContent(content) {
     if (this.shows === "manual") return { ...content, heading: "The manual run", links: [COMPUTER] };
     if (this.shows === "computer") return { ...content, heading: "The computer’s run", links: [MANUAL] };
 

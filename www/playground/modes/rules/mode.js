@@ -6,14 +6,14 @@ import { FIRST, PROTOCOLS } from "../../../content/protocols.js";
 import { noteCard, RULE_CARDS } from "../../../content/rule-cards.js";
 import { openingRun, recordedStory } from "../../../content/rule-stories.js";
 import { css, html, nothing } from "../../../ui/element.js";
-import { chooser } from "../../app/top-menu.js";
+import { closingMenuFirst } from "../../app/top-menu.js";
 import { freshCluster } from "../../sandbox/fresh-cluster.js";
 import { answerStyles } from "./answer.js";
 import { headStyles, renderHead } from "./head.js";
 import { SheetPage } from "./sheet-page.js";
 import { StoryPage } from "./story-page.js";
 import { storyStyles } from "./story-styles.js";
-import { nextRule, storyWords } from "./words.js";
+import { nextRule, storyContent } from "./words.js";
 
 /** @import { Navigation } from "../../app/router.js" */
 /** @import { Page } from "../types" */
@@ -70,7 +70,7 @@ export class RulesMode {
     return router.returnTo ? "run" : run.notes.from;
   }
 
-  get acts() {
+  get handlers() {
     const { storyActs, storyPage } = this;
     return storyPage.showsAnswer ? { ...storyActs, back: () => storyPage.coverWith(null) } : storyActs;
   }
@@ -184,7 +184,7 @@ export class RulesMode {
 
   renderProtocols() {
     const { page } = this;
-    const choose = chooser(page);
+    const choose = closingMenuFirst(page);
     return PROTOCOLS.map(
       ({ key, name }) => html`
         <button aria-current=${key === page.player.info?.protocol.key ? "true" : nothing}
@@ -200,8 +200,8 @@ export class RulesMode {
    * @param {Content} content
    * @returns {Content}
    */
-  words(content) {
-    return storyWords(this, content);
+  barContent(content) {
+    return storyContent(this, content);
   }
 
   leave() {

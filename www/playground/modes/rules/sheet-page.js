@@ -14,7 +14,7 @@ import { freshCluster } from "../../sandbox/fresh-cluster.js";
  * @param {string} protocol
  * @param {RuleView} rule as a run with the default options has it
  */
-export function clusterSwitching(protocol, { key, kind, inactiveWithout: setting }) {
+export function clusterWithRuleSwitched(protocol, { key, kind, inactiveWithout: setting }) {
   const option = setting ? `option ${setting.option} ${setting.value}\n` : "";
   return `${freshCluster(protocol)}${option}${kind === "extra" ? "with" : "without"} ${key}\n`;
 }
@@ -65,7 +65,7 @@ export class SheetPage {
     const { page } = mode;
     const lesson = lessonTeaching(protocol, rule.key);
     if (lesson) return page.lesson.pick(lesson);
-    return page.navigate((to) => this.openSandbox(to, clusterSwitching(protocol, rule), rule.key));
+    return page.navigate((to) => this.openSandbox(to, clusterWithRuleSwitched(protocol, rule), rule.key));
   }
 
   /**

@@ -7,7 +7,7 @@ import { toStep } from "../../../views/player/controls.js";
 import { isRestored, lineText, renderStruckLines } from "../../../views/player/story/struck.js";
 import { fetchAnswers, renderAnswers } from "./answer.js";
 import { forkOf, renderEarlier } from "./fork.js";
-import { ANSWER, boxesOf, NEXT_RULE, renderLink, wayBack } from "./words.js";
+import { ANSWER, backLink, boxesOf, NEXT_RULE, renderLink } from "./words.js";
 
 /** @import { SheetLineView } from "../../../engine/types" */
 /** @import { RulesMode } from "./mode.js" */
@@ -141,7 +141,7 @@ export class StoryPage {
     return html`
       <h2 dir="auto" ?hidden=${!info?.title}>${templateWithNames(info?.title, info)}</h2>
       <ul>${info?.struck?.lines.map((line) => this.renderRule(line, isFlipped))}</ul>
-      <div class="ways">${renderLink(page, wayBack(mode), "previous")}${renderLink(page, NEXT_RULE, "next")}</div>`;
+      <div class="ways">${renderLink(page, backLink(mode), "previous")}${renderLink(page, NEXT_RULE, "next")}</div>`;
   }
 
   /**

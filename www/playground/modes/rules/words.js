@@ -16,7 +16,7 @@ export const ANSWER = { kind: "explain", words: "Answer" };
 export const NEXT_RULE = { kind: "rule", words: "Next rule" };
 
 /** @param {RulesMode} mode */
-export function wayBack({ from }) {
+export function backLink({ from }) {
   return from ? { kind: "origin", words: WAYS_BACK[from] } : { kind: "sheet", words: "All rules" };
 }
 
@@ -56,7 +56,7 @@ export function nextRule(mode) {
  * @param {Content} content
  * @returns {Content}
  */
-export function storyWords(mode, content) {
+export function storyContent(mode, content) {
   const { story, player, screen } = mode.page;
   const { info, frame } = player;
   if (!info?.struck || !frame || screen().name !== "rule story") return content;
@@ -90,6 +90,6 @@ function linksOf(mode, { links }) {
   if (!story.onStory) return links.filter(({ kind }) => kind !== "late");
 
   const solution = links.filter(({ kind }) => kind === "proceed");
-  if (windowSize() === "portrait") return [...solution, ANSWER, wayBack(mode)];
+  if (windowSize() === "portrait") return [...solution, ANSWER, backLink(mode)];
   return screen().bar === "steps" ? solution : [...solution, ANSWER];
 }

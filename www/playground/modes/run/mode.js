@@ -36,7 +36,7 @@ export class RunMode {
   get content() {
     const { player, modes, story, presenter, firstScreen, lesson } = this.page;
     const { info } = player;
-    if (modes.replacingMode || !info) return modes.words(null);
+    if (modes.replacingMode || !info) return modes.barContent(null);
 
     const { next, ending } = lessonAfter(info.title);
     const { offer, showsViolation } = modes.wants;
@@ -63,7 +63,7 @@ export class RunMode {
     // Each stage adjusts the result of the one before, and the open modes have the last word.
     const scored = { ...content, links, detail, outcome, note, ...this.scoreContent(content) };
     const guided = { ...scored, ...this.towardsCourse(scored) };
-    return modes.words(firstScreen.content({ ...guided, ...this.whilePresenting(guided) }));
+    return modes.barContent(firstScreen.content({ ...guided, ...this.whilePresenting(guided) }));
   }
 
   /**
@@ -169,7 +169,7 @@ export class RunMode {
     // The first press also ends the first screen's replay, and applies to the moment at which that stops.
     if (firstScreen.invitation) await player.caughtUp();
 
-    const own = modes.actOf(kind);
+    const own = modes.handlerFor(kind);
     if (own) await own(detail);
     else if (kind === "back") await presenter.goBack();
     else if (kind === "answer") await presenter.answer(Number(detail));
@@ -221,7 +221,7 @@ export class RunMode {
     const { isPlaying: playing, isReplayOver } = player;
     const { picture } = modes.wants;
 
-    if (name === "back" && (modes.actOf(name) || !picture)) return reportErrors(this.do(name));
+    if (name === "back" && (modes.handlerFor(name) || !picture)) return reportErrors(this.do(name));
     if (picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;
     const advancesOnSpace = !playing && (isReplayOver || story.advancesOnSpace);
     if (name === "go" || (name === "toggle" && advancesOnSpace)) return this.bar?.press();

@@ -100,7 +100,7 @@ export class SharedStory {
   }
 
   /** Returns the story's scenario and its link fragment. */
-  written() {
+  textAndLink() {
     return this.withStory(async (text) => ({ text, fragment: await this.engine.do("link", false) }));
   }
 

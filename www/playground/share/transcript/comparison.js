@@ -3,7 +3,7 @@
 
 import { formatTime } from "../../../ui/format.js";
 import { withNames } from "../../../ui/names.js";
-import { sentWhen } from "./late.js";
+import { latenessNote } from "./late.js";
 import { mermaid } from "./mermaid.js";
 import { messagesOf } from "./record.js";
 import { noteStep, stepsOf } from "./steps.js";
@@ -26,7 +26,7 @@ import { captionList, escaped, linesOf, titleSentence } from "./transcript.js";
  *   at: number,
  *   address: string,
  *   whole: string,
- * }} Words
+ * }} TranscriptText
  */
 
 /** The formats that support comparisons. See FORMS in transcript.js. */
@@ -35,10 +35,10 @@ export const COMPARISON_FORMS = ["markdown", "text"];
 /**
  * @param {Side[]} sides
  * @param {string} form
- * @param {Words} words
+ * @param {TranscriptText} words
  */
 export function comparisonTranscript(sides, form, { title, said, captions, at, address, whole }) {
-  const steps = sides.map((side) => stepsOf(side.history, side.info, journeysOf(side, at)));
+  const steps = sides.map((side) => stepsOf(side.history, side.info, messagesUntil(side, at)));
   const reached = captions.filter((caption) => caption.text && caption.at <= at);
   if (form === "text") {
     const notes = reached.map(({ text, at }) => ({ ...noteStep(text), at, position: 0 }));
@@ -68,7 +68,7 @@ export function comparisonTranscript(sides, form, { title, said, captions, at, a
  * @param {Side} side
  * @param {number} at
  */
-function journeysOf({ info, window }, at) {
+function messagesUntil({ info, window }, at) {
   const messages = messagesOf(window, info, at);
   const links = [{ ends: [], network: info.network }];
 
@@ -77,6 +77,9 @@ function journeysOf({ info, window }, at) {
     .map((message) => {
       const end = message.endedIn ?? at;
       const took = end - message.sentIn;
-      return { ...message, sent: sentWhen(message, { end, took, since: formatTime(took) }, messages, links) };
+      return {
+        ...message,
+        sent: latenessNote(message, { end, took, since: formatTime(took) }, messages, links),
+      };
     });
 }

@@ -12,7 +12,7 @@
  * @param {Message[]} all
  * @param {LinkView[]} links
  */
-export function sentWhen(message, { end, took, since }, all, links) {
+export function latenessNote(message, { end, took, since }, all, links) {
   return isSlow(message, took, links) || isOvertaken(message, end, all) ? `sent ${since} earlier` : "";
 }
 

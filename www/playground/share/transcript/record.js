@@ -4,7 +4,7 @@ import { isManualText } from "../../../engine/manual-mode.js";
 import { CLIENT_KINDS, MESSAGE, WIDTHS } from "../../../engine/window-format.js";
 import { counted, formatTime } from "../../../ui/format.js";
 import { rows } from "../../../views/timeline/window.js";
-import { sentWhen } from "./late.js";
+import { latenessNote } from "./late.js";
 
 /** @import { Frame, Info, LinkView, Moment, RunEvent, TimelineWindow } from "../../../engine/types" */
 /** @import { Call } from "../../../engine/worker-host.js" */
@@ -104,7 +104,7 @@ export async function record(ask, maxEvents) {
   const described = captions.filter(({ position }) => position >= first);
   const run = { info: { ...info, byHand }, frame, text, captions: described };
   const recorded = { ...run, events, messages: [...messages.values()] };
-  complete(recorded, links);
+  addMessageDetails(recorded, links);
   return recorded;
 }
 
@@ -113,14 +113,14 @@ export async function record(ask, maxEvents) {
  * @param {Recorded} recorded
  * @param {LinkView[]} links
  */
-function complete({ info, frame, events, messages }, links) {
+function addMessageDetails({ info, frame, events, messages }, links) {
   const lines = new Map(events.map((event) => [event.position, event]));
   const ended = new Map(events.flatMap((event) => event.ended).map((end) => [end.id, end]));
   const inFlight = new Map(frame.messages.filter(({ hue }) => hue > 0).map(({ id, term }) => [id, term]));
   for (const message of messages) {
     const { loss, term = inFlight.get(message.id) } = ended.get(message.id) ?? {};
     if (loss) message.lost = LOSSES[loss];
-    else if (term && isOfServers(message)) message.term = `${info.protocol.term} ${term}`;
+    else if (term && isBetweenServers(message)) message.term = `${info.protocol.term} ${term}`;
   }
 
   for (const message of messages.filter(({ isRoutine, lost }) => !isRoutine && !lost)) {
@@ -131,12 +131,12 @@ function complete({ info, frame, events, messages }, links) {
     const events = (message.endedIn ?? frame.position) - message.sentIn;
     const since = info.byHand ? counted(events, "event") : formatTime(took);
     const end = message.endedIn ?? frame.position + 1;
-    message.sent = sentWhen(message, { end, took, since }, messages, links);
+    message.sent = latenessNote(message, { end, took, since }, messages, links);
   }
 }
 
 /** @param {Message} message */
-function isOfServers({ from, to }) {
+function isBetweenServers({ from, to }) {
   return from.startsWith("n") && to.startsWith("n");
 }
 
