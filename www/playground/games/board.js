@@ -8,7 +8,7 @@ import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { base, controls } from "../../ui/styles.js";
 import { STORY, WITHOUT_TERMS } from "../../views/stage/presets.js";
 import { FOOT, overlayOf } from "./overlay.js";
-import { described, hasTerms, valueIn } from "./picture.js";
+import { describePicture, hasTerms, valueIn } from "./picture.js";
 import { boardStyles } from "./styles.js";
 
 /** @import { Box } from "../../views/draw/geometry.js" */
@@ -168,7 +168,7 @@ export class GameBoard extends BaseElement {
       </div>`;
 
     return html`
-      <div class="picture" role="img" aria-label=${described(picture)} translate="no">
+      <div class="picture" role="img" aria-label=${describePicture(picture)} translate="no">
         <div class=${picture.showsLogs ? "logs" : ""}>${this.stage}${picture.showsLogs ? renderLogs(picture, info) : nothing}</div>
         ${labels.map(({ text, box }) => html`<p class="note label" .style=${placed(box)}>${text}</p>`)}
         ${notes.map(({ text, box }) => html`<p class="note" .style=${placed(box)}>${text}</p>`)}

@@ -64,7 +64,7 @@ export class Game {
    * Returns true if a card has already failed in this round.
    * @param {number} card
    */
-  isOut(card) {
+  hasFailed(card) {
     const tried = this.tried[this.round];
     const failed = this.round < this.solved ? tried.slice(0, -1) : tried;
     return failed.includes(String(card));

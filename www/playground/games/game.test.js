@@ -29,7 +29,7 @@ test("wrong cards are crossed out until only the right one is left", () => {
   expect(press(game, 2)).toEqual(["verdict", "cards"]);
   game.choose(3, "broken");
   press(game, 2);
-  expect([1, 2, 3].map((card) => game.isOut(card))).toEqual([true, false, true]);
+  expect([1, 2, 3].map((card) => game.hasFailed(card))).toEqual([true, false, true]);
   game.choose(2, "prevented");
   expect(game.wrong).toBe(2);
 });
@@ -64,7 +64,7 @@ test("going back to the start and solving a round again doesn't change the score
   while (game.back()) way.push(`${game.round} ${game.state}`);
   expect(way).toEqual(["0 cards", "0 failure", "0 attack"]);
   press(game, 2);
-  expect([1, 2, 3].map((card) => game.isOut(card))).toEqual([true, false, false]);
+  expect([1, 2, 3].map((card) => game.hasFailed(card))).toEqual([true, false, false]);
   game.choose(3, "broken");
   press(game, 2);
   game.choose(2, "prevented");

@@ -10,7 +10,7 @@ import { Play } from "./play.js";
 import { hasNewerGame, isOwnGame, migrateGame, savedGame } from "./saved-game.js";
 import { wordStyles } from "./styles.js";
 import { subjectOf } from "./subjects.js";
-import { actsOf, contentOf, renderUnder } from "./talk.js";
+import { contentOf, handlersOf, renderBelowButton } from "./talk.js";
 
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Page } from "../modes/types" */
@@ -78,7 +78,7 @@ export class BuildMode {
     return {
       screen: "game",
       picture: () => html`<playground-table .shown=${{ play }}></playground-table>`,
-      belowButton: () => renderUnder(play),
+      belowButton: () => renderBelowButton(play),
       isFailure: play.isFailure,
       menu: [
         menuItem("Open this run in the playground", () => this.page.openText(play.session.run, true)),
@@ -96,7 +96,7 @@ export class BuildMode {
   }
 
   get handlers() {
-    return this.play ? actsOf(this.play) : {};
+    return this.play ? handlersOf(this.play) : {};
   }
 
   /** @param {KeyboardEvent} event */
@@ -115,7 +115,7 @@ export class BuildMode {
     if (event.defaultPrevented || isHandledByTarget(event.key, event.composedPath()[0])) return true;
 
     const chooses = play?.session.state === "cards" && /^(go|toggle)$/.test(moveOf(event) ?? "");
-    if (chooses && play.isProjected) play.decide();
+    if (chooses && play.isProjected) play.playVotedCard();
     return chooses; // swallow the key, so that an impatient press doesn't reveal the answer
   }
 }

@@ -40,7 +40,7 @@ export function renderPage({ subject, game, round, found, given, puzzle }) {
           <button class="plain" popovertarget="whole" popovertargetaction="hide" autofocus>Close</button>
         </header>
         <ol>${lines}</ol>
-        ${renderGiven(subject, given)}
+        ${renderProvidedRules(subject, given)}
       </div>
     </section>`;
 }
@@ -58,7 +58,7 @@ function keepKeysWhileOpen(event) {
  * @param {Subject} subject
  * @param {GameSession["given"]} given
  */
-function renderGiven(subject, given) {
+function renderProvidedRules(subject, given) {
   if (given.length === 0) return nothing;
   return html`
     <details>
@@ -71,7 +71,7 @@ function renderGiven(subject, given) {
  * Renders the completed page.
  * @param {GameSession} session
  */
-export function renderBuilt({ subject, found }) {
+export function renderCompletedPage({ subject, found }) {
   return html`
     <div class="sheet" role="region" aria-label="Your rules" tabindex="0">
       <header><h2>${titleOf(subject)}</h2></header>

@@ -31,7 +31,7 @@ export function writtenBy(content) {
  * Returns what the entries in a message write.
  * @param {Pick<MessageFrame, "entries">} message
  */
-export function broughtBy({ entries }) {
+export function valuesCarriedBy({ entries }) {
   return entries.map(writtenBy).filter(Boolean);
 }
 
@@ -165,7 +165,7 @@ export function withFailure(picture) {
  * Describes a picture for screen readers.
  * @param {Picture} picture
  */
-export function described({ frame, notes, groups = [] }) {
+export function describePicture({ frame, notes, groups = [] }) {
   const clients = frame.clients.flatMap(({ name, ops }) => {
     const op = ops.at(-1);
     if (!op) return [];

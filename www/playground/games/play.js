@@ -25,7 +25,7 @@ export class Play {
     this.openQuiz = openQuiz;
     this.session = new GameSession(
       subject,
-      () => this.follow(),
+      () => this.onSessionChange(),
       (error) => page.fail("The game can't continue", error),
     );
     /** The status message from the last attempt to copy a link. */
@@ -43,9 +43,9 @@ export class Play {
     this.name = "";
     /**
      * Renders the image of the player's page. Loaded at the end of the game.
-     * @type {typeof import("./end/page-picture.js").renderNamed | null}
+     * @type {typeof import("./end/page-picture.js").renderSignedPicture | null}
      */
-    this.renderNamed = null;
+    this.renderSignedPicture = null;
     this.hands = NO_HANDS;
     /** Identifies the round and attempt that the votes belong to. */
     this.counted = "";
@@ -68,12 +68,12 @@ export class Play {
   }
 
   /** Saves the player's progress and redraws the page. */
-  follow() {
+  onSessionChange() {
     const { page, session } = this;
     const { subject, game, isPlayed, state } = session;
     const link = linkOf(subject.link, game.tried);
     if (link !== this.written) {
-      if (isPlayed && this.isOwn && !hasNewerGame(subject.link)) this.keep(link);
+      if (isPlayed && this.isOwn && !hasNewerGame(subject.link)) this.saveProgress(link);
       this.written = link;
       page.address.write(link);
     }
@@ -81,12 +81,12 @@ export class Play {
 
     const vote = `${game.round} ${game.tried[game.round]}`;
     if (state === "cards" && vote !== this.counted) Object.assign(this, { hands: NO_HANDS, counted: vote });
-    if (state === "finale" && !this.renderNamed) session.report(this.loadPicture());
+    if (state === "finale" && !this.renderSignedPicture) session.report(this.loadPicture());
     page.redraw();
   }
 
   /** @param {string} link */
-  keep(link) {
+  saveProgress(link) {
     const { subject, found } = this.session;
     saveGame(subject.link, link, this.isRestart);
     saveFoundRules(found.flatMap(({ rules }) => rules));
@@ -94,9 +94,9 @@ export class Play {
   }
 
   async loadPicture() {
-    const { renderNamed } = await track(import("./end/page-picture.js"));
-    if (this.renderNamed) return;
-    this.renderNamed = renderNamed;
+    const { renderSignedPicture } = await track(import("./end/page-picture.js"));
+    if (this.renderSignedPicture) return;
+    this.renderSignedPicture = renderSignedPicture;
     this.page.redraw();
   }
 
@@ -104,7 +104,7 @@ export class Play {
    * Sets the name on the image of the player's page.
    * @param {string} name
    */
-  write(name) {
+  setName(name) {
     this.name = name;
     this.page.redraw();
   }
@@ -114,7 +114,7 @@ export class Play {
    * @param {number} card counting from 1
    * @param {number} count
    */
-  count(card, count) {
+  setVotes(card, count) {
     this.hands = this.hands.with(card - 1, Math.max(0, Math.floor(count) || 0));
     this.page.redraw();
   }
@@ -133,7 +133,7 @@ export class Play {
    * Tries the card with the most votes, or else shows the answer. A presentation remote has no keys for
    * choosing a card.
    */
-  decide() {
+  playVotedCard() {
     const card = mostChosen(this.hands);
     if (card > 0) this.session.choose(card);
     else this.session.reveal();

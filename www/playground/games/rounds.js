@@ -83,7 +83,7 @@ export function roundsOf(descriptions, runs) {
  * Returns the rules that are off in a round. For the first round, that's every rule the player has to find.
  * @param {Round} round
  */
-export function withoutIn({ text }) {
+export function rulesOffIn({ text }) {
   return Array.from(text.matchAll(/^without (\S+)$/gm), ([, rule]) => rule);
 }
 

@@ -6,11 +6,11 @@ import { open } from "../../../tests/javascript/engines.js";
 import paxos from "./paxos/explored.json";
 import { PAXOS } from "./paxos/paxos.js";
 import { plain } from "./paxos/words.js";
-import { described, withFailure } from "./picture.js";
+import { describePicture, withFailure } from "./picture.js";
 import raft from "./raft/explored.json";
 import { RAFT } from "./raft/raft.js";
-import { withoutIn } from "./rounds.js";
-import { attackOf, everydayOf, forkOf, verdictPictureOf } from "./steps.js";
+import { rulesOffIn } from "./rounds.js";
+import { attackOf, everydayTestSteps, forkOf, verdictPictureOf } from "./steps.js";
 import { SUBJECTS } from "./subjects.js";
 import { play } from "./trial.js";
 
@@ -47,7 +47,7 @@ describe.each(numbered)("%s, round %i", (_, n, round, { rounds }) => {
 
   test("has the earlier rounds' rules on and the later ones off", async () => {
     const before = rounds.slice(0, n - 1).flatMap(found);
-    expect(withoutIn(round)).toEqual(withoutIn(rounds[0]).filter((rule) => !before.includes(rule)));
+    expect(rulesOffIn(round)).toEqual(rulesOffIn(rounds[0]).filter((rule) => !before.includes(rule)));
   });
 
   test.each(["", "crash n3\n"])("leaves a cluster that can store a value (%j)", async (fault) => {
@@ -93,7 +93,7 @@ test.each(
     const rules = rounds.slice(0, end).flatMap(found);
     const { by, answer } = EXPLORED[name][n - 1];
     const off = Array.from(by.matchAll(/--without (\S+)/g), ([, rule]) => rule);
-    expect(off).toEqual(withoutIn(rounds[0]).filter((rule) => !rules.includes(rule)));
+    expect(off).toEqual(rulesOffIn(rounds[0]).filter((rule) => !rules.includes(rule)));
     const [, aim] = /--promise (\S+)/.exec(by) ?? [];
     expect(answer).toMatchObject({ states: situations, waiting: 0 });
     if (aim && answer.found) expect(answer.found.promise).not.toBe(aim);
@@ -107,7 +107,7 @@ const stepsIn = async (subject, n, number) => {
   const card = round.cards[number - 1];
   const { attack, outcome, everyday } = await play(ask, round, card);
   return outcome === "strict"
-    ? everydayOf(everyday, subject, n - 1)
+    ? everydayTestSteps(everyday, subject, n - 1)
     : attackOf(attack, subject, n - 1, card).steps;
 };
 const sentencesIn = async (...what) => (await stepsIn(...what)).map(({ text }) => text);
@@ -134,7 +134,7 @@ test("in each Paxos step, the picture agrees with the sentence", async () => {
         const [, server, number] = /^n(\d) promises (\S+) to/.exec(text) ?? [];
         if (server) expect(picture.notes[server - 1], text).toBe(`promised ${number}`);
         const [, client, value] = /^(c\d) is told: (\S+) is chosen/.exec(text) ?? [];
-        if (client) expect(described(picture), text).toContain(`${client} was told: ${value} chosen.`);
+        if (client) expect(describePicture(picture), text).toContain(`${client} was told: ${value} chosen.`);
       }
 });
 
@@ -164,7 +164,7 @@ test("each Paxos step has a sentence for beginners", async () => {
 test("a majority isn't drawn as chosen when all servers must accept", async () => {
   const [round] = PAXOS.rounds;
   const { everyday } = await play(ask, round, round.cards[2]);
-  expect(everydayOf(everyday, PAXOS, 0).at(-1).picture.frame.majority).toBeNull();
+  expect(everydayTestSteps(everyday, PAXOS, 0).at(-1).picture.frame.majority).toBeNull();
 });
 
 test("a card that is too strict leaves a client waiting in the everyday test", async () => {
@@ -232,7 +232,7 @@ test.each(numbered)(
 );
 
 test("a picture is described for screen readers", async () => {
-  expect(described((await stepsIn(PAXOS, 5)).at(-1).picture)).toBe(
+  expect(describePicture((await stepsIn(PAXOS, 5)).at(-1).picture)).toBe(
     "c1 was told: x=A chosen. c2 was told: x=B chosen. n1: promised 1.1, has 1.1 x=A. " +
       "n2: promised 1.3, has 1.1 x=A, lost 1.3 x=B. n3: promised 1.3, has 1.3 x=B. x=A is chosen. x=B is chosen.",
   );

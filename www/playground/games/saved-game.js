@@ -55,7 +55,7 @@ export function isOwnGame(name, link) {
 export function saveGame(name, link, isRestart) {
   if (hasNewerGame(name)) return;
   storeText(keyOf(name), link, "sessionStorage");
-  if (isRestart || reachOf(link) >= reachOf(savedGame(name))) storeText(keyOf(name), link);
+  if (isRestart || progressRankOf(link) >= progressRankOf(savedGame(name))) storeText(keyOf(name), link);
 }
 
 /**
@@ -89,7 +89,7 @@ export function foundRules() {
  * Ranks a link's progress by solved rounds, and then by cards tried in the next round.
  * @param {string} link
  */
-function reachOf(link) {
+function progressRankOf(link) {
   const rounds = link.replace(/^.*=/, "").split(".");
   return 10 * rounds.length + (rounds.at(-1)?.length ?? 0);
 }

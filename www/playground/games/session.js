@@ -5,8 +5,8 @@ import { Engine } from "../../engine/engine.js";
 import { startHost } from "../../engine/worker-host.js";
 import { Game } from "./game.js";
 import { Network } from "./network/network.js";
-import { withoutIn } from "./rounds.js";
-import { attackOf, everydayOf, forkOf, verdictPictureOf } from "./steps.js";
+import { rulesOffIn } from "./rounds.js";
+import { attackOf, everydayTestSteps, forkOf, verdictPictureOf } from "./steps.js";
 import { play } from "./trial.js";
 
 /** @import { Attack, Step } from "./steps.js" */
@@ -211,8 +211,8 @@ export class GameSession {
     this.onchange();
 
     await this.preloadTrials();
-    const rules = await this.use(() => this.engine.do("rules"));
-    const toFind = withoutIn(this.subject.rounds[0]);
+    const rules = await this.enqueue(() => this.engine.do("rules"));
+    const toFind = rulesOffIn(this.subject.rounds[0]);
     const own = rules.filter(({ kind }) => kind !== "extra");
     this.given = own.filter(({ key }) => this.subject.given?.includes(key) ?? !toFind.includes(key));
     this.onchange();
@@ -220,7 +220,7 @@ export class GameSession {
 
   /** @type {import("./trial.js").Ask} */
   ask = (text, calls) =>
-    this.use(async () => {
+    this.enqueue(async () => {
       await this.engine.open({ text });
       return this.engine.all(calls);
     });
@@ -230,7 +230,7 @@ export class GameSession {
    * @param {Card} card
    * @param {number} [round] counting from 0
    */
-  try(card, round = this.game.round) {
+  trialOf(card, round = this.game.round) {
     return once(this.trials, card, async () => {
       const trial = await play(this.ask, this.subject.rounds[round], card);
       this.outcomes.set(card, trial.outcome);
@@ -241,7 +241,7 @@ export class GameSession {
   /** Runs the current round's trials while the player is thinking, so that they start instantly. */
   async preloadTrials() {
     const { round } = this.game; // the player may move on in the meantime
-    for (const card of this.subject.rounds[round].cards) await this.try(card, round);
+    for (const card of this.subject.rounds[round].cards) await this.trialOf(card, round);
     this.onchange();
   }
 
@@ -251,7 +251,7 @@ export class GameSession {
    * @param {() => Promise<T>} ask
    * @returns {Promise<T>}
    */
-  use(ask) {
+  enqueue(ask) {
     const asked = this.busy.then(() => {
       if (this.isClosed) throw new Error("The game is closed.");
       return ask();
@@ -373,7 +373,7 @@ export class GameSession {
   }
 
   /** Replays the attack from its first step. */
-  again() {
+  replayAttack() {
     this.game.state = "attack";
     this.report(this.show());
   }
@@ -402,7 +402,7 @@ export class GameSession {
    */
   choose(card, isShown = false) {
     const { game } = this;
-    if (game.state !== "cards" || game.isOut(card) || !this.round.cards[card - 1]) return;
+    if (game.state !== "cards" || game.hasFailed(card) || !this.round.cards[card - 1]) return;
     this.report(this.tryCard(card, isShown));
   }
 
@@ -423,13 +423,13 @@ export class GameSession {
    */
   async showTrial(card, updateGame) {
     const turn = this.cancelPending();
-    const [attack, trial] = await Promise.all([this.attack(), this.try(this.round.cards[card - 1])]);
+    const [attack, trial] = await Promise.all([this.attack(), this.trialOf(this.round.cards[card - 1])]);
     if (turn !== this.turn) return;
 
     const { round } = this.game;
     const { steps: again } = attackOf(trial.attack, this.subject, round, this.round.cards[card - 1]);
     const test = trial.outcome === "strict" ? trial.everyday : null;
-    const steps = [...again, ...(test ? everydayOf(test, this.subject, round) : [])];
+    const steps = [...again, ...(test ? everydayTestSteps(test, this.subject, round) : [])];
     const skipped = Math.max(0, Math.min(forkOf(again, attack.steps), again.length - 1));
 
     updateGame(trial.outcome);

@@ -34,7 +34,10 @@ import { MAX_WAIT_SECONDS, unservedIn } from "./trial.js";
  */
 export function attackOf(played, subject, n, card, from = subject.rounds[n].from ?? 1) {
   const rest = subject.draw(played.frames.slice(0, from), n);
-  return { rest, steps: [...stepsOf(played, subject, n, from, card?.sends), ...laterIn(played, subject, n)] };
+  return {
+    rest,
+    steps: [...stepsOf(played, subject, n, from, card?.sends), ...lateAnswerSteps(played, subject, n)],
+  };
 }
 
 /**
@@ -66,7 +69,7 @@ export function verdictPictureOf(trial, fork, { verdictStep = fork }) {
  * @param {number} n the round, counting from 0
  * @returns {Step[]}
  */
-function laterIn({ moves, frames }, { draw, describeAnswer }, n) {
+function lateAnswerSteps({ moves, frames }, { draw, describeAnswer }, n) {
   if (frames.length < moves.length + 2) return [];
   const [before, { clients, harm }] = frames.slice(-2);
   const picture = draw([...frames.slice(0, -1), { ...before, clients, harm }], n);
@@ -86,7 +89,7 @@ function laterIn({ moves, frames }, { draw, describeAnswer }, n) {
  * @param {number} n the round, counting from 0
  * @returns {Step[]}
  */
-export function everydayOf(played, subject, n) {
+export function everydayTestSteps(played, subject, n) {
   const { from = 1 } = subject.rounds[n].everyday;
   const unserved = unservedIn(played);
   const have = unserved.length > 1 ? "have" : "has";
@@ -113,18 +116,18 @@ function stepsOf({ moves, frames }, subject, n, from, sends = false) {
     const isLost = arrived !== undefined && move.startsWith("drop ");
     const text = isLost
       ? `A message from ${arrived.from} to ${arrived.to} is lost.`
-      : changeIn(before, after) || subject.describeChange(before, after, n);
+      : describeCrashOrRestart(before, after) || subject.describeChange(before, after, n);
     if (!text) return [];
 
     const arrows = arrived
       ? [arrowOf(arrived, subject.labelOf(arrived, n), isLost ? "lost" : "arrives")]
       : [];
     const picture = withArrows(subject.draw(upTo, n), arrows);
-    const refusals = newIn(after, before)
+    const refusals = messagesOnlyIn(after, before)
       .filter(({ refusal }) => refusal)
       .map((refusal) => arrowOf(refusal, subject.labelOf(refusal, n), "in flight"));
     const step = { text, picture, refusals, effect: effectOf(move, before, after) };
-    return sends && arrived ? withSent(step, arrived, newIn(after, before), subject) : [step];
+    return sends && arrived ? splitAtSend(step, arrived, messagesOnlyIn(after, before), subject) : [step];
   });
 }
 
@@ -137,7 +140,7 @@ function stepsOf({ moves, frames }, subject, n, from, sends = false) {
  */
 function effectOf(move, before, after) {
   const servers = after.nodes.map(({ up, kind, commit, cells }) => [up, kind, commit, cells.map(textOf)]);
-  const sent = newIn(after, before).map((message) => [
+  const sent = messagesOnlyIn(after, before).map((message) => [
     message.kind,
     message.to,
     message.refusal,
@@ -158,7 +161,7 @@ const textOf = ({ text }) => text;
  * @param {Subject} subject
  * @returns {Step[]}
  */
-function withSent(step, request, sent, { describeRequest }) {
+function splitAtSend(step, request, sent, { describeRequest }) {
   const value = valueIn(request);
   const copies = sent.filter(({ family }) => family === "propose");
   const isAnswered = sent.some(({ family }) => family === "client");
@@ -179,7 +182,7 @@ function withSent(step, request, sent, { describeRequest }) {
  * @param {Frame} frame
  * @param {Frame} other
  */
-export function newIn({ messages }, other) {
+export function messagesOnlyIn({ messages }, other) {
   return messages.filter(({ id }) => !other.messages.some((one) => one.id === id));
 }
 
@@ -190,7 +193,7 @@ export function newIn({ messages }, other) {
  */
 export function arrivedIn(before, after) {
   const isSame = after.nodes.every(({ up }, n) => up === before.nodes[n].up);
-  return isSame ? newIn(before, after)[0] : undefined;
+  return isSame ? messagesOnlyIn(before, after)[0] : undefined;
 }
 
 /**
@@ -208,7 +211,7 @@ export function answerSentence(client, answer, isRetry = false) {
  * @param {Frame} before
  * @param {Frame} after
  */
-function changeIn(before, after) {
+function describeCrashOrRestart(before, after) {
   const turned = after.nodes.find(({ up }, n) => up !== before.nodes[n].up);
   if (!turned) return "";
   return `${turned.name} ${turned.up ? "restarts" : "crashes"}.`;

@@ -4,8 +4,8 @@
 import "./board.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
 import { base, controls } from "../../ui/styles.js";
-import { renderTried } from "./end/tried.js";
-import { renderBuilt, renderPage } from "./page-of-rules.js";
+import { renderSituationGrid } from "./end/tried.js";
+import { renderCompletedPage, renderPage } from "./page-of-rules.js";
 import { arrowOf, withArrows, withFailure } from "./picture.js";
 import { tableStyles } from "./styles.js";
 
@@ -42,8 +42,8 @@ function renderStage(play) {
   const { session } = play;
   const { state, subject, part } = session;
 
-  if (["end", "doubt", "riddle"].includes(state)) return renderTried(subject.parts[part]);
-  if (state === "finale") return renderBuilt(session);
+  if (["end", "doubt", "riddle"].includes(state)) return renderSituationGrid(subject.parts[part]);
+  if (state === "finale") return renderCompletedPage(session);
 
   const view = viewOf(play);
   const hold = (/** @type {CustomEvent<number>} */ { detail }) => session.hold(detail);

@@ -5,9 +5,9 @@ import { html, nothing } from "../../ui/element.js";
 import { capitalise, groupDigits } from "../../ui/format.js";
 import { courseUrl, playgroundUrl } from "../../ui/urls.js";
 import { commandStates } from "../../views/player/commands.js";
-import { networkTalk } from "./network/talk.js";
+import { networkPrompt } from "./network/talk.js";
 import { rightCardOf } from "./rounds.js";
-import { handsFor, mostChosen, renderCounter } from "./votes.js";
+import { describeVotes, mostChosen, renderCounter } from "./votes.js";
 
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { State } from "./game.js" */
@@ -24,7 +24,7 @@ import { handsFor, mostChosen, renderCounter } from "./votes.js";
  */
 
 /**
- * @typedef {object} Talk
+ * @typedef {object} Prompt
  * @property {string} headline
  * @property {string} [detail] the line below the headline
  * @property {unknown} [more] further content above the controls
@@ -44,10 +44,10 @@ function rules(count) {
 
 /**
  * @param {Play} play
- * @returns {Talk}
+ * @returns {Prompt}
  */
-function talkOf(play) {
-  return TALKS[play.session.state](play);
+function promptOf(play) {
+  return PROMPTS[play.session.state](play);
 }
 
 /**
@@ -56,9 +56,9 @@ function talkOf(play) {
  * @returns {Content}
  */
 export function contentOf(play, alone) {
-  const talk = talkOf(play);
-  const { headline, detail = "", more, button, isSteady, choices = [] } = talk;
-  const links = linksOf(talk).map(([label], n) => ({ kind: `link ${n}`, words: label }));
+  const prompt = promptOf(play);
+  const { headline, detail = "", more, button, isSteady, choices = [] } = prompt;
+  const links = linksOf(prompt).map(([label], n) => ({ kind: `link ${n}`, words: label }));
   const [buttonLabel = ""] = button ?? [];
 
   return {
@@ -77,7 +77,7 @@ export function contentOf(play, alone) {
   };
 }
 
-/** @param {Talk} talk */
+/** @param {Prompt} prompt */
 function linksOf({ links = [] }) {
   return links.filter((link) => link !== false);
 }
@@ -95,9 +95,9 @@ function headingOf({ game, part, state, subject }) {
  * @param {Play} play
  * @returns {Record<string, (detail: any) => unknown>}
  */
-export function actsOf(play) {
-  const talk = talkOf(play);
-  const { button, choices = [] } = talk;
+export function handlersOf(play) {
+  const prompt = promptOf(play);
+  const { button, choices = [] } = prompt;
   const [, onPress] = button ?? [];
   const press = () => onPress?.();
 
@@ -106,44 +106,44 @@ export function actsOf(play) {
     moment: press,
     back: () => play.session.back(),
     answer: (/** @type {number} */ n) => choices[n].out === undefined && choices[n].pick(),
-    ...Object.fromEntries(linksOf(talk).map(([, handler], n) => [`link ${n}`, handler])),
+    ...Object.fromEntries(linksOf(prompt).map(([, handler], n) => [`link ${n}`, handler])),
   };
 }
 
 /**
  * The content for each state.
- * @type {Record<State, (play: Play) => Talk>}
+ * @type {Record<State, (play: Play) => Prompt>}
  */
-const TALKS = {
+const PROMPTS = {
   ready: ({ session, session: { subject, round, game, isBack } }) => ({
     detail: round.new ?? "",
     headline: `You have ${rules(game.round)}. ${subject.question}`,
-    button: onward(session, isBack ? `Continue with round ${game.round + 1}` : "Attack"),
+    button: advanceAction(session, isBack ? `Continue with round ${game.round + 1}` : "Attack"),
   }),
   attack: ({ session }) => ({
     detail: session.game.round === 0 ? session.round.new : "The computer attacks.",
     headline: session.isComputing ? "The attack begins." : session.steps[session.at].text,
-    ...stepping(session),
+    ...stepControls(session),
   }),
   failure: ({ session }) => ({
     detail: session.isChallenge ? session.subject.challenge : `Broken in ${session.steps.length} steps.`,
     headline: session.round.failure,
-    button: onward(session, "Prevent it"),
-    links: [again(session)],
+    button: advanceAction(session, "Prevent it"),
+    links: [replayAction(session)],
   }),
   cards: cardsOf,
   trial: ({ session }) => ({
     detail: trialDetailOf(session),
     headline: session.steps[session.at]?.text ?? "",
-    ...stepping(session),
+    ...stepControls(session),
   }),
   verdict: verdictOf,
   end: endOf,
   doubt: ({ session, session: { subject, part } }) => ({
     headline: subject.parts[part].says,
-    button: onward(session, subject.parts[part].next),
+    button: advanceAction(session, subject.parts[part].next),
   }),
-  network: ({ session }) => networkTalk(session),
+  network: ({ session }) => networkPrompt(session),
   riddle: riddleOf,
   finale: finaleOf,
 };
@@ -161,17 +161,17 @@ function trialDetailOf({ at, skipped, everydayStart }) {
  * @param {string} label
  * @returns {Action}
  */
-function onward(session, label) {
+function advanceAction(session, label) {
   return [label, () => session.go()];
 }
 
 /**
  * Returns the controls for stepping through an attack.
  * @param {GameSession} session
- * @returns {Partial<Talk>}
+ * @returns {Partial<Prompt>}
  */
-function stepping(session) {
-  const skip = onward(session, "Skip");
+function stepControls(session) {
+  const skip = advanceAction(session, "Skip");
   const isAtStart = session.state === "attack" && session.game.round === 0 && session.at === 0;
   return {
     button: ["Next", () => session.step()],
@@ -184,26 +184,26 @@ function stepping(session) {
  * @param {GameSession} session
  * @returns {Action}
  */
-function again(session) {
-  return ["Watch it again", () => session.again()];
+function replayAction(session) {
+  return ["Watch it again", () => session.replayAttack()];
 }
 
 /**
  * @param {Play} play
- * @returns {Talk}
+ * @returns {Prompt}
  */
 function verdictOf({ hands, session }) {
   const { subject, game, round, steps } = session;
   const next = game.breaks.includes(game.round + 1) ? "Now you attack" : "Next attack";
   const { says, words } = round.cards[game.card - 1];
-  const votes = handsFor(hands, game.card);
+  const votes = describeVotes(hands, game.card);
 
   if (game.outcome === "prevented")
     return {
       detail: `${words} ${votes}`,
       headline: "Your rule stops this attack.",
       more: html`<p>${says}</p><cite>See ${subject.paper}, ${round.source}.</cite>`,
-      button: onward(session, game.isLastOfPart ? "Continue" : next),
+      button: advanceAction(session, game.isLastOfPart ? "Continue" : next),
       links: [["Watch how it ends", () => session.watchTrial()]],
     };
 
@@ -212,13 +212,13 @@ function verdictOf({ hands, session }) {
     detail: `“${words}” ${votes}`,
     headline: isStrict ? "Too strict." : "Still broken.",
     more: html`<p>${says}</p>${isStrict ? html`<p class="small">${steps.at(-1)?.text}</p>` : nothing}`,
-    button: onward(session, "Choose again"),
+    button: advanceAction(session, "Choose again"),
   };
 }
 
 /**
  * @param {Play} play
- * @returns {Talk}
+ * @returns {Prompt}
  */
 function cardsOf(play) {
   const { session, isProjected, hands } = play;
@@ -231,7 +231,7 @@ function cardsOf(play) {
     headline: "Which rule prevents this and still lets the servers do their job?",
     choices: round.cards.map((card, n) => ({
       words: card.words,
-      out: game.isOut(n + 1)
+      out: game.hasFailed(n + 1)
         ? // After resuming a game, the outcome isn't known until the trial has been rerun.
           `${heads[outcomes.get(card) ?? "prevented"]} ${card.says}`
         : undefined,
@@ -240,7 +240,7 @@ function cardsOf(play) {
     })),
     links: [
       !!winner && [`Try card ${winner}`, () => session.choose(winner)],
-      again(session),
+      replayAction(session),
       ["Just show me", () => session.reveal()],
     ],
   };
@@ -249,7 +249,7 @@ function cardsOf(play) {
 /**
  * Returns the content for the end of a part.
  * @param {Play} play
- * @returns {Talk}
+ * @returns {Prompt}
  */
 function endOf({ session }) {
   const { subject, part, score } = session;
@@ -262,14 +262,14 @@ function endOf({ session }) {
     detail: `Checked in advance, in every possible order: ${bounds}. Messages may be delayed, lost or duplicated.`,
     headline: isBuilt ? `You've built ${subject.name}.` : outcome,
     more: html`<p>${isBuilt ? outcome : ""} ${conclusion}</p>`,
-    button: onward(session, isLast ? "Now you attack" : isBuilt ? "Really?" : "Continue"),
+    button: advanceAction(session, isLast ? "Now you attack" : isBuilt ? "Really?" : "Continue"),
   };
 }
 
 /**
  * Returns the content for the final riddle: which rule isn't needed under tighter bounds?
  * @param {Play} play
- * @returns {Talk}
+ * @returns {Prompt}
  */
 function riddleOf({ session }) {
   const { subject, riddleGuesses } = session;
@@ -281,7 +281,7 @@ function riddleOf({ session }) {
       detail: `“${ruleIn(right)}”`,
       headline: "Right, that rule isn't needed.",
       more: html`<p>${says}</p>`,
-      button: onward(session, "Continue"),
+      button: advanceAction(session, "Continue"),
     };
 
   return {
@@ -294,14 +294,14 @@ function riddleOf({ session }) {
         : undefined,
       pick: () => session.guess(round),
     })),
-    links: [onward(session, "Skip this riddle")],
+    links: [advanceAction(session, "Skip this riddle")],
   };
 }
 
 /**
  * Returns the content for the closing screen, which leads on to the Rules page.
  * @param {Play} play
- * @returns {Talk}
+ * @returns {Prompt}
  */
 function finaleOf(play) {
   const { session } = play;
@@ -325,13 +325,13 @@ function finaleOf(play) {
  * Renders the content below the button: the image of the player's page, and tips for teachers.
  * @param {Play} play
  */
-export function renderUnder(play) {
+export function renderBelowButton(play) {
   const { session, copied } = play;
   if (session.state !== "finale") return null;
   return html`
     <div slot="under" class="after">
       <p role="status">${copied}</p>
-      ${play.renderNamed?.(play) ?? nothing}
+      ${play.renderSignedPicture?.(play) ?? nothing}
       <p>
         Teaching a class? <i>Present</i> counts raised hands for each card, and
         <code>consensus grade ${session.subject.link}</code> grades everyone's links.

@@ -43,15 +43,15 @@ export async function play(ask, { text, everyday, after, later }, card) {
   const invariant = INVARIANT.exec(text)?.[1];
   const isBroken = (/** @type {Frame} */ { checks }) => checks.broken.some(({ key }) => key === invariant);
 
-  const attack = await played(ask, settings, moves.split("\n"), later ? MAX_WAIT_SECONDS : 0);
+  const attack = await playMoves(ask, settings, moves.split("\n"), later ? MAX_WAIT_SECONDS : 0);
   if (attack.frames.some(isBroken)) return { outcome: "broken", attack, everyday: null };
 
-  const test = await played(ask, settings, everyday.moves, MAX_WAIT_SECONDS);
+  const test = await playMoves(ask, settings, everyday.moves, MAX_WAIT_SECONDS);
   if (unservedIn(test).length > 0) return { outcome: "strict", attack, everyday: test };
 
   const all = [...moves.split("\n"), ...(after ?? [])];
   // Play until every client has an answer.
-  const whole = await played(ask, settings, all, after ? 0 : MAX_WAIT_SECONDS);
+  const whole = await playMoves(ask, settings, all, after ? 0 : MAX_WAIT_SECONDS);
   return { outcome: "prevented", attack: whole, everyday: test };
 }
 
@@ -94,14 +94,14 @@ const MAX_AUTOMATIC_MOVES = 40;
  *   move to make, or undefined to stop
  * @returns {Promise<Played>}
  */
-export async function settled(ask, settings, moves, next) {
-  let run = await played(ask, settings, moves);
+export async function playUntilSettled(ask, settings, moves, next) {
+  let run = await playMoves(ask, settings, moves);
   for (let n = 0; n < MAX_AUTOMATIC_MOVES; n += 1) {
     const frame = /** @type {Frame} */ (run.frames.at(-1));
     const move = next(frame);
     if (!move) break;
     const line = typeof move === "string" ? move : arrivalOf(frame, move);
-    run = await played(ask, settings, [...run.moves, line]);
+    run = await playMoves(ask, settings, [...run.moves, line]);
   }
   return run;
 }
@@ -126,7 +126,7 @@ export function arrivalOf({ messages }, { id, kind, from, to }) {
  * @param {number} [seconds]
  * @returns {Promise<Played>}
  */
-async function played(ask, settings, moves, seconds = 0) {
+async function playMoves(ask, settings, moves, seconds = 0) {
   const script = moves.map((move) => `try ${move}\n`).join("");
   const text = `${settings}\n\n${script}${seconds ? `run ${seconds}s\n` : ""}`;
 

@@ -18,7 +18,7 @@ export function mostChosen(hands) {
  * @param {number[]} hands
  * @param {number} card counting from 1
  */
-export function handsFor(hands, card) {
+export function describeVotes(hands, card) {
   const all = hands.reduce((sum, count) => sum + count, 0);
   return all > 0 ? `${hands[card - 1]} of ${all} people voted for this card.` : "";
 }
@@ -32,7 +32,7 @@ export function renderCounter(play, card) {
   const { hands, session } = play;
   const count = hands[card - 1];
   const onInput = (/** @type {Event} */ { target }) =>
-    play.count(card, Number(/** @type {HTMLInputElement} */ (target).value));
+    play.setVotes(card, Number(/** @type {HTMLInputElement} */ (target).value));
 
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     const top = mostChosen(play.hands);
@@ -44,7 +44,7 @@ export function renderCounter(play, card) {
   return html`
     <label class="hands">
       <input type="number" min="0" max="9999" placeholder="0" aria-label="Hands for card ${card}"
-        .value=${count ? String(count) : ""} ?disabled=${session.game.isOut(card)}
+        .value=${count ? String(count) : ""} ?disabled=${session.game.hasFailed(card)}
         @input=${onInput} @keydown=${onKey}>
       hands
       <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">

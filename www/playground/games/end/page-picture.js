@@ -38,10 +38,10 @@ function pictureOf({ subject, found }, name) {
  * Renders the image and a field for the name.
  * @param {Play} play
  */
-export function renderNamed(play) {
+export function renderSignedPicture(play) {
   const svg = pictureOf(play.session, play.name);
   const fileName = `${play.session.subject.name} by ${play.name || "me"}`;
-  const onInput = (/** @type {{ target: HTMLInputElement }} */ { target }) => play.write(target.value);
+  const onInput = (/** @type {{ target: HTMLInputElement }} */ { target }) => play.setName(target.value);
 
   return html`
     <details class="named">

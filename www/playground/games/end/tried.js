@@ -12,7 +12,7 @@ const ROWS = 20;
 const SIZE = 14;
 
 /** @param {Part} part */
-export function renderTried({ situations }) {
+export function renderSituationGrid({ situations }) {
   const each = 10 ** Math.round(Math.log10(situations / DOTS));
   const dots = Math.round(situations / each);
 

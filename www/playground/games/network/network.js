@@ -2,9 +2,9 @@
 // harmless. The player breaks a guarantee by holding some of them back and releasing them later. Time only
 // passes while the network is quiet, that is, while no message is on its way except those being held.
 
-import { headerOf, rightCardOf, withoutIn } from "../rounds.js";
+import { headerOf, rightCardOf, rulesOffIn } from "../rounds.js";
 import { attackOf } from "../steps.js";
-import { arrivalOf, settled } from "../trial.js";
+import { arrivalOf, playUntilSettled } from "../trial.js";
 
 /** @import { Frame, MessageFrame } from "../../../engine/types" */
 /** @import { Subject } from "../rounds.js" */
@@ -66,7 +66,7 @@ export class Network {
     /** True if the player already has that card, and false if the next round is about it. */
     this.isFound = puzzle.round <= puzzle.after;
     /** The rules that are off. */
-    this.without = this.isFound ? this.card.rules : withoutIn(subject.rounds[puzzle.after]);
+    this.without = this.isFound ? this.card.rules : rulesOffIn(subject.rounds[puzzle.after]);
     /**
      * The opening scene, followed by the turns of the current attempt.
      * @type {Turn[]}
@@ -97,7 +97,7 @@ export class Network {
   }
 
   /** True once a turn has been played. */
-  get isTouched() {
+  get hasStarted() {
     return this.turns.length > 1;
   }
 
@@ -149,7 +149,7 @@ export class Network {
 
   /** Sets the scene, or returns to it. Giving up an attempt earns the next hint. */
   async begin() {
-    if (this.isTouched && !this.isWon) this.failures += 1;
+    if (this.hasStarted && !this.isWon) this.failures += 1;
     const opening = this.turns[0] ?? { played: await this.play(this.puzzle.moves), cues: 0, text: "" };
     this.turns = [opening];
     this.held.clear();
@@ -184,7 +184,7 @@ export class Network {
 
   /** Takes back the last turn. Returns false if there was none. */
   undo() {
-    if (!this.isTouched) return false;
+    if (!this.hasStarted) return false;
     this.turns.pop();
     // The IDs of the messages that were sent in that turn will be used again.
     this.held = new Set(this.messages.map(({ id }) => id).filter((id) => this.held.has(id)));
@@ -202,7 +202,7 @@ export class Network {
    */
   play(moves) {
     const { requests = [] } = this.puzzle;
-    return settled(
+    return playUntilSettled(
       this.ask,
       headerOf(this.subject, this.without),
       moves,

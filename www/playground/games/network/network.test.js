@@ -32,7 +32,7 @@ const STRATEGIES = {
   "always delivering the first message": (network) => only(network, network.messages[0]),
   "always delivering the last message": (network) => only(network, network.messages.at(-1)),
   "holding back the first message for as long as possible": (network) => {
-    if (!network.isTouched) network.toggle(network.messages[0].id);
+    if (!network.hasStarted) network.toggle(network.messages[0].id);
     return press(network);
   },
   "holding back everything for as long as possible": (network) =>

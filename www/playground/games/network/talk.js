@@ -3,21 +3,21 @@
 import { html, nothing } from "../../../ui/element.js";
 
 /** @import { GameSession } from "../session.js" */
-/** @import { Action, Talk } from "../talk.js" */
+/** @import { Action, Prompt } from "../talk.js" */
 /** @import { Network } from "./network.js" */
 
 /**
  * @param {GameSession} session
- * @returns {Talk}
+ * @returns {Prompt}
  */
-export function networkTalk(session) {
+export function networkPrompt(session) {
   const { puzzle: network } = session;
   /** @type {Action} */
   const skip = ["Skip this puzzle", () => session.go()];
   if (!network) return { headline: "The puzzle is starting.", button: deliver(session), links: [skip] };
 
-  const { status, puzzle, turn, isTouched } = network;
-  if (status === "won") return wonTalk(network, session);
+  const { status, puzzle, turn, hasStarted } = network;
+  if (status === "won") return victoryPrompt(network, session);
 
   /** @type {Action} */
   const restart = ["Start over", () => session.report(session.show())];
@@ -33,7 +33,7 @@ export function networkTalk(session) {
 
   const hint = network.hint ? html`<p class="goal">Hint: ${network.hint}</p>` : nothing;
   const controls = { button: buttonOf(network, session), isSteady: true };
-  if (isTouched)
+  if (hasStarted)
     return {
       headline: turn.text,
       detail: `Your goal: ${puzzle.goal}`,
@@ -77,9 +77,9 @@ function buttonOf({ status, puzzle, cue }, session) {
 /**
  * @param {Network} network
  * @param {GameSession} session
- * @returns {Talk}
+ * @returns {Prompt}
  */
-function wonTalk({ isFound, card, turn }, session) {
+function victoryPrompt({ isFound, card, turn }, session) {
   return {
     headline: "You've fooled them.",
     detail: turn.text,

@@ -1,7 +1,7 @@
 // Describes each event of a Paxos run in a short sentence for beginners.
 
 import { valueIn, writtenBy } from "../picture.js";
-import { answerSentence, arrivedIn, newIn } from "../steps.js";
+import { answerSentence, arrivedIn, messagesOnlyIn } from "../steps.js";
 import { PROMISES } from "./picture.js";
 import PLAIN from "./plain.json";
 
@@ -29,11 +29,11 @@ export function plain(rule) {
  * @type {Record<MessageFrame["family"], (event: Event) => string>}
  */
 const DESCRIBERS = {
-  client: (event) => (event.arrived.reply ? answered(event) : asked(event)),
-  solicit: questioned,
-  support: heard,
-  propose: proposed,
-  acknowledge: acknowledged,
+  client: (event) => (event.arrived.reply ? describeClientReply(event) : describeClientRequest(event)),
+  solicit: describePrepare,
+  support: describePromise,
+  propose: describeAccept,
+  acknowledge: describeAccepted,
   commit: ({ arrived }) => `${arrived.to} hears that ${valueIn(arrived)} is chosen.`,
   synchronise: ({ arrived }) => `${arrived.to} catches up.`,
 };
@@ -47,9 +47,9 @@ const DESCRIBERS = {
  */
 export function describeChange(before, after, round) {
   const arrived = arrivedIn(before, after);
-  const sent = newIn(after, before);
+  const sent = messagesOnlyIn(after, before);
   const isClient = sent.some(({ family }) => family === "client");
-  if (!arrived) return sent.length > 0 && !isClient ? retry(sent[0]) : "";
+  if (!arrived) return sent.length > 0 && !isClient ? describeRetry(sent[0]) : "";
   if (arrived.refusal && arrived.family !== "client")
     return `${arrived.to} hears that ${arrived.from} has refused.`;
   if (arrived.family === "acknowledge" && isClient) return "";
@@ -60,7 +60,7 @@ export function describeChange(before, after, round) {
  * Describes a server retrying after a timeout.
  * @param {MessageFrame} question
  */
-function retry({ from, term }) {
+function describeRetry({ from, term }) {
   return `${from} gets no answer, so it tries again with question ${term}.`;
 }
 
@@ -99,7 +99,7 @@ function numberOf({ nodes }, server) {
 }
 
 /** @param {Event} event */
-function asked({ arrived, sent, before, knowsPromises }) {
+function describeClientRequest({ arrived, sent, before, knowsPromises }) {
   const { to } = arrived;
   const request = describeRequest(arrived);
   const value = valueIn(arrived);
@@ -115,13 +115,13 @@ function asked({ arrived, sent, before, knowsPromises }) {
 }
 
 /** @param {Event} event */
-function answered({ arrived: { to }, after }) {
+function describeClientReply({ arrived: { to }, after }) {
   const op = after.clients.find(({ name }) => name === to)?.ops.at(-1);
   return op && op.outcome !== "pending" ? answerSentence(to, describeAnswer(op)) : "";
 }
 
 /** @param {Event} event */
-function questioned({ arrived: { from, to, term }, sent, knowsPromises }) {
+function describePrepare({ arrived: { from, to, term }, sent, knowsPromises }) {
   const [answer] = sent;
   if (!answer) return `${to} doesn't answer.`;
   if (answer.refusal) return `${to} refuses to promise ${term}.`;
@@ -133,7 +133,7 @@ function questioned({ arrived: { from, to, term }, sent, knowsPromises }) {
 }
 
 /** @param {Event} event */
-function heard({ arrived, sent, before }) {
+function describePromise({ arrived, sent, before }) {
   const { from, to, term } = arrived;
   const proposal = valueIn(sent.find(({ family }) => family === "propose"));
   const reported = valueIn(arrived);
@@ -154,7 +154,7 @@ function heard({ arrived, sent, before }) {
 }
 
 /** @param {Event} event */
-function acknowledged({ arrived: { from, to }, after }) {
+function describeAccepted({ arrived: { from, to }, after }) {
   const [cell] = after.nodes[Number(to.slice(1)) - 1].cells;
   return cell?.committed
     ? `${to} hears that ${from} has ${cell.chip} too, so it declares ${cell.chip} chosen.`
@@ -162,7 +162,7 @@ function acknowledged({ arrived: { from, to }, after }) {
 }
 
 /** @param {Event} event */
-function proposed({ arrived, sent, before }) {
+function describeAccept({ arrived, sent, before }) {
   const { to } = arrived;
   const value = valueIn(arrived);
   if (sent.length === 0) return `${to} doesn't answer.`;

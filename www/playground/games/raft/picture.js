@@ -2,7 +2,7 @@
 // and what the clients were told.
 
 import { openVoteOf } from "../../../engine/votes.js";
-import { bandAround, broughtBy, hasTerms, plainFrame, writtenBy } from "../picture.js";
+import { bandAround, hasTerms, plainFrame, valuesCarriedBy, writtenBy } from "../picture.js";
 
 /** @import { Cell, Frame, MessageFrame, NodeFrame, OpView } from "../../../engine/types" */
 /** @import { Picture } from "../picture.js" */
@@ -87,6 +87,6 @@ export function labelOf(message) {
   const inTerm = term === "0" ? "" : ` t${term}`;
   if (family === "solicit") return `may I lead?${inTerm}`;
   if (family === "support") return `vote${inTerm}`;
-  const brought = broughtBy(message);
+  const brought = valuesCarriedBy(message);
   return (brought.length > 0 ? brought : message.entries.map(({ chip }) => chip)).join(" ") || "heartbeat";
 }

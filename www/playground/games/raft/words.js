@@ -1,8 +1,8 @@
 // Describes each event of a Raft run in a short sentence for beginners.
 
 import { answerText } from "../../../ui/format.js";
-import { broughtBy, valueIn, writtenBy } from "../picture.js";
-import { answerSentence, arrivedIn, newIn } from "../steps.js";
+import { valueIn, valuesCarriedBy, writtenBy } from "../picture.js";
+import { answerSentence, arrivedIn, messagesOnlyIn } from "../steps.js";
 import { termOf, VOTES, withAnswer } from "./picture.js";
 
 /** @import { Frame, MessageFrame, NodeFrame, OpView } from "../../../engine/types" */
@@ -22,13 +22,13 @@ import { termOf, VOTES, withAnswer } from "./picture.js";
  * @type {Record<MessageFrame["family"], (event: Event) => string>}
  */
 const DESCRIBERS = {
-  client: (event) => (event.arrived.reply ? answered(event) : asked(event)),
-  solicit: voteRequested,
-  support: counted,
-  propose: copied,
-  acknowledge: acknowledged,
-  commit: copied,
-  synchronise: copied,
+  client: (event) => (event.arrived.reply ? describeClientReply(event) : describeClientRequest(event)),
+  solicit: describeVoteRequest,
+  support: describeVoteReply,
+  propose: describeAppend,
+  acknowledge: describeAppendReply,
+  commit: describeAppend,
+  synchronise: describeAppend,
 };
 
 /**
@@ -39,10 +39,10 @@ const DESCRIBERS = {
  */
 export function describeChange(before, after, round) {
   const arrived = arrivedIn(before, after);
-  const sent = newIn(after, before);
+  const sent = messagesOnlyIn(after, before);
   if (round < VOTES && arrived?.family === "support") return `${arrived.to} takes over as leader.`;
   if (round < VOTES && arrived?.family !== "client") return "";
-  if (!arrived) return unprompted(before, sent);
+  if (!arrived) return describeUnpromptedSend(before, sent);
 
   const at = after.nodes.findIndex(({ name }) => name === arrived.to);
   return DESCRIBERS[arrived.family]({
@@ -77,7 +77,7 @@ export function describeRequest({ from, to, entries: [{ kind, key, chip }] }) {
  * @param {Frame} before
  * @param {MessageFrame[]} sent
  */
-function unprompted({ nodes, messages }, [first]) {
+function describeUnpromptedSend({ nodes, messages }, [first]) {
   if (first?.family === "client") {
     const isDouble = messages.some(({ from, family }) => family === "client" && from === first.from);
     return isDouble ? `The network duplicates ${first.from}'s request.` : "";
@@ -93,7 +93,7 @@ function unprompted({ nodes, messages }, [first]) {
 }
 
 /** @param {Event} event */
-function asked({ arrived, sent, was, is, after }) {
+function describeClientRequest({ arrived, sent, was, is, after }) {
   const { to, entries } = arrived;
   const [command] = entries;
   const value = valueIn(arrived);
@@ -113,13 +113,13 @@ function asked({ arrived, sent, was, is, after }) {
 }
 
 /** @param {Event} event */
-function answered({ arrived: { to }, after }) {
+function describeClientReply({ arrived: { to }, after }) {
   const op = after.clients.find(({ name }) => name === to)?.ops.at(-1);
   return op?.outcome === "ok" ? answerSentence(to, describeAnswer(op)) : "";
 }
 
 /** @param {Event} event */
-function voteRequested({ arrived: { id, from, to, term }, before, sent, was, is }) {
+function describeVoteRequest({ arrived: { id, from, to, term }, before, sent, was, is }) {
   const reply = sent.find(({ family }) => family === "support");
   // The request is late if the server we voted for has announced itself as leader since it was sent.
   const chosen = Number(term) <= Number(was.term) ? was.votedFor : undefined;
@@ -137,7 +137,7 @@ function voteRequested({ arrived: { id, from, to, term }, before, sent, was, is 
 }
 
 /** @param {Event} event */
-function counted({ arrived: { to, from, term, refusal }, was, is }) {
+function describeVoteReply({ arrived: { to, from, term, refusal }, was, is }) {
   const old = term === is.term ? "" : `An old vote from ${from} reaches ${to}.`;
   if (was.kind !== "leading" && is.kind === "leading") {
     const term = termOf(is.term);
@@ -161,7 +161,7 @@ function logOf({ cells }) {
  * @param {NodeFrame} server
  * @param {NodeFrame} other
  */
-function lackedBy(server, other) {
+function valuesOnlyIn(server, other) {
   const held = logOf(other);
   const lacked = logOf(server).filter((one) =>
     held.every(({ value, mark }) => value !== one.value || mark !== one.mark),
@@ -170,19 +170,19 @@ function lackedBy(server, other) {
 }
 
 /** @param {Event} event */
-function copied(event) {
+function describeAppend(event) {
   const { arrived, sent, was, is } = event;
   const { to, from } = arrived;
-  const lost = lackedBy(was, is);
-  const won = lackedBy(is, was);
-  const brought = broughtBy(arrived).join(" and ");
+  const lost = valuesOnlyIn(was, is);
+  const won = valuesOnlyIn(is, was);
+  const brought = valuesCarriedBy(arrived).join(" and ");
   const isRefused = sent.some(({ refusal }) => refusal);
   const isLate = arrived.term !== is.term || (brought && !won && !isRefused);
   const late = isLate && brought ? `A late message from ${from} brings ${brought}. ` : "";
 
   if (lost) return `${late}${to} ${won ? `replaces ${lost} with ${won}` : `deletes ${lost}`}.`;
   if (won) return `${to} copies ${won} from ${from}.`;
-  if (is.commit > was.commit && hasOther(event))
+  if (is.commit > was.commit && hasConflictingCommit(event))
     return `${to} hears that entry ${is.commit} is saved, but it has ${writtenBy(is.cells[is.commit - 1])} there.`;
   if (brought) return isRefused ? `${late}${to} refuses ${brought}.` : `${late}${to} keeps what it has.`;
   return was.kind === "leading" && is.kind !== "leading" ? `${to} hears from ${from} and steps down.` : "";
@@ -192,16 +192,16 @@ function copied(event) {
  * Returns true if the last entry that a server considers committed differs from the leader's.
  * @param {Event} event
  */
-function hasOther({ arrived: { from }, is, after }) {
+function hasConflictingCommit({ arrived: { from }, is, after }) {
   const own = is.cells[is.commit - 1];
   const leading = after.nodes.find(({ name }) => name === from)?.cells[is.commit - 1];
   return own.text !== leading?.text || own.mark !== leading.mark;
 }
 
 /** @param {Event} event */
-function acknowledged({ arrived: { to, from, refusal }, sent, was, is, after }) {
+function describeAppendReply({ arrived: { to, from, refusal }, sent, was, is, after }) {
   const values = logOf(is).map(({ value }) => value);
-  const holders = after.nodes.filter((one) => !lackedBy(is, one));
+  const holders = after.nodes.filter((one) => !valuesOnlyIn(is, one));
   if (was.kind !== "leading") return "";
   if (is.kind !== "leading") return `${to} hears about ${termOf(is.term)} and steps down.`;
   if (refusal) return sent.length > 0 ? `${from} is missing something, so ${to} sends it.` : "";
