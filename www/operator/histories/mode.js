@@ -61,9 +61,9 @@ export class HistoryMode {
       choose: () => chooseFiles((files) => page.reportErrors(this.read(files[0]))),
       example: () => this.read(new File([example], "an example")),
       others: () => this.set({ history: null }),
-      first: () => this.judge("judge", this.history?.first),
-      step: () => this.go(1),
-      back: () => this.go(-1),
+      first: () => this.check("judge", this.history?.first),
+      step: () => this.stepBy(1),
+      back: () => this.stepBy(-1),
     };
   }
 
@@ -96,7 +96,7 @@ export class HistoryMode {
   /** @param {File} file */
   async read(file) {
     this.set({ name: file.name, history: null });
-    await this.judge("read", file);
+    await this.check("read", file);
   }
 
   /**
@@ -104,7 +104,7 @@ export class HistoryMode {
    * @param {"read" | "judge"} method
    * @param {unknown} input the file, or the initial value
    */
-  async judge(method, input) {
+  async check(method, input) {
     this.page.notify("");
     /** @type {HistoryView} */
     const history = await this.call(method, input);
@@ -125,7 +125,7 @@ export class HistoryMode {
    * Steps forward or back through the order.
    * @param {number} by
    */
-  go(by) {
+  stepBy(by) {
     if (!this.history || !this.shown) return;
     const count = countSteps(this.shown);
     const step = this.step === null && by > 0 ? 1 : (this.step ?? count) + by;

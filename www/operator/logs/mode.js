@@ -45,7 +45,7 @@ export class LogsMode {
   handlers = {
     choose: () => chooseFiles((files) => this.page.modes.open("logs", files), true),
     example: () => this.page.navigate((to) => this.showExample(to)),
-    watch: () => this.watch(),
+    watch: () => this.toNextEvent(),
     verdict: () => this.showAnswer(),
     lines: () => {
       this.showsAll = !this.showsAll;
@@ -117,7 +117,7 @@ export class LogsMode {
   }
 
   /** Moves to the next event in the timeline. */
-  async watch() {
+  async toNextEvent() {
     const { player } = this.page;
     const { steps = [], leaders = [], proof = [], lines = 1 } = this.observed ?? {};
     // Start with the leader that was lost. Earlier leaders are only listed in the details.
