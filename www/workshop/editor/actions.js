@@ -86,7 +86,7 @@ function renderSavingProblem(saving, draft) {
  * Says which variables are read as the role, the term and the log. It's empty until the program has loaded.
  * @param {WritePage} page
  */
-function readingsOf({ workbench: { running, inspection } }) {
+function describeDetectedVariables({ workbench: { running, inspection } }) {
   if (!running || !inspection) return "";
   const nameOf = (/** @type {string | null} */ name) => (name ? `\`${name}\`` : "not found");
   const { role, term, vote, log, commit } = inspection;
@@ -100,7 +100,7 @@ function readingsOf({ workbench: { running, inspection } }) {
 export function renderReference(page) {
   return html`
     <section class="reference" aria-label="API reference" tabindex="0">
-      <p>The picture and the checks read some of your variables. ${prose(readingsOf(page))}</p>
+      <p>The picture and the checks read some of your variables. ${prose(describeDetectedVariables(page))}</p>
       <dl>${API.map(({ signature, summary }) => html`<dt translate="no">${signature}</dt><dd>${prose(summary)}</dd>`)}</dl>
     </section>`;
 }

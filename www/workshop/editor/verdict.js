@@ -135,7 +135,7 @@ function renderFailure(page, review, violation, restore) {
     ? "You've changed the run, so the cluster no longer shows this failure. The buttons above go back to it."
     : withChips(detailsOf(review, violation, frame?.position), states);
 
-  const trouble = troubleOf(review);
+  const trouble = keyMomentOf(review);
   const jump = (/** @type {string} */ label, /** @type {RunPosition} */ moment) => html`
     <button class="moment" aria-pressed=${frame?.position === moment.position}
       @click=${() => page.visit(moment)}>${label}</button>`;
@@ -191,7 +191,7 @@ function detailsOf({ impact, sign, lastWorking, end, lastStep }, violation, posi
  * Returns the most telling moment before a failure, if there is one.
  * @param {Review} review
  */
-function troubleOf({ lastWorking, sign, lastStep }) {
+function keyMomentOf({ lastWorking, sign, lastStep }) {
   if (lastWorking) return { label: "Last step that worked", moment: lastWorking };
   if (sign) return { label: "First sign of trouble", moment: sign };
   return lastStep && { label: "Last action", moment: lastStep };

@@ -108,9 +108,9 @@ class Coordinator {
 
     for (const text of this.earlier) {
       const failure = await first.call("replay", text);
-      if (failure) return this.broken(first, failure, 0);
+      if (failure) return this.failureResult(first, failure, 0);
     }
-    const silence = await first.call("checkSilence", this.servers);
+    const silence = await first.call("checkActivity", this.servers);
     if (silence) return { verdict: "invalid", mistake: silence };
 
     const count = Math.min(this.pool.size, MAX_WORKERS, Math.ceil(this.budget / this.batchSize));
@@ -158,7 +158,7 @@ class Coordinator {
         const view = await worker.call("batch", this.seed, number, schedules, this.servers);
         const { failure } = view;
         this.follow(worker, view);
-        if (failure) this.fail(number, () => this.broken(worker, failure, before + view.schedules));
+        if (failure) this.fail(number, () => this.failureResult(worker, failure, before + view.schedules));
         else if (before < FIRST_SCHEDULES) this.countClean(schedules);
       } catch (error) {
         // A hang or a crash only counts if no earlier batch fails, like any other failure.
@@ -213,7 +213,7 @@ class Coordinator {
    * @param {number} schedules
    * @returns {Promise<AttackResult>}
    */
-  async broken(worker, failure, schedules) {
+  async failureResult(worker, failure, schedules) {
     const { run, warnings } = await worker.call("review", failure);
     return {
       verdict: "broken",

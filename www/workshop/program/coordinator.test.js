@@ -20,7 +20,7 @@ function fakePool(size, outcomes = {}, duration = () => 10) {
       prepare: ({ source }) => (source ? { mistake: { line: 2, column: 3, message: source } } : BATCH),
       replay: (text) => (text === "still fails" ? { text } : null),
       inspect: () => ({ warnings: [], obstacle: null }),
-      checkSilence: () => null,
+      checkActivity: () => null,
       review: ({ text }) => ({ run: `link to ${text}`, warnings: [] }),
       async batch(_seed, number, schedules) {
         pool.batches.push([number, schedules]);

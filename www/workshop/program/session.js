@@ -11,7 +11,7 @@ import { openInterpreter } from "./interpreter.js";
 import { ProgramError } from "./mistake.js";
 import { OutputReader } from "./output.js";
 import { openSandbox } from "./quickjs.js";
-import { checkSilence } from "./silence.js";
+import { checkActivity } from "./silence.js";
 import { STAGES } from "./stages.js";
 
 /** @import { RunConstructor } from "../../engine/types" */
@@ -150,9 +150,9 @@ export class ProgramSession extends RunTable {
    * Returns a mistake if the current program could pass its stage just by doing next to nothing.
    * @param {number} servers the cluster size, or 0 for the stage's smallest
    */
-  checkSilence(servers) {
+  checkActivity(servers) {
     const { stage } = /** @type {LoadedProgram} */ (this.current);
-    return checkSilence(this.engine, stage, servers);
+    return checkActivity(this.engine, stage, servers);
   }
 
   /**

@@ -28,7 +28,7 @@ const DOESNT_REPLICATE =
  * @param {number} servers the cluster size, or 0 for the stage's smallest
  * @returns {Mistake | null}
  */
-export function checkSilence({ Run }, stage, servers) {
+export function checkActivity({ Run }, stage, servers) {
   const {
     invariants,
     servers: sizes,

@@ -113,7 +113,7 @@ export const totalOf = ({ values }) => values.reduce((sum, value) => sum + (Numb
  * @param {Field[]} fields
  * @param {(field: Field) => (boolean | number)[]} rankOf
  */
-export function best(fields, rankOf) {
+export function highestRanked(fields, rankOf) {
   let ranked = fields.map((field) => ({ field, rank: rankOf(field).map(Number) }));
   for (const part of ranked[0]?.rank.keys() ?? []) {
     const highest = ranked.reduce((most, { rank }) => Math.max(most, rank[part]), Number.NEGATIVE_INFINITY);

@@ -1,8 +1,8 @@
 // Finds a program's log, the term in each of its entries, and its commit index. A program may call them anything, so
-// they are recognised by how they changed during the probe, a short trial run (see ../probe.js). `best` ranks the
+// they are recognised by how they changed during the probe, a short trial run (see ../probe.js). `highestRanked` ranks the
 // candidates by a list of criteria, of which the first matters most.
 
-import { best, changesOf, totalOf, wordOf } from "./fields.js";
+import { changesOf, highestRanked, totalOf, wordOf } from "./fields.js";
 import { termWordIn } from "./term.js";
 
 /** @import { Sample } from "../probe.js" */
@@ -22,7 +22,7 @@ export function findLog(fields) {
     LOG_NAME.test(word) && objects.some(Array.isArray);
 
   const candidates = fields.filter((one) => isNamed(one) || (holdings.get(one) && !losesAll(one)));
-  return best(candidates, (one) => [holdings.get(one) ?? 0, one.isOnDisk, isNamed(one)]).at(0);
+  return highestRanked(candidates, (one) => [holdings.get(one) ?? 0, one.isOnDisk, isNamed(one)]).at(0);
 }
 
 /**
@@ -65,7 +65,7 @@ export function findCommit(fields, samples) {
   const observed = new Set(numbers.filter((one) => followsApplied(one, samples)));
   const isNamed = (/** @type {Field} */ { word }) => COMMIT_NAME.test(word);
 
-  const [field] = best(
+  const [field] = highestRanked(
     numbers.filter((one) => observed.has(one) || isNamed(one)),
     (one) => [one.changes, isNamed(one), totalOf(one)],
   );

@@ -2,7 +2,7 @@
 
 import { truncate } from "../format.js";
 import { assignedBy } from "../syntax.js";
-import { ambiguity, best, changesOf, disagree, OWNER, problemAt, wordOf } from "./fields.js";
+import { ambiguity, changesOf, disagree, highestRanked, OWNER, problemAt, wordOf } from "./fields.js";
 
 /** @import { AnyNode } from "acorn" */
 /** @import { Sample } from "../probe.js" */
@@ -40,7 +40,7 @@ export function chooseRole(fields, roles, syntax) {
   const shows = (/** @type {Field} */ field) => field.values.some((value) => roles.read(field, value));
   const varies = (/** @type {Field} */ field) => new Set(field.values.filter(Boolean)).size > 1;
   const everLeads = (/** @type {Field} */ field) => field.values.some((_, n) => roles.leads(field, n));
-  const [field, ...equals] = best(
+  const [field, ...equals] = highestRanked(
     fields.filter((one) => (one.values.some(Boolean) && isNamedLikeRole(one)) || (varies(one) && shows(one))),
     (one) => [everLeads(one), shows(one), one.changes, isNamedLikeRole(one), one.isInitial, -one.path.length],
   );

@@ -1,6 +1,6 @@
 // Finds the variables of an election other than the role: the term, the vote and the known leader.
 
-import { ambiguity, best, changesOf, disagree, OWNER, problemAt, totalOf } from "./fields.js";
+import { ambiguity, changesOf, disagree, highestRanked, OWNER, problemAt, totalOf } from "./fields.js";
 
 /** @import { Sample } from "../probe.js" */
 /** @import { Choice, Field } from "./fields.js" */
@@ -30,7 +30,7 @@ export function chooseTerm(fields, samples, hasElection) {
   const observed = new Set(counts.filter((one) => behavesLikeTerm(one, samples)));
   const isNamed = (/** @type {Field} */ { word }) => TERM_NAME.test(word);
 
-  const [field, ...equals] = best(
+  const [field, ...equals] = highestRanked(
     counts.filter((one) => observed.has(one) || isNamed(one)),
     (one) => [
       observed.has(one),
@@ -97,7 +97,7 @@ export function findVote(fields, samples, leads) {
   const isNamed = (/** @type {Field} */ { word }) => VOTE_NAME.test(word);
 
   const candidates = fields.filter((one) => isNamed(one) || (behaves(one) && !LEADER_NAME.test(one.word)));
-  return best(candidates, (one) => [behaves(one), isNamed(one)]).at(0);
+  return highestRanked(candidates, (one) => [behaves(one), isNamed(one)]).at(0);
 }
 
 /**
@@ -117,5 +117,5 @@ export function findLeader(fields, samples, leads) {
   const isNamed = (/** @type {Field} */ { word }) => LEADER_NAME.test(word);
 
   const candidates = fields.filter((one) => one.values.some(Boolean) && (isNamed(one) || behaves(one)));
-  return best(candidates, (one) => [behaves(one), isNamed(one)]).at(0);
+  return highestRanked(candidates, (one) => [behaves(one), isNamed(one)]).at(0);
 }
