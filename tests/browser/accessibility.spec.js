@@ -1,32 +1,32 @@
-import { violations, violationsIn, violationsInAnyLight } from "./support/axe.js";
+import { violations, violationsIn, violationsInBothThemes } from "./support/axe.js";
 import {
   chooseInHeader,
   chooseOption,
   clock,
   follow,
-  goOn,
-  inspect,
-  item,
-  key,
-  lead,
+  menuItem,
   open,
-  openHeld,
+  openAtStart,
+  openSandboxTab,
+  playbackButton,
   playhead,
   SMALL_CLUSTER,
   server,
   step,
+  stepUntilLeader,
+  storyButton,
 } from "./support/cluster.js";
 import { playFor, playUntil, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
 test("the keyboard can play, step and crash a server, and moments are announced", async ({ page }) => {
-  await openHeld(page, SMALL_CLUSTER);
+  await openAtStart(page, SMALL_CLUSTER);
   await page.keyboard.press("Space");
   await playFor(page, 1_000);
   await expect(clock(page)).not.toHaveText("0.000 s");
   await page.keyboard.press("Space");
-  await expect(key(page, /^Play/)).toBeVisible();
-  await lead(page);
+  await expect(playbackButton(page, /^Play/)).toBeVisible();
+  await stepUntilLeader(page);
   await page.keyboard.press("Home");
   await expect(clock(page)).toHaveText("0.000 s");
   await page.keyboard.press("Shift+ArrowRight");
@@ -37,23 +37,23 @@ test("the keyboard can play, step and crash a server, and moments are announced"
 
   await server(page, "n1").focus();
   await page.keyboard.press("Enter");
-  await expect(item(page, /^Submit/)).toBeFocused();
+  await expect(menuItem(page, /^Submit/)).toBeFocused();
   await page.keyboard.press("c");
   await page.keyboard.press("ArrowDown");
-  await expect(item(page, /^Cut n1 off/)).toBeFocused();
+  await expect(menuItem(page, /^Cut n1 off/)).toBeFocused();
   await page.keyboard.press("ArrowUp");
   await page.keyboard.press("Enter");
   await expect(server(page, "n1")).toHaveAccessibleName(/down|crashed/);
   await expect(server(page, "n1")).toBeFocused();
   await page.keyboard.press("Space");
-  await expect(item(page, /^Restart/)).toBeVisible();
+  await expect(menuItem(page, /^Restart/)).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(server(page, "n1")).toBeFocused();
 });
 
 test("every control can be reached with Tab", async ({ page }) => {
   await open(page);
-  await lead(page);
+  await stepUntilLeader(page);
   let missing = [/^n1 /, /^n3 /, /^client/, /Break it/, /Write x=/, /^Play$/, /Playhead/, /Share/, /Help/];
   for (let n = 0; n < 80 && missing.length > 0; n++) {
     await page.keyboard.press("Tab");
@@ -80,7 +80,7 @@ test("the skip link passes the header, and a question takes the focus to its ans
   await open(page, "#two-majorities-always-meet/2");
   await settled(page);
   await skip();
-  await expect(goOn(page)).toBeFocused();
+  await expect(storyButton(page)).toBeFocused();
   await page.keyboard.press("Enter");
   const answers = page.getByRole("group", { name: "Answers" });
   await playUntil(page, answers);
@@ -104,31 +104,31 @@ test("a lesson's text follows the browser's font size", async ({ page }) => {
   await page.evaluate(() => document.documentElement.style.setProperty("font-size", "24px"));
   const text = page.locator("playground-story .text");
   expect(await text.evaluate((one) => Number.parseFloat(getComputedStyle(one).fontSize))).toBeGreaterThan(20);
-  await expect(goOn(page)).toBeInViewport({ ratio: 1 });
+  await expect(storyButton(page)).toBeInViewport({ ratio: 1 });
 });
 
 test("axe reports no violations in any view, in light or dark mode", async ({ page }) => {
   await open(page);
-  await lead(page);
-  expect(await violationsInAnyLight(page)).toEqual([]);
+  await stepUntilLeader(page);
+  expect(await violationsInBothThemes(page)).toEqual([]);
   const panel = page.locator("playground-panel");
   const tabs = ["Rules", "Network", "Invariants", "Inspect", "Messages"];
   const inDark = process.env.CAMPAIGN === "full" ? tabs : []; // the tabs share the page's colours
   for (const tab of tabs) {
-    await inspect(page, tab);
-    const found = inDark.includes(tab) ? violationsInAnyLight(page, panel) : violationsIn(panel);
+    await openSandboxTab(page, tab);
+    const found = inDark.includes(tab) ? violationsInBothThemes(page, panel) : violationsIn(panel);
     expect(await found, tab).toEqual([]);
   }
   await page.getByRole("switch", { name: "Deliver manually" }).check();
   await expect(page.getByRole("button", { name: /^Fire/ }).first()).toBeVisible();
   expect(await violations(page), "manual mode").toEqual([]);
   await server(page, "n1").click();
-  await expect(item(page, /^Crash/)).toBeVisible();
-  expect(await violationsInAnyLight(page, page.getByRole("menu")), "menu").toEqual([]);
+  await expect(menuItem(page, /^Crash/)).toBeVisible();
+  expect(await violationsInBothThemes(page, page.getByRole("menu")), "menu").toEqual([]);
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByRole("dialog")).toBeVisible();
-  expect(await violationsInAnyLight(page, page.getByRole("dialog")), "share").toEqual([]);
+  expect(await violationsInBothThemes(page, page.getByRole("dialog")), "share").toEqual([]);
 });
 
 /** Returns the labels of the top bar's controls that overflow it. */
@@ -148,7 +148,7 @@ test("nothing is clipped, overlapping or off screen at any screen size", async (
   await open(page);
   await follow(page, "a-leader-in-the-minority-talks-to-itself");
   await expect(step(page)).toHaveText(/^Step 1 /);
-  await lead(page);
+  await stepUntilLeader(page);
   await page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
     const [{ key }] = await app.run.do("rules");
@@ -195,18 +195,18 @@ test("on a phone, the sequence diagram leaves a lesson's logs and answers uncove
   await open(page, "#a-leader-makes-six-messy-logs-its-own/3");
   await chooseOption(page, "Sequence diagram");
   for (const name of [/^n1/, /^n7/]) await page.getByRole("row", { name }).click({ trial: true });
-  await goOn(page).click({ trial: true });
+  await storyButton(page).click({ trial: true });
   expect(await violations(page)).toEqual([]);
 });
 
 test("choosing a server's point of view by key or from the menu dims the others", async ({ page }) => {
   const seen = page.locator("playground-stage .server:not(.unseen)");
   await open(page, SMALL_CLUSTER);
-  await lead(page);
+  await stepUntilLeader(page);
   await page.keyboard.press("2");
   await expect(seen).toHaveText([/n2/]);
 
-  await inspect(page, "Diagram");
+  await openSandboxTab(page, "Diagram");
   await chooseOption(page, "See as…", "n1");
   await expect(seen).toHaveText([/n1/]);
   expect(await violations(page)).toEqual([]);
@@ -218,11 +218,11 @@ test("motion and colours follow the system settings, and the user can override t
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
   await open(page);
   expect(await page.evaluate(() => document.querySelector("consensus-app").stage.view.still)).toBe(true);
-  const ground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-  const dark = await ground();
+  const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+  const dark = await background();
   await chooseInHeader(page, "Switch theme");
-  expect(await ground()).not.toBe(dark);
+  expect(await background()).not.toBe(dark);
   await page.reload();
   await expect(playhead(page)).toBeVisible();
-  expect(await ground()).not.toBe(dark);
+  expect(await background()).not.toBe(dark);
 });

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { loadEngine } from "../../scripts/build/engine.mjs";
 import { listFiles } from "../../scripts/files.mjs";
-import { violationsInAnyLight } from "./support/axe.js";
-import { caption, cluster, compareProtocols, goOn, open, proceed } from "./support/cluster.js";
+import { violationsInBothThemes } from "./support/axe.js";
+import { caption, compareProtocols, open, optionsButton, proceed, storyButton } from "./support/cluster.js";
 import { playFor, playUntil, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -56,7 +56,7 @@ test("a new user can compare three protocols under the same failure and then ret
   await compareProtocols(page);
   const { comparison } = await compared(LESSON);
   await playUntil(page, caption(page), comparison.story.steps[0].text);
-  await expect(goOn(page)).toHaveText("Next");
+  await expect(storyButton(page)).toHaveText("Next");
   for (const { name } of comparison.sides) {
     await expect(page.getByRole("heading", { name, exact: true })).toBeVisible();
     await expect(
@@ -70,7 +70,7 @@ test("a new user can compare three protocols under the same failure and then ret
     await expect(row([name, ...values].join(" "))).toBeVisible();
   await expect(row("period of leadership term ballot epoch")).toBeVisible();
   await expect(page.locator("playground-stage")).toBeHidden();
-  await cluster(page).click();
+  await optionsButton(page).click();
   await expect(page.getByLabel("Scenario").locator("option")).toHaveCount(LESSONS);
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Stop comparing" }).click();
@@ -110,7 +110,7 @@ test("the protocols to compare are chosen in the cluster menu", async ({ page })
   const { comparison, link } = await compared(TEXT);
   await page.goto(`./#${link}`);
   await playUntil(page, sentence(page), comparison.sentence);
-  await cluster(page).click();
+  await optionsButton(page).click();
   const box = (name) =>
     page.getByRole("group", { name: "Options" }).getByRole("checkbox", { name, exact: true });
   await expect(box("Paxos")).toBeDisabled(); // at most two other protocols
@@ -170,8 +170,8 @@ test("answers are reachable on a phone, and the layout fits every screen size", 
     await settled(page);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(wide, `${width} × ${height}`).toBeLessThanOrEqual(width);
-    if (width !== 1024) expect(await violationsInAnyLight(page), `${width} × ${height}`).toEqual([]);
+    if (width !== 1024) expect(await violationsInBothThemes(page), `${width} × ${height}`).toEqual([]);
   }
   await answer.click();
-  await expect(goOn(page)).toHaveText("Skip");
+  await expect(storyButton(page)).toHaveText("Skip");
 });

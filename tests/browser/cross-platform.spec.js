@@ -1,10 +1,10 @@
 // Checks that recorded runs play the same in Firefox as natively. Chromium doesn't run these tests, because it has
 // the same JavaScript and WebAssembly engine as Node, which replays them all (tests/javascript/cross-platform.test.js).
 
-import { generated, written } from "../javascript/records.js";
+import { checkedInRecords, generatedRecords } from "../javascript/records.js";
 import { open } from "./support/cluster.js";
-import { programsPlayedOtherwise } from "./support/play-programs.js";
-import { playedOtherwise } from "./support/play-records.js";
+import { findMismatchedPrograms } from "./support/play-programs.js";
+import { findMismatchedRuns } from "./support/play-records.js";
 import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -21,12 +21,12 @@ const evaluatorOf =
 for (let sample = 0; sample < REPLAYED; sample += 1)
   test(`sample ${sample + 1} of the recorded runs matches the native engine`, async ({ page }) => {
     await open(page);
-    const records = [...generated(), ...written()].filter((_, n) => n % SAMPLES === sample);
-    expect(await playedOtherwise(evaluatorOf(page), records)).toEqual([]);
+    const records = [...generatedRecords(), ...checkedInRecords()].filter((_, n) => n % SAMPLES === sample);
+    expect(await findMismatchedRuns(evaluatorOf(page), records)).toEqual([]);
   });
 
 test("frozen links to programs replay as they do in Node", async ({ page }) => {
   await page.goto("./write.html");
   await settled(page);
-  expect(await programsPlayedOtherwise(evaluatorOf(page))).toEqual([]);
+  expect(await findMismatchedPrograms(evaluatorOf(page))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { violationsInAnyLight } from "./support/axe.js";
+import { violationsInBothThemes } from "./support/axe.js";
 import { bar } from "./support/cluster.js";
 import { controlledContext, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
@@ -77,7 +77,7 @@ for (const { name, by, size, rounds, lastRoundButtons, end } of GAMES)
     await page.goto(`./?play=${link}`);
     await expect(sentence(page, "c1 asks n1")).toBeVisible();
     await next("Skip", "Prevent it");
-    expect(await violationsInAnyLight(page)).toEqual([]);
+    expect(await violationsInBothThemes(page)).toEqual([]);
     await solve(rounds[0]);
 
     await next("Next attack", "Attack", "Skip", "Prevent it");
@@ -150,7 +150,7 @@ test("by touch, delivering in order is harmless, holding back wins, and the next
 
   await message("x=A").tap();
   await expect(message("x=A")).toHaveAttribute("aria-pressed", "true");
-  expect(await violationsInAnyLight(page)).toEqual([]);
+  expect(await violationsInBothThemes(page)).toEqual([]);
 
   await advance(5);
   await message("x=A").tap();

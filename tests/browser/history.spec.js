@@ -1,7 +1,16 @@
 // Tests that the browser's Back, Forward and reload return to the same screen, with the same buttons.
 
 import { SCREENS } from "../../www/playground/app/screens.js";
-import { accept, choose, chooseInHeader, follow, frameText, lead, open, server } from "./support/cluster.js";
+import {
+  choose,
+  chooseInHeader,
+  follow,
+  frameDigest,
+  open,
+  playAndPress,
+  server,
+  stepUntilLeader,
+} from "./support/cluster.js";
 import { playToStop, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -29,7 +38,7 @@ async function press(page, name) {
   await settled(page);
 }
 
-async function look(page) {
+async function screenState(page) {
   await settled(page);
   return {
     screen: await page.locator("consensus-app").getAttribute("screen"),
@@ -42,9 +51,9 @@ async function look(page) {
 
 /** Checks that the screen comes back after a visit to another run, and after a reload. */
 async function expectToReturn(page) {
-  const here = await look(page);
+  const here = await screenState(page);
   await follow(page, "two-majorities-always-meet");
-  const there = await look(page);
+  const there = await screenState(page);
 
   for (const [move, expected] of [
     ["goBack", here],
@@ -53,7 +62,7 @@ async function expectToReturn(page) {
     ["reload", here],
   ]) {
     await page[move]();
-    expect(await look(page), move).toEqual(expected);
+    expect(await screenState(page), move).toEqual(expected);
   }
 }
 
@@ -70,14 +79,14 @@ for (const { name } of SCREENS)
 test("the front page keeps its bare address, and its story has short ones", async ({ page, baseURL }) => {
   await open(page);
   await press(page, "Switch theme");
-  const front = await look(page);
+  const front = await screenState(page);
   await chooseInHeader(page, "Rules");
   await settled(page);
   await page.goBack();
-  expect(await look(page)).toEqual(front);
+  expect(await screenState(page)).toEqual(front);
   await expect(page).toHaveURL(baseURL);
 
-  for (const name of ["Crash n1", "Next", "Switch the rule off"]) await accept(page, name);
+  for (const name of ["Crash n1", "Next", "Switch the rule off"]) await playAndPress(page, name);
   await playToStop(page);
   await expect(page).toHaveURL(/#first-story\/\d\/off$/);
   await expectToReturn(page);
@@ -86,24 +95,24 @@ test("the front page keeps its bare address, and its story has short ones", asyn
 test("a run that has left its story reloads on the same screen, with the way back", async ({ page }) => {
   for (const address of ["#first-story/4", "#a-split-vote-elects-nobody", "#rules/raft/up-to-date-log"]) {
     await open(page, address);
-    const story = await look(page);
+    const story = await screenState(page);
     await choose(page, server(page, "n2"), /^Crash/);
-    const mine = await frameText(page);
+    const mine = await frameDigest(page);
 
     await page.reload();
-    expect(await frameText(page)).toBe(mine);
-    expect((await look(page)).screen).toBe(story.screen);
+    expect(await frameDigest(page)).toBe(mine);
+    expect((await screenState(page)).screen).toBe(story.screen);
     await expect(server(page, "n2")).toBeVisible();
     await press(page, "Back to the story");
-    expect(await look(page)).toEqual(story);
+    expect(await screenState(page)).toEqual(story);
   }
 });
 
 test("Back closes a dialog, and then leaves the sandbox for the lesson", async ({ page }) => {
   await open(page, LESSON);
-  const lesson = await look(page);
+  const lesson = await screenState(page);
   await press(page, "Open in Sandbox");
-  const sandbox = await look(page);
+  const sandbox = await screenState(page);
 
   for (const close of [() => page.goBack(), () => press(page, "Close"), () => page.mouse.click(2, 2)]) {
     await press(page, "Help");
@@ -116,24 +125,24 @@ test("Back closes a dialog, and then leaves the sandbox for the lesson", async (
 
     await close();
     await expect(page.getByRole("dialog")).toHaveCount(0);
-    expect(await look(page)).toEqual(sandbox);
+    expect(await screenState(page)).toEqual(sandbox);
   }
 
   await page.goBack();
-  expect(await look(page)).toEqual(lesson);
+  expect(await screenState(page)).toEqual(lesson);
 });
 
 test("the header's Sandbox returns to this tab's last run", async ({ page }) => {
   await open(page, "?play=free");
-  await lead(page);
+  await stepUntilLeader(page);
   await page.keyboard.press("x");
   await page.keyboard.press(".");
-  const mine = await frameText(page);
+  const mine = await frameDigest(page);
 
   for (const section of ["Sandbox", "Rules", "Learn"]) {
     await chooseInHeader(page, section);
     await expect(page.locator(".sections [aria-current]")).toHaveText(section);
     await chooseInHeader(page, "Sandbox");
-    expect(await frameText(page), section).toBe(mine);
+    expect(await frameDigest(page), section).toBe(mine);
   }
 });

@@ -2,7 +2,7 @@
 
 import { STALE_LEADER, TRUNCATED } from "../../www/engine/testing/stale-leader.js";
 import { clippedTexts } from "./support/clipped-text.js";
-import { goOn, open } from "./support/cluster.js";
+import { open, storyButton } from "./support/cluster.js";
 import { playFor, playUntilLasting, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -54,10 +54,10 @@ test.describe("with the default timeline", () => {
 test("a violation's explanation and the first cause in Why? are in view together", async ({ page }) => {
   await open(page);
   for (const words of ["Crash n1", "Next", "Switch the rule off"]) {
-    await playUntilLasting(page, goOn(page), words);
-    await goOn(page).click();
+    await playUntilLasting(page, storyButton(page), words);
+    await storyButton(page).click();
   }
-  await playUntilLasting(page, goOn(page), "Start the course");
+  await playUntilLasting(page, storyButton(page), "Start the course");
   await page.getByRole("button", { name: "Why?" }).click();
   await settled(page);
   await expect(why(page).getByRole("listitem").first()).toBeInViewport({ ratio: 0.99 });

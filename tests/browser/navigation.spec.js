@@ -41,10 +41,10 @@ function dropScenario(page) {
 }
 
 const isLink = (step) => typeof step === "string" && /^[#?]/.test(step);
-const entries = (page) => page.evaluate(() => navigation.currentEntry.index);
+const historyIndex = (page) => page.evaluate(() => navigation.currentEntry.index);
 
 /** Presses a control or follows a link, without waiting for the result. */
-function take(page, step, clickCount = 1) {
+function startStep(page, step, clickCount = 1) {
   if (typeof step === "function") return step(page);
   if (isLink(step))
     return page.evaluate((link) => {
@@ -60,9 +60,9 @@ function take(page, step, clickCount = 1) {
     .click({ clickCount });
 }
 
-async function takeAll(page, steps) {
+async function performSteps(page, steps) {
   for (const step of steps) {
-    await take(page, step);
+    await startStep(page, step);
     await settled(page);
   }
 }
@@ -94,7 +94,7 @@ async function holdDownloads(page, work) {
   return () => Promise.all(held.map((route) => route.continue()));
 }
 
-const look = (page) =>
+const screenState = (page) =>
   page.locator("consensus-app").evaluate((app) => ({
     screen: app.getAttribute("screen"),
     title: app.run.info?.title,
@@ -109,41 +109,41 @@ for (const [start, steps, screen] of WAYS) {
   for (const interruption of ["a link", "Back"])
     test(`${name} is overtaken by ${interruption}`, async ({ page }) => {
       await open(page, EARLIER);
-      const screens = { [await entries(page)]: await look(page) };
+      const screens = { [await historyIndex(page)]: await screenState(page) };
       const [earlier] = Object.values(screens);
       for (const step of [start, ...steps.slice(0, -1)]) {
-        await takeAll(page, [step]);
-        screens[await entries(page)] = await look(page);
+        await performSteps(page, [step]);
+        screens[await historyIndex(page)] = await screenState(page);
       }
 
       const releaseReplies = await holdReplies(page);
-      const releaseDownloads = await holdDownloads(page, () => take(page, last));
-      await (interruption === "Back" ? page.goBack() : take(page, EARLIER));
-      const entry = await entries(page);
+      const releaseDownloads = await holdDownloads(page, () => startStep(page, last));
+      await (interruption === "Back" ? page.goBack() : startStep(page, EARLIER));
+      const entry = await historyIndex(page);
       const expected = interruption === "Back" ? screens[entry] : earlier;
 
       await releaseReplies();
-      await expect.poll(() => look(page)).toEqual(expected);
+      await expect.poll(() => screenState(page)).toEqual(expected);
       await releaseDownloads();
       await settled(page);
-      expect([await look(page), await entries(page)]).toEqual([expected, entry]);
+      expect([await screenState(page), await historyIndex(page)]).toEqual([expected, entry]);
     });
 
   test(`${name} adds one history entry, even for a double click, and survives a reload`, async ({ page }) => {
     await open(page, start);
-    await takeAll(page, steps.slice(0, -1));
-    const before = await entries(page);
+    await performSteps(page, steps.slice(0, -1));
+    const before = await historyIndex(page);
 
     const releaseReplies = await holdReplies(page);
-    await take(page, last, 2);
+    await startStep(page, last, 2);
     await releaseReplies();
     await settled(page);
-    const { title } = await look(page);
-    expect([await look(page), await entries(page)]).toMatchObject([{ screen }, before + 1]);
+    const { title } = await screenState(page);
+    expect([await screenState(page), await historyIndex(page)]).toMatchObject([{ screen }, before + 1]);
 
     await page.reload();
     await settled(page);
-    expect(await look(page)).toMatchObject({ screen, title, isCovered: false });
+    expect(await screenState(page)).toMatchObject({ screen, title, isCovered: false });
   });
 }
 
@@ -156,15 +156,15 @@ test("Share pauses the run at the press, and its edits outlast a comparison and 
   const title = page.getByRole("dialog").getByLabel("Title", { exact: true });
   expect(await state()).toBe("playing");
 
-  const releaseDownloads = await holdDownloads(page, () => take(page, "Share"));
+  const releaseDownloads = await holdDownloads(page, () => startStep(page, "Share"));
   expect(await state()).toBe("paused");
   await releaseDownloads();
   await title.fill("My moment");
-  await takeAll(page, ["Close"]);
+  await performSteps(page, ["Close"]);
   expect(await state()).toBe("paused");
 
-  await takeAll(page, [...COMPARE, "Stop comparing"]);
+  await performSteps(page, [...COMPARE, "Stop comparing"]);
   await page.reload();
-  await takeAll(page, ["Share"]);
+  await performSteps(page, ["Share"]);
   await expect(title).toHaveValue("My moment");
 });

@@ -2,7 +2,7 @@
 
 import { toSvgPath } from "lean-qr/extras/svg";
 import { generate } from "lean-qr/nano";
-import { violationsInAnyLight } from "./support/axe.js";
+import { violationsInBothThemes } from "./support/axe.js";
 import { bar, caption, chooseInMenu, step } from "./support/cluster.js";
 import { playToStop, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
@@ -168,14 +168,14 @@ test.describe("on a non-local address", () => {
 test("axe reports no violations in presentation mode", { tag: "@full" }, async ({ page }) => {
   await present(page, 4);
   await page.mouse.move(300, 300);
-  expect(await violationsInAnyLight(page), "at a question").toEqual([]);
+  expect(await violationsInBothThemes(page), "at a question").toEqual([]);
   await press(page, "PageDown");
   await playToStop(page);
   await expect(outcome(page)).toBeVisible();
-  expect(await violationsInAnyLight(page), "at the outcome").toEqual([]);
+  expect(await violationsInBothThemes(page), "at the outcome").toEqual([]);
   await press(page, "q");
-  expect(await violationsInAnyLight(page), "at the QR code").toEqual([]);
+  expect(await violationsInBothThemes(page), "at the QR code").toEqual([]);
   await press(page, "q");
   await press(page, "b");
-  expect(await violationsInAnyLight(page), "blank").toEqual([]);
+  expect(await violationsInBothThemes(page), "blank").toEqual([]);
 });

@@ -1,20 +1,20 @@
 // Tests the rules' stories.
 
-import { violationsInAnyLight } from "./support/axe.js";
+import { violationsInBothThemes } from "./support/axe.js";
 import {
   bar,
-  frameText,
-  goOn,
-  inspect,
-  lead,
-  line,
+  frameDigest,
   open,
-  openFree,
+  openSandbox,
+  openSandboxTab,
   proceed,
+  ruleLine,
   ruleSwitch,
   share,
   step,
   stepToOffer,
+  stepUntilLeader,
+  storyButton,
   violatedInvariants,
 } from "./support/cluster.js";
 import { settled } from "./support/playback.js";
@@ -39,7 +39,7 @@ const pictures = (page) => page.locator("playground-stage:visible");
 test("a story plays its failure, the fork and the answer, and its question and buttons never move", async ({
   page,
 }) => {
-  const fixed = [region(page, "Question"), button(page, "All rules"), goOn(page)];
+  const fixed = [region(page, "Question"), button(page, "All rules"), storyButton(page)];
   const layoutOf = () => Promise.all(fixed.map((part) => part.boundingBox()));
   await page.setViewportSize({ width: 1366, height: 650 });
   await open(page, STORY);
@@ -104,39 +104,39 @@ test("on a phone, the fork's captions flip one picture in place", async ({ page 
 
 test("the focus moves to a rule's story and returns to the rule", async ({ page }) => {
   await open(page, "?play=rules");
-  await line(page, RULE).focus();
+  await ruleLine(page, RULE).focus();
   await press(page, "Space");
   await expect(sheet(page)).toBeHidden();
-  await expect(goOn(page)).toBeFocused();
+  await expect(storyButton(page)).toBeFocused();
 
   await button(page, "All rules").press("Enter");
-  await expect(line(page, RULE)).toBeFocused();
-  await expect(line(page, RULE)).toBeInViewport({ ratio: 0.99 });
+  await expect(ruleLine(page, RULE)).toBeFocused();
+  await expect(ruleLine(page, RULE)).toBeInViewport({ ratio: 0.99 });
 });
 
 test("axe reports no violations on the Rules page or in the tab, in light or dark mode", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" }); // or axe would measure a line while it fades
   await open(page, "?play=rules");
-  expect(await violationsInAnyLight(page), "the opening run").toEqual([]);
+  expect(await violationsInBothThemes(page), "the opening run").toEqual([]);
 
-  await line(page, RULE).click();
+  await ruleLine(page, RULE).click();
   await stepToOffer(page, "Switch the rule on");
-  expect(await violationsInAnyLight(page), "a story's failure").toEqual([]);
+  expect(await violationsInBothThemes(page), "a story's failure").toEqual([]);
   await stepToOffer(page, "See the answer");
-  expect(await violationsInAnyLight(page), "the fork").toEqual([]);
+  expect(await violationsInBothThemes(page), "the fork").toEqual([]);
   await proceed(page);
   await settled(page);
-  expect(await violationsInAnyLight(page), "the answer").toEqual([]);
+  expect(await violationsInBothThemes(page), "the answer").toEqual([]);
 
-  await inspect(page, "Rules");
+  await openSandboxTab(page, "Rules");
   await page.locator("summary", { hasText: /^\s*Options/ }).click();
-  expect(await violationsInAnyLight(page, page.locator("playground-panel")), "the tab").toEqual([]);
+  expect(await violationsInBothThemes(page, page.locator("playground-panel")), "the tab").toEqual([]);
 
   await page.setViewportSize(PHONE);
   await open(page, "?play=rules");
-  expect(await violationsInAnyLight(page), "a phone").toEqual([]);
+  expect(await violationsInBothThemes(page), "a phone").toEqual([]);
   await open(page, `${STORY}/99`);
-  expect(await violationsInAnyLight(page), "the fork on a phone").toEqual([]);
+  expect(await violationsInBothThemes(page), "the fork on a phone").toEqual([]);
 });
 
 for (const [address, rule] of [
@@ -145,7 +145,7 @@ for (const [address, rule] of [
 ])
   test(`${address} opens the story of ${rule}`, async ({ page }) => {
     await open(page, address);
-    await expect(line(page, rule)).not.toBeChecked();
+    await expect(ruleLine(page, rule)).not.toBeChecked();
     await expect(step(page)).toHaveText(/^Step 1 /);
   });
 
@@ -179,7 +179,7 @@ test("a shared link to the restored ending opens there, and its story still star
 }) => {
   await open(page, STORY);
   await stepToOffer(page, "See the answer");
-  const ending = await frameText(page);
+  const ending = await frameDigest(page);
   const short = await (await share(page)).getByRole("textbox", { name: "Opens at this moment" }).inputValue();
   const whole = await app(page).evaluate(({ run }) => run.do("link", true));
 
@@ -188,7 +188,7 @@ test("a shared link to the restored ending opens there, and its story still star
     await open(page, hash);
     await expect(ruleSwitch(page)).toBeChecked();
     await expect(bar(page)).toContainText("With the rule");
-    expect(await frameText(page)).toBe(ending);
+    expect(await frameDigest(page)).toBe(ending);
 
     await ruleSwitch(page).click();
     await expect(ruleSwitch(page)).not.toBeChecked();
@@ -199,18 +199,18 @@ test("a shared link to the restored ending opens there, and its story still star
 test("the headline says that a switched rule has made no difference, and links to its story", async ({
   page,
 }) => {
-  await openFree(page);
-  await lead(page);
-  await inspect(page, "Rules");
-  await line(page, "commit-own-term-only").click();
-  await lead(page);
+  await openSandbox(page);
+  await stepUntilLeader(page);
+  await openSandboxTab(page, "Rules");
+  await ruleLine(page, "commit-own-term-only").click();
+  await stepUntilLeader(page);
   const headline = page.locator("playground-headline .text");
   await expect(headline).toContainText("hasn't made a difference yet");
-  const own = await frameText(page);
+  const own = await frameDigest(page);
 
   await button(page, "See a run that needs it").click();
   await expect(page).toHaveURL(/#rules\/raft\/commit-own-term-only$/);
   await button(page, "Back to your run").click();
   await expect(headline).toContainText("hasn't made a difference yet");
-  expect(await frameText(page)).toBe(own);
+  expect(await frameDigest(page)).toBe(own);
 });

@@ -1,7 +1,16 @@
 // Opens every screen of the main page on a laptop and a phone, and checks that its main controls can be pressed.
 
 import { SCREENS } from "../../www/playground/app/screens.js";
-import { bar, chooseOption, goOn, key, line, open, playhead, server } from "./support/cluster.js";
+import {
+  bar,
+  chooseOption,
+  open,
+  playbackButton,
+  playhead,
+  ruleLine,
+  server,
+  storyButton,
+} from "./support/cluster.js";
 import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -11,12 +20,12 @@ const LESSON = "#a-leader-makes-six-messy-logs-its-own/3";
 const RULE_STORY = "#rules/raft/commit-own-term-only";
 
 const button = (page, name) => page.getByRole("button", { name }).first();
-const play = (page) => key(page, /^(Play|Pause)/);
+const play = (page) => playbackButton(page, /^(Play|Pause)/);
 const steps = (page) => page.getByRole("slider", { name: "Steps" });
 /** The first line of Raft's sheet, the last of its longest column, and its last folded box. */
 const corners = (page) => [
-  line(page, "term-survives-crash"),
-  line(page, "compare-term-first"),
+  ruleLine(page, "term-survives-crash"),
+  ruleLine(page, "compare-term-first"),
   page.locator("playground-sheet summary").last(),
 ];
 const inSandbox = (page) => [
@@ -31,20 +40,20 @@ const inSandbox = (page) => [
  * a screen that doesn't appear at every size.
  */
 const EXAMPLES = {
-  game: [{ address: "#build-raft", controls: (page) => [goOn(page)] }],
-  report: [{ address: "#plan", controls: (page) => [goOn(page), page.getByLabel("System")] }],
-  page: [{ address: "?play=drop", controls: (page) => [goOn(page), button(page, "Show all rules")] }],
+  game: [{ address: "#build-raft", controls: (page) => [storyButton(page)] }],
+  report: [{ address: "#plan", controls: (page) => [storyButton(page), page.getByLabel("System")] }],
+  page: [{ address: "?play=drop", controls: (page) => [storyButton(page), button(page, "Show all rules")] }],
   comparison: [
     {
       address: "#same-failure-three-protocols-the-entry-dies",
-      controls: (page) => [goOn(page), play(page)],
+      controls: (page) => [storyButton(page), play(page)],
     },
   ],
   recording: [
     {
       address: "?play=logs",
       press: "Show an example",
-      controls: (page) => [playhead(page), play(page), button(page, "Sequence diagram"), goOn(page)],
+      controls: (page) => [playhead(page), play(page), button(page, "Sequence diagram"), storyButton(page)],
     },
   ],
   rules: [
@@ -55,13 +64,13 @@ const EXAMPLES = {
     },
   ],
   sheet: [
-    { address: "?play=rules", sizes: [PHONE], controls: (page) => [line(page, "term-survives-crash")] },
+    { address: "?play=rules", sizes: [PHONE], controls: (page) => [ruleLine(page, "term-survives-crash")] },
     { address: "?present&play=rules", sizes: [LAPTOP], controls: corners },
   ],
   "rule story": [4, 8, "answer"].map((place) => ({
     address: `${RULE_STORY}/${place}`,
     controls: (page) => [
-      goOn(page),
+      storyButton(page),
       button(page, /^Back$/),
       button(page, /^Answer/),
       button(page, "All rules"),
@@ -78,12 +87,12 @@ const EXAMPLES = {
     {
       address: "?play=quiz",
       press: "Show the answer",
-      controls: (page) => [goOn(page), play(page), playhead(page)],
+      controls: (page) => [storyButton(page), play(page), playhead(page)],
     },
   ],
-  lesson: [{ address: LESSON, controls: (page) => [goOn(page), play(page), steps(page)] }],
+  lesson: [{ address: LESSON, controls: (page) => [storyButton(page), play(page), steps(page)] }],
   "first story": [
-    { address: "", controls: (page) => [goOn(page), play(page), playhead(page), server(page, "n1")] },
+    { address: "", controls: (page) => [storyButton(page), play(page), playhead(page), server(page, "n1")] },
   ],
 };
 

@@ -1,6 +1,6 @@
 // Tests the sheet of rules, on the Rules page and in the sandbox's tab.
 
-import { key, line, open, openFree } from "./support/cluster.js";
+import { open, openSandbox, playbackButton, ruleLine } from "./support/cluster.js";
 import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -25,13 +25,13 @@ function layoutOf(page) {
 
 test("stepping lights the lines of the rules that the engine applied", async ({ page }) => {
   await open(page, "?play=rules");
-  await expect(line(page, RULE)).toBeVisible();
+  await expect(ruleLine(page, RULE)).toBeVisible();
   await expect(sheet(page).locator("[data-verdict]"), "nothing is lit until the run moves").toHaveCount(0);
   await press(page, "Home");
   const verdicts = new Set();
 
   for (let n = 0; n < 12; n += 1) {
-    await key(page, "Step").click();
+    await playbackButton(page, "Step").click();
     await settled(page);
     const applied = await app(page).evaluate(({ run, player }) =>
       run.do("appliedRules", player.frame.position),
@@ -79,7 +79,7 @@ test("the corner gives the question and the condition of the rule under the mous
   const layout = async () => [await layoutOf(page), await page.locator("playground-stage").boundingBox()];
   const before = await layout();
 
-  await line(page, "commit-own-term-only").hover();
+  await ruleLine(page, "commit-own-term-only").hover();
   await expect(corner(page).getByRole("heading")).toHaveText(/\?$/);
   await expect(corner(page)).toContainText("log[N].term");
   expect(await layout()).toEqual(before);
@@ -97,14 +97,14 @@ test("the address of a rule without a story selects it, and its link opens the s
 }) => {
   await open(page, "?play=rule/raft/never-delete");
   await expect(corner(page)).toContainText("If switched on");
-  await expect(line(page, "never-delete")).toBeInViewport();
-  await line(page, "never-delete").click();
+  await expect(ruleLine(page, "never-delete")).toBeInViewport();
+  await ruleLine(page, "never-delete").click();
   await expect(page.getByRole("switch", { name: "Never delete an entry" })).toBeChecked();
   await expect(button(page, "Show what breaks"), "there is no story to show").toHaveCount(0);
 
   await open(page, "#rules/raft/give-up-adding");
-  await expect(line(page, "never-delete")).toHaveCount(0);
-  await line(page, "give-up-adding").click();
+  await expect(ruleLine(page, "never-delete")).toHaveCount(0);
+  await ruleLine(page, "give-up-adding").click();
   await expect(page).toHaveURL(/#a-new-server-learns-before-it-counts/);
 });
 
@@ -128,14 +128,14 @@ test("each sheet prints on one page, and a story's page isn't blank", async ({ p
 test("an address with an unknown rule says so, and shows the sheet", async ({ page }) => {
   await open(page, "?play=rule/raft/nonsense");
   await expect(page.getByRole("alert")).toContainText("no rule “nonsense”");
-  await expect(line(page, RULE)).toBeChecked();
+  await expect(ruleLine(page, RULE)).toBeChecked();
 });
 
 test("a step's card leads to its rule's line", async ({ page }) => {
-  await openFree(page);
+  await openSandbox(page);
   const showLine = button(page, "Show the rule");
   for (let n = 0; n < 12 && !(await showLine.isVisible()); n += 1) {
-    await key(page, "Step").click();
+    await playbackButton(page, "Step").click();
     await settled(page);
   }
   await showLine.click();

@@ -1,4 +1,12 @@
-import { caption, choose, goOnTo, lead, openHeld, playhead, server } from "./support/cluster.js";
+import {
+  caption,
+  choose,
+  openAtStart,
+  playhead,
+  server,
+  stepUntilLeader,
+  stepUntilVisible,
+} from "./support/cluster.js";
 import { expect, test } from "./support/playground.js";
 
 test("the page's built-in security policy blocks inline scripts", { tag: "@everyday" }, async ({
@@ -22,14 +30,17 @@ test("the page's built-in security policy blocks inline scripts", { tag: "@every
 test("a user crashes the leader, sees another server take over and restarts the old one", {
   tag: "@everyday",
 }, async ({ page }) => {
-  await openHeld(page);
-  const leader = await lead(page);
+  await openAtStart(page);
+  const leader = await stepUntilLeader(page);
   await choose(page, server(page, leader), /^Crash/);
   await expect(server(page, leader)).toHaveAccessibleName(/down/);
   const message = `The last leader, ${leader}, is down`;
   await expect(caption(page)).toHaveText(new RegExp(message));
   await expect(page).toHaveTitle(new RegExp(`^${message}.* · Consensus Playground$`));
-  await goOnTo(page, page.getByRole("button", { name: new RegExp(`^n[^${leader[1]}] (.*, )?leader[,.]`) }));
+  await stepUntilVisible(
+    page,
+    page.getByRole("button", { name: new RegExp(`^n[^${leader[1]}] (.*, )?leader[,.]`) }),
+  );
   await choose(page, server(page, leader), /^Restart/);
   await expect(server(page, leader)).not.toHaveAccessibleName(/down/);
   await page.keyboard.press("Home");

@@ -1,5 +1,5 @@
 import { encodeProgramLink } from "../../www/workshop/program/link.js";
-import { violationsInAnyLight } from "./support/axe.js";
+import { violationsInBothThemes } from "./support/axe.js";
 import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -22,7 +22,7 @@ test("deleting a line leads to a failing run, which can be stepped through and f
   await expect(strip(page)).toContainText("Event 2 of");
   await button(page, "Failure").click();
   await expect(code(page).locator(".ran").first()).toBeVisible();
-  expect(await violationsInAnyLight(page, page.locator("program-editor"))).toEqual([]);
+  expect(await violationsInBothThemes(page, page.locator("program-editor"))).toEqual([]);
 
   await button(page, "Put the line back").click();
   await expect(headline(page)).toHaveText("This run no longer fails.");
@@ -113,7 +113,7 @@ test("a link waits for Run and leaves the user's draft alone", async ({ page }) 
   await button(page, "Repeat this attack").click();
   await settled(page);
   await expect(headline(page)).toContainText("no leader");
-  expect(await violationsInAnyLight(page)).toEqual([]);
+  expect(await violationsInBothThemes(page)).toEqual([]);
 
   await page.goto(`./write.html#${link.slice(0, -9)}`);
   await expect(page.getByRole("alert")).toContainText("truncated");
@@ -139,7 +139,7 @@ test("search reaches lines that aren't drawn, and replacing them all is one edit
   await page.keyboard.type("lastapplied");
   await page.keyboard.press("Shift+Enter");
   await expect(code(page).getByText("apply(lastApplied, command)")).toBeInViewport();
-  expect(await violationsInAnyLight(page, panel)).toEqual([]);
+  expect(await violationsInBothThemes(page, panel)).toEqual([]);
 
   await page.getByRole("textbox", { name: "Replace with" }).fill("done");
   await button(page, "Replace all").click();
@@ -207,7 +207,7 @@ test("the console holds a long run's output, and a line that is found leads to i
   await expect(output).toContainText("1 of 30,000");
   await lines.click();
   await expect(strip(page)).toContainText(/420 ms: n2.*tick: 41 → 42/s);
-  expect(await violationsInAnyLight(page, output)).toEqual([]);
+  expect(await violationsInBothThemes(page, output)).toEqual([]);
 
   await output.getByRole("textbox").fill("");
   await output.getByRole("listbox").press("Home");

@@ -25,7 +25,7 @@ const positionOfHead = ({ points }) => {
 const around = (x, y, r) => ({ x: x - r, y: y - r, w: 2 * r, h: 2 * r });
 
 /** Returns the boxes of all separately positioned text: server, message and majority labels, and logs. */
-export function wordsOf(shapes) {
+export function textBoxesOf(shapes) {
   return shapes.flatMap((shape) => {
     const { key, tag, attrs, children } = shape;
     if (tag === "text") return [{ key, text: shape.text, ...boxOfText(shape) }];
@@ -45,7 +45,7 @@ export function wordsOf(shapes) {
  * Returns the boxes of servers and clients, plus arrowheads in a static image. A server's log and tag sit
  * on its edge.
  */
-export function thingsOf(shapes, layout, still) {
+export function obstaclesOf(shapes, layout, still) {
   return shapes.flatMap(({ key, attrs, children = [] }) => {
     const kind = /^(server|client|flight)\b/.exec(attrs.class)?.[1];
     if (kind === "server") return [{ key, round: true, ...around(...positionOf(attrs), layout.radius) }];
@@ -61,20 +61,20 @@ export function thingsOf(shapes, layout, still) {
 }
 
 /** Lists attributes that contain NaN, Infinity or undefined. */
-export function lostIn(shapes, path = "") {
+export function invalidAttributesIn(shapes, path = "") {
   return shapes.flatMap(({ key, attrs, children = [] }) => [
     ...Object.entries(attrs)
       .filter(([, value]) => /NaN|Infinity|undefined/.test(String(value)))
       .map(([name, value]) => `${path}${key}: ${name} is ${value}`),
-    ...lostIn(children, `${path}${key} > `),
+    ...invalidAttributesIn(children, `${path}${key} > `),
   ]);
 }
 
 /** Lists text that overflows a server's circle or touches its log. */
-export function tight(shapes, layout) {
+export function overflowingServerText(shapes, layout) {
   return shapes.flatMap(({ key, attrs, children = [] }) => {
     if (!/^server\b/.test(attrs.class)) return [];
-    const log = wordsOf(shapes.filter((shape) => shape.key === `${key} log`));
+    const log = textBoxesOf(shapes.filter((shape) => shape.key === `${key} log`));
     const spot = positionOf(attrs);
     const texts = children.filter(({ tag }) => tag === "text");
     return texts.flatMap((text) => {

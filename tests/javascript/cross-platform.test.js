@@ -4,17 +4,20 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { played, Run, root } from "./engines.js";
-import { generated, golden, sumOf, written } from "./records.js";
+import { checkedInRecords, checksumOf, generatedRecords, goldenRecords } from "./records.js";
 
-test.each([...generated(), ...written()])("$name matches the native engine", async (record) => {
-  const run = Run[record.source[0]](...record.source[1]);
-  expect(run.differs()).toBeUndefined();
-  const { lines, fingerprint } = played(run, record.events);
-  expect(`${fingerprint} ${record.events} ${sumOf(lines)}`).toBe(record.summary);
-  run.free();
-});
+test.each([...generatedRecords(), ...checkedInRecords()])(
+  "$name matches the native engine",
+  async (record) => {
+    const run = Run[record.source[0]](...record.source[1]);
+    expect(run.differs()).toBeUndefined();
+    const { lines, fingerprint } = played(run, record.events);
+    expect(`${fingerprint} ${record.events} ${checksumOf(lines)}`).toBe(record.summary);
+    run.free();
+  },
+);
 
-test.each(golden())("$name matches its recorded trace", ({ source, trace, fingerprint }) => {
+test.each(goldenRecords())("$name matches its recorded trace", ({ source, trace, fingerprint }) => {
   const run = Run[source[0]](...source[1]);
   expect(played(run, trace.length)).toEqual({ lines: trace, fingerprint });
   run.free();

@@ -7,7 +7,14 @@ import { expect, test } from "vitest";
 import { computeLayout, layoutKey } from "../../www/views/stage/layout.js";
 import { picture } from "../../www/views/stage/picture.js";
 import { STORY } from "../../www/views/stage/presets.js";
-import { clashes, lostIn, thingsOf, tight, unnamedLeaders, wordsOf } from "./boxes.js";
+import {
+  clashes,
+  invalidAttributesIn,
+  obstaclesOf,
+  overflowingServerText,
+  textBoxesOf,
+  unnamedLeaders,
+} from "./boxes.js";
 import { open, root, scenarios } from "./engines.js";
 
 /**
@@ -41,22 +48,22 @@ function layoutFor(frame, width, height) {
 }
 
 /** Checks a frame at the sampled stage sizes, and adds any problems to `seen`. */
-function look(frame, info, still, where, seen, stages = STAGES) {
+function checkFrame(frame, info, still, where, seen, stages = STAGES) {
   seen.moments += 1;
   if (!ALL && seen.moments % STRIDE !== 1) return;
   for (const [width, height] of ALL ? stages : [stages[seen.pictures % stages.length]]) {
     const layout = layoutFor(frame, width, height);
     const pointedAt = seen.pictures % 3 ? null : frame.nodes[seen.pictures % frame.nodes.length].name;
     const shapes = picture({ frame, info, at: frame.at, layout, still, pointedAt });
-    const words = wordsOf(shapes);
+    const words = textBoxesOf(shapes);
     seen.pictures += 1;
     if (frame.nodes.length >= 7) seen.many += 1;
     seen.words += words.length;
     const wrong = [
-      ...clashes(words, thingsOf(shapes, layout, still), layout),
-      ...tight(shapes, layout),
+      ...clashes(words, obstaclesOf(shapes, layout, still), layout),
+      ...overflowingServerText(shapes, layout),
       ...unnamedLeaders(shapes, frame, layout),
-      ...lostIn(shapes),
+      ...invalidAttributesIn(shapes),
     ];
     seen.flights += kinds(frame.messages.filter(({ routine }) => !routine).map(({ label }) => label));
     seen.labels += kinds(words.filter(({ key }) => key.startsWith("label ")).map(({ text }) => text));
@@ -69,7 +76,7 @@ function look(frame, info, still, where, seen, stages = STAGES) {
   }
 }
 
-const fresh = () => {
+const emptyTally = () => {
   const counts = { moments: 0, pictures: 0, words: 0, majorities: 0, counted: 0, flights: 0, labels: 0 };
   return { ...counts, many: 0, wrong: [] };
 };
@@ -80,14 +87,14 @@ test.each([
 ])(
   "labels stay clear throughout the scenarios in %s",
   async (folder, stages) => {
-    const seen = fresh();
+    const seen = emptyTally();
     for (const { path, text } of scenarios(folder)) {
       const run = await open(text);
       const info = run.info();
       let frame = run.frame();
       for (let n = 0, before = -1; n < MAX_MOMENTS; n += 1) {
         const { position } = frame;
-        look(frame, info, position % 2 === 0, path, seen, stages);
+        checkFrame(frame, info, position % 2 === 0, path, seen, stages);
         if (frame.scriptDone) break;
         run.nextMoment(false);
         frame = run.frame();
@@ -100,7 +107,7 @@ test.each([
       }
       run.free();
     }
-    report(folder, seen);
+    expectNoClashes(folder, seen);
   },
   240_000,
 );
@@ -108,24 +115,24 @@ test.each([
 test.each(["raft", "paxos", "multi-paxos", "zab"])(
   "labels stay clear while %s runs with 3, 5, 7 and 9 servers",
   async (protocol) => {
-    const seen = fresh();
+    const seen = emptyTally();
     const start = readFileSync(new URL(`www/content/starts/${protocol}.scenario`, root), "utf8");
     for (const servers of [3, 5, 7, 9]) {
       const run = await open(start.replace(/^protocol .*$/m, `$&\nservers ${servers}`));
       const info = run.info();
       for (let at = 0; at <= 1_200_000; at += 11_000) {
         if (run.run(at) < at) run.proceed();
-        look(run.frame(), info, false, `${servers} servers`, seen, servers < 7 ? STAGES : ROOMY);
+        checkFrame(run.frame(), info, false, `${servers} servers`, seen, servers < 7 ? STAGES : ROOMY);
       }
       run.free();
     }
-    report(protocol, seen);
+    expectNoClashes(protocol, seen);
   },
   240_000,
 );
 
 /** Asserts that there were no problems, and that the sample was large enough to be meaningful. */
-function report(what, seen) {
+function expectNoClashes(what, seen) {
   console.log(
     `${what}: ${seen.pictures} pictures, ${seen.words} words, ${seen.wrong.length} clashes; ` +
       `a majority's count had room in ${seen.counted} of ${seen.majorities}, ` +

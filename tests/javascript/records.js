@@ -24,7 +24,7 @@ function lines(path) {
  * Returns the generated scenarios, as links.
  * @returns {Recorded[]}
  */
-export function generated() {
+export function generatedRecords() {
   return lines("tests/data/expected/cross-platform.txt").map(({ what, ...record }) => ({
     ...record,
     source: ["fromLink", [what]],
@@ -36,7 +36,7 @@ export function generated() {
  * Returns the lessons, counterexamples and most golden runs, as text.
  * @returns {Recorded[]}
  */
-export function written() {
+export function checkedInRecords() {
   return lines("tests/data/expected/fingerprints.txt").map(({ what, ...record }) => ({
     ...record,
     source: ["fromText", [read(what)]],
@@ -45,7 +45,7 @@ export function written() {
 }
 
 /** Returns the golden runs that have a full recorded trace. */
-export function golden() {
+export function goldenRecords() {
   const traceOf = (path) => path.replace("behaviours", "expected/traces").replace(/scenario$/, "trace");
   const traced = scenarios("tests/data/behaviours").filter(({ path }) =>
     existsSync(new URL(traceOf(path), root)),
@@ -61,7 +61,7 @@ export function golden() {
  * Returns a trace's checksum (32-bit FNV-1a), computed the same way as in the native tests.
  * @param {string[]} trace
  */
-export function sumOf(trace) {
+export function checksumOf(trace) {
   const bytes = new TextEncoder().encode(trace.map((line) => `${line.trimEnd()}\n`).join(""));
   const sum = bytes.reduce((sum, byte) => Math.imul(sum ^ byte, 0x01000193), 0x811c9dc5 | 0);
   return (sum >>> 0).toString(16).padStart(8, "0");

@@ -115,13 +115,13 @@ test("a slow open is cancelled for a newer one, and the previous run is restored
 });
 
 test("a run whose replay crashes the engine is restored at its start", async () => {
-  class Steep extends SampleRun {
+  class CrashesOnSeek extends SampleRun {
     seekTime(at) {
       if (at > 100_000) throw new WebAssembly.RuntimeError("unreachable");
       super.seekTime(at);
     }
   }
-  const engine = new Engine(() => new MainThreadHost(Steep));
+  const engine = new Engine(() => new MainThreadHost(CrashesOnSeek));
   await engine.open({ text: SAMPLE });
   await engine.all([["run", [200_000]], ["frame"]]);
   await expect(engine.do("seekTime", 300_000)).rejects.toThrow("ran out of memory");

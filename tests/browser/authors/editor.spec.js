@@ -1,6 +1,6 @@
 // Tests the scenario editor: actions on the stage appear as lines, and typed text is checked and run.
 
-import { halt, item, lead, open, openEditor, server, servers } from "../support/cluster.js";
+import { halt, menuItem, open, openEditor, server, servers, stepUntilLeader } from "../support/cluster.js";
 import { settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -10,7 +10,7 @@ const suggestions = (page) => page.locator(".cm-tooltip-autocomplete li");
 const run = (page) => page.getByRole("button", { name: "Run", exact: true });
 
 /** Returns the editor's full text, including lines that are scrolled out of view. */
-const written = (page) =>
+const editorText = (page) =>
   page.evaluate(
     () =>
       document
@@ -20,12 +20,12 @@ const written = (page) =>
   );
 
 /** Opens a plain run and the editor. */
-async function write(page, text = "consensus 1\nprotocol raft\n") {
+async function openInEditor(page, text = "consensus 1\nprotocol raft\n") {
   await open(page, `#text2=${encodeURIComponent(text)}`);
   await halt(page);
   await openEditor(page);
   await expect(field(page)).toBeVisible();
-  await expect.poll(() => written(page)).toContain("protocol raft");
+  await expect.poll(() => editorText(page)).toContain("protocol raft");
 }
 
 /** Replaces the editor's text using the keyboard. */
@@ -37,23 +37,23 @@ async function fill(page, text) {
 }
 
 test("a click on the stage adds a readable line to the scenario", async ({ page }) => {
-  await write(page);
-  const leader = await lead(page);
+  await openInEditor(page);
+  const leader = await stepUntilLeader(page);
   await server(page, leader).click();
-  await item(page, /^Crash/).click();
-  await expect.poll(() => written(page)).toMatch(/\nuntil leader within 2s\ncrash leader\n$/);
+  await menuItem(page, /^Crash/).click();
+  await expect.poll(() => editorText(page)).toMatch(/\nuntil leader within 2s\ncrash leader\n$/);
 });
 
 test("a syntax error is reported while typing, and the text is kept", { tag: "@everyday" }, async ({
   page,
 }) => {
-  await write(page);
+  await openInEditor(page);
   await fill(page, "consensus 1\nprotocol raft\nservers 5\nwait 2s\n");
   await expect(status(page)).toHaveText("Line 4: unknown keyword `wait`; did you mean `run`?");
   await run(page).click();
   await settled(page);
   await expect(servers(page)).toHaveCount(3);
-  expect(await written(page)).toContain("wait 2s");
+  expect(await editorText(page)).toContain("wait 2s");
   await page.keyboard.press("Delete"); // the error is selected
   await page.keyboard.insertText("run");
   await expect(status(page)).toHaveText("");
@@ -62,7 +62,7 @@ test("a syntax error is reported while typing, and the text is kept", { tag: "@e
 });
 
 test("the editor suggests completions at the cursor", async ({ page }) => {
-  await write(page);
+  await openInEditor(page);
   await field(page).click();
   await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.type("\ncra");
@@ -73,11 +73,11 @@ test("the editor suggests completions at the cursor", async ({ page }) => {
   await page.keyboard.press("Escape");
   await expect(suggestions(page)).toHaveCount(0);
   await expect(field(page)).toBeVisible();
-  expect(await written(page)).toMatch(/\ncrash $/);
+  expect(await editorText(page)).toMatch(/\ncrash $/);
 });
 
 test("running from the cursor's line reports failed expectations", async ({ page }) => {
-  await write(page);
+  await openInEditor(page);
   await fill(page, "consensus 1\nprotocol raft\n\nuntil leader within 2s\nrun 1s\nexpect leaders == 2\nstop");
   await page.keyboard.press("ArrowUp");
   await page.keyboard.press("ArrowUp");
@@ -89,26 +89,26 @@ test("running from the cursor's line reports failed expectations", async ({ page
 });
 
 test("a draft survives a change to the run and a reload", async ({ page }) => {
-  await write(page);
+  await openInEditor(page);
   await fill(page, "consensus 1\nprotocol raft\nservers 4\n# not yet");
   await server(page, "n1").click();
-  await item(page, /^Crash/).click();
+  await menuItem(page, /^Crash/).click();
   const show = page.getByRole("button", { name: "Show that run's text" });
   await expect(show).toBeVisible();
-  expect(await written(page)).toContain("# not yet");
+  expect(await editorText(page)).toContain("# not yet");
   await settled(page);
   await page.reload();
   await expect(field(page)).toBeVisible(); // the editor reopens automatically
-  await expect.poll(() => written(page)).toContain("# not yet");
+  await expect.poll(() => editorText(page)).toContain("# not yet");
   await show.click();
-  await expect.poll(() => written(page)).not.toContain("# not yet");
+  await expect.poll(() => editorText(page)).not.toContain("# not yet");
   await field(page).click();
   await page.keyboard.press("ControlOrMeta+z");
-  expect(await written(page)).toContain("# not yet");
+  expect(await editorText(page)).toContain("# not yet");
 });
 
 test("the page warns before unloading if the draft can't be stored", async ({ page }) => {
-  await write(page);
+  await openInEditor(page);
   const asked = [];
   page.on("dialog", (dialog) => {
     asked.push(dialog.type());
@@ -120,20 +120,20 @@ test("the page warns before unloading if the draft can't be stored", async ({ pa
     };
   });
   await fill(page, "consensus 1\nprotocol raft\n# not yet");
-  const asks = () => !dispatchEvent(new Event("beforeunload", { cancelable: true }));
-  await expect.poll(() => page.evaluate(asks)).toBe(true);
+  const warnsOnUnload = () => !dispatchEvent(new Event("beforeunload", { cancelable: true }));
+  await expect.poll(() => page.evaluate(warnsOnUnload)).toBe(true);
   await page.reload();
   expect(asked).toEqual(["beforeunload"]);
   await expect(field(page)).toBeVisible();
   // Otherwise the run's text could overwrite what we type next.
-  await expect.poll(() => written(page)).toContain("protocol raft");
+  await expect.poll(() => editorText(page)).toContain("protocol raft");
   await fill(page, "consensus 1\nprotocol raft\n# still not");
   await page.waitForFunction(() => sessionStorage["consensus-playground.draft"]?.endsWith("# still not"));
-  expect(await page.evaluate(asks)).toBe(false);
+  expect(await page.evaluate(warnsOnUnload)).toBe(false);
 });
 
 test("a file can be opened with the button or dropped anywhere", async ({ page }) => {
-  await write(page);
+  await openInEditor(page);
   const file = (servers) => `consensus 1\nprotocol zab\nservers ${servers}\n`;
   const buffer = Buffer.from(file(5));
   await page.locator("playground-text input").setInputFiles({ name: "a.scenario", mimeType: "", buffer });

@@ -6,13 +6,13 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect } from "@playwright/test";
 import { ONE_FILE, oneFile } from "../../../scripts/site/one-file/build.mjs";
 import {
-  inspect,
-  line,
+  openFirstStory,
+  openSandboxTab,
   playToOffer,
   proceed,
+  ruleLine,
   server,
   servers,
-  setProtocol,
   step,
 } from "../support/cluster.js";
 import { loadedFonts } from "../support/fonts.js";
@@ -75,13 +75,13 @@ test("the single file can run a search and switch protocols", { tag: "@full" }, 
   const text = encodeURIComponent("consensus 1\nprotocol raft\n");
   const { page, problems } = await openFile(browser, browserName, `#text2=${text}`);
   await expect(server(page, "n1")).toBeVisible();
-  await inspect(page, "Rules");
-  await line(page, "up-to-date-log").click();
+  await openSandboxTab(page, "Rules");
+  await ruleLine(page, "up-to-date-log").click();
   await page.getByRole("tabpanel").getByRole("button", { name: "Show what breaks" }).click();
   await page.getByRole("button", { name: "Answer", exact: true }).click();
   await page.getByRole("button", { name: "Search for another run" }).click();
   await playUntil(page, page.getByRole("region", { name: "Question" }), "Raft without");
-  await setProtocol(page, "ZAB");
+  await openFirstStory(page, "ZAB");
   await playUntil(page, page.getByRole("button", { name: /^n\d (.*, )?leading[,.]/ }));
   expect(problems).toEqual([]);
   await page.context().close();

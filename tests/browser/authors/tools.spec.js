@@ -1,14 +1,14 @@
 // Tests each recipe in docs/recipes.md with the real tool. Installing the tools is slow, so this only runs in
 // `npm run verify:full`.
 
-import { expect, goOn, servers, test } from "../figures/article.js";
+import { expect, servers, storyButton, test } from "../figures/article.js";
 import { serve } from "./files.js";
 import { build, TOOLS } from "./tools.js";
 
 /** Checks that the figure shows the author's run and fits the width of the viewport. */
 async function expectFigure(page) {
   await expect(servers(page)).toHaveCount(4);
-  await expect(goOn(page)).toBeVisible();
+  await expect(storyButton(page)).toBeVisible();
   const isInView = () =>
     page.evaluate(() => {
       const { right, left } = document.querySelector("consensus-playground").getBoundingClientRect();

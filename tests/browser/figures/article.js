@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { test as base, expect } from "../support/playground.js";
-import { foreignSite } from "./third-party-site.js";
+import { startThirdPartySite } from "./third-party-site.js";
 
-export { accept, caption, goOn, servers } from "../support/cluster.js";
+export { caption, playAndPress, servers, storyButton } from "../support/cluster.js";
 export { expect };
 
 /** Reads a file from the repository. */
@@ -14,7 +14,7 @@ export const test = base.extend({
   isFirstVisit: [true, { option: true }],
   asksOthers: [true, { option: true }],
   site: async ({ browserName: _ }, use) => {
-    const site = await foreignSite();
+    const site = await startThirdPartySite();
     await use(site);
     await site.close();
   },
@@ -38,7 +38,7 @@ export const three = "consensus 1\nprotocol raft\nservers 3\nclients 1\n";
 
 export const next = (scope) => scope.getByRole("button", { name: /^(Next|Let time run)$/ });
 /** Calls a method on the page's first figure. */
-export const ask = (page, method, ...args) =>
+export const callFigure = (page, method, ...args) =>
   page
     .locator("consensus-playground")
     .first()

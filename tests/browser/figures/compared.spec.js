@@ -1,7 +1,7 @@
 // Tests embedded figures that compare protocols: their starting position, events and methods.
 
 import { playFor, playUntil } from "../support/playback.js";
-import { ask, caption, expect, figureWith, test } from "./article.js";
+import { callFigure, caption, expect, figureWith, test } from "./article.js";
 
 /** A story whose first caption comes after some events, like the one in docs/author.md. */
 const STORY = `consensus 1
@@ -24,26 +24,28 @@ caption "That was all."
 `;
 
 /** Records the figures' events from page load onwards. */
-const listens = `<script>
+const EVENT_RECORDER = `<script>
   heard = [];
   for (const type of ["open", "moment", "pause", "violation", "failure"])
     addEventListener(type, ({ detail }) => heard.push([type, detail.line]), true);
 </script>`;
-const heard = (page) => page.evaluate(() => globalThis.heard.splice(0));
-const instant = async (page) => (await ask(page, "frame"))[0].at;
+const takeEvents = (page) => page.evaluate(() => globalThis.heard.splice(0));
+const currentTime = async (page) => (await callFigure(page, "frame"))[0].at;
 
 test("it opens at the first caption and emits one set of events for all protocols", async ({
   page,
   show,
 }) => {
-  await show(figureWith(STORY), listens);
+  await show(figureWith(STORY), EVENT_RECORDER);
   await playUntil(page, caption(page), "Both have a leader again.");
-  expect(await instant(page)).toBeGreaterThan(3_000_000);
-  expect(await heard(page)).toEqual([
+  expect(await currentTime(page)).toBeGreaterThan(3_000_000);
+  expect(await takeEvents(page)).toEqual([
     ["open", undefined],
     ["pause", 4],
   ]);
-  await expect(ask(page, "seekLine", 99)).rejects.toThrow("the script has 11 lines, numbered from 0, got 99");
+  await expect(callFigure(page, "seekLine", 99)).rejects.toThrow(
+    "the script has 11 lines, numbered from 0, got 99",
+  );
 });
 
 test("it prints as a picture, or unchanged if the picture isn't ready", async ({ page, show }) => {
@@ -76,20 +78,20 @@ for (const [name, text] of [
   }) => {
     await show(figureWith(text));
     await playUntil(page, caption(page), "Both have a leader again.");
-    const at = async () => [await ask(page, "frame")].flat()[0].at;
+    const at = async () => [await callFigure(page, "frame")].flat()[0].at;
     const start = await at();
-    await expect(ask(page, "proceed", 0)).rejects.toThrow("there is no question here");
-    await ask(page, "proceed");
+    await expect(callFigure(page, "proceed", 0)).rejects.toThrow("there is no question here");
+    await callFigure(page, "proceed");
     await expect(caption(page)).toHaveText("Who leads?");
-    await expect(ask(page, "proceed", 2)).rejects.toThrow("expected an answer from 0 to 1, got 2");
+    await expect(callFigure(page, "proceed", 2)).rejects.toThrow("expected an answer from 0 to 1, got 2");
     await expect(caption(page)).toHaveText("Who leads?");
-    await ask(page, "proceed", 0);
+    await callFigure(page, "proceed", 0);
     await playFor(page, 1_000);
     expect(await at()).toBe(start);
-    await ask(page, "play");
+    await callFigure(page, "play");
     await playUntil(page, page.getByText("✓ You were right."));
-    await ask(page, "seekLine", 3);
+    await callFigure(page, "seekLine", 3);
     expect(await at()).toBe(start);
-    await ask(page, "seekLine", 9);
+    await callFigure(page, "seekLine", 9);
     expect(await at()).toBe(start + 2_000_000);
   });

@@ -2,22 +2,22 @@
 // several figures on one page.
 
 import { walk } from "../stories/walk.js";
-import { violations, violationsInAnyLight } from "../support/axe.js";
-import { lead, open as openPage, playToOffer, proceed, share } from "../support/cluster.js";
-import { knowThePage } from "../support/kept-page.js";
+import { violations, violationsInBothThemes } from "../support/axe.js";
+import { open as openPage, playToOffer, proceed, share, stepUntilLeader } from "../support/cluster.js";
+import { markAsReturningVisitor } from "../support/kept-page.js";
 import { playFor, playUntil, settled } from "../support/playback.js";
 import {
-  accept,
-  ask,
+  callFigure,
   caption,
   expect,
   expectStep,
   figureWith,
-  goOn,
   html,
   next,
+  playAndPress,
   read,
   script,
+  storyButton,
   test,
   three,
 } from "./article.js";
@@ -44,10 +44,10 @@ test("the documented element example plays and responds to its host page", { tag
     await expect(page.locator("#moment")).toHaveText(/^n\d crashes/);
     await expect(caption(page)).toHaveText(down === 1 ? /n\d crashes/ : /^The cluster has stalled/);
   }
-  const { at: crashed } = await ask(page, "frame");
+  const { at: crashed } = await callFigure(page, "frame");
   await crash.click(); // there is no leader now
-  await playUntil(page, async () => (await ask(page, "frame")).at > crashed);
-  expect(await ask(page, "text")).toContain("submit c1 set x=1");
+  await playUntil(page, async () => (await callFigure(page, "frame")).at > crashed);
+  expect(await callFigure(page, "text")).toContain("submit c1 set x=1");
   await expect(page).toHaveTitle("Somebody's page");
   expect(page.url()).toBe(`${site.origin}/article`);
 });
@@ -70,8 +70,9 @@ test("the documented iframe example plays and posts messages to its host page", 
       ({ source, origin }) => source === "consensus-playground" && origin === new URL(baseURL).origin,
     ),
   ).toBe(true);
-  const heard = () => page.evaluate(() => globalThis.received.map(({ detail }) => detail.text).join("\n"));
-  await expect.poll(heard).toMatch(/election|leads/);
+  const receivedText = () =>
+    page.evaluate(() => globalThis.received.map(({ detail }) => detail.text).join("\n"));
+  await expect.poll(receivedText).toMatch(/election|leads/);
 });
 
 test("three iframes from the same origin share one worker", async ({ page, site, baseURL, browser }) => {
@@ -80,7 +81,7 @@ test("three iframes from the same origin share one worker", async ({ page, site,
   const places = [0, 1, 2].map((n) => page.frameLocator("iframe").nth(n));
   for (const [n, place] of places.entries()) {
     await page.locator("iframe").nth(n).scrollIntoViewIfNeeded();
-    await expect(goOn(place)).toBeVisible();
+    await expect(storyButton(place)).toBeVisible();
     for (let count = 0; count < n; count += 1) {
       const before = await caption(place).textContent();
       await place.locator("consensus-playground").evaluate((figure) => figure.nextMoment(false));
@@ -116,7 +117,7 @@ test("a figure shows a story's steps and questions, and can return to the story"
   await expect(page.getByText("You chose")).toBeVisible();
   await whatIf.click();
   await expect(caption(page)).toContainText("“n1: it asked first” would be right without this rule: ");
-  await accept(page, "Back to the story");
+  await playAndPress(page, "Back to the story");
   await expectStep(page, 4);
   await page.getByRole("button", { name: /^n4 / }).click();
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
@@ -149,7 +150,7 @@ test("a small figure shows seven logs, which don't move between steps", async ({
     await page.setViewportSize({ width, height });
     const places = [];
     for (const step of [2, 3, 4]) {
-      await ask(page, "goToStep", step);
+      await callFigure(page, "goToStep", step);
       await expectStep(page, step);
       await expect(page.locator("playground-log-grid tbody tr")).toHaveCount(7);
       places.push(await logs.boundingBox());
@@ -324,14 +325,14 @@ test("a figure only autoplays while it is visible", async ({ page, show }) => {
   await show(`<div style="height: 3000px"></div>${figureWith(three, "autoplay")}`);
   await page.locator("consensus-playground").scrollIntoViewIfNeeded();
   await expect(page.getByRole("button", { name: /^Pause \(space/ })).toBeVisible();
-  await playUntil(page, async () => (await ask(page, "frame")).at > 0);
+  await playUntil(page, async () => (await callFigure(page, "frame")).at > 0);
   await page.evaluate(() => scrollTo(0, 0));
-  const passed = async () => {
-    const { at } = await ask(page, "frame");
+  const timeAdvanced = async () => {
+    const { at } = await callFigure(page, "frame");
     await playFor(page, 1_000);
-    return (await ask(page, "frame")).at - at;
+    return (await callFigure(page, "frame")).at - at;
   };
-  await expect.poll(passed).toBe(0);
+  await expect.poll(timeAdvanced).toBe(0);
 });
 
 test("the host page receives results, events and error messages", async ({ page, show }) => {
@@ -385,8 +386,8 @@ test("at the Share dialog's sizes, the first story's ring of servers doesn't mov
     ]) {
       await figure.evaluate((it, size) => Object.assign(it, size), size);
       await settled(page);
-      const placeOf = (halo) => [halo.getCTM().e, halo.getCTM().f, halo.r.baseVal.value - 7];
-      all.push(await Promise.all((await page.locator(".halo").all()).map((halo) => halo.evaluate(placeOf))));
+      const circleOf = (halo) => [halo.getCTM().e, halo.getCTM().f, halo.r.baseVal.value - 7];
+      all.push(await Promise.all((await page.locator(".halo").all()).map((halo) => halo.evaluate(circleOf))));
     }
     return all;
   };
@@ -397,7 +398,7 @@ test("at the Share dialog's sizes, the first story's ring of servers doesn't mov
       const [nextX, nextY] = ring[(n + 1) % ring.length];
       expect(Math.hypot(x - nextX, y - nextY)).toBeGreaterThanOrEqual(3 * r);
     }
-  for (const name of ["Crash n1", "Next", "Switch the rule off"]) await accept(page, name);
+  for (const name of ["Crash n1", "Next", "Switch the rule off"]) await playAndPress(page, name);
   await playToOffer(page, "Switch it on again");
   expect(await rings()).toEqual(first);
 });
@@ -414,7 +415,7 @@ test("a story fits in a small iframe and passes axe", async ({ page, site, baseU
   expect({ end, blind, cut, moved }).toEqual({ end: "Watch again", blind: [], cut: [], moved: [] });
   await place.getByRole("button", { name: /^n1 / }).click();
   await expect(place.getByRole("menuitem", { name: /^Crash/ })).toBeVisible();
-  expect(await violationsInAnyLight(frame)).toEqual([]);
+  expect(await violationsInBothThemes(frame)).toEqual([]);
 });
 
 test("the sandbox's forms work in an iframe that may not submit forms", async ({ page, site, baseURL }) => {
@@ -438,9 +439,9 @@ test("the sandbox's forms work in an iframe that may not submit forms", async ({
 });
 
 test("the Embed dialog's snippets show the same run on another page", async ({ page, kept, site }) => {
-  await knowThePage(kept);
+  await markAsReturningVisitor(kept);
   await openPage(page);
-  await lead(page);
+  await stepUntilLeader(page);
   const dialog = await share(page);
   const mine = await page.evaluate(async () => {
     const { run } = document.querySelector("consensus-app");
@@ -486,15 +487,15 @@ test("a small figure can compare protocols and play their story", async ({ page 
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
     expect(await violations(page), `${width} × ${height}`).toEqual([]);
   }
-  const at = async () => (await ask(page, "frame"))[0].at;
-  await ask(page, "seekTime", 700_000);
-  await ask(page, "setAttribute", "show", "stage caption transport rows");
+  const at = async () => (await callFigure(page, "frame"))[0].at;
+  await callFigure(page, "seekTime", 700_000);
+  await callFigure(page, "setAttribute", "show", "stage caption transport rows");
   await page.getByRole("slider", { name: "Playhead" }).focus();
   await settled(page);
   await page.keyboard.press("ArrowRight");
   await playUntil(page, async () => (await at()) > 700_000);
-  await expect(ask(page, "crash", "n1")).rejects.toThrow("side-by-side comparison");
-  await ask(page, "fromText", three);
+  await expect(callFigure(page, "crash", "n1")).rejects.toThrow("side-by-side comparison");
+  await callFigure(page, "fromText", three);
   await expect(page.locator("playground-stage")).toHaveCount(1);
 });
 
@@ -503,7 +504,7 @@ test("an open menu closes when the host page loads another run", async ({ page, 
   await settled(page);
   await page.getByRole("button", { name: /^n3 / }).click();
   await expect(page.getByRole("menu")).toBeVisible();
-  await ask(page, "setAttribute", "text", three.replace("servers 3", "servers 2"));
+  await callFigure(page, "setAttribute", "text", three.replace("servers 3", "servers 2"));
   await expect(page.getByRole("button", { name: /^n\d / })).toHaveCount(2);
   await expect(page.getByRole("menu")).toHaveCount(0);
 });

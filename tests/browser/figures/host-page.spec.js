@@ -3,16 +3,16 @@
 
 import { playUntil, settled } from "../support/playback.js";
 import {
-  ask,
+  callFigure,
   caption,
   expect,
   figureWith,
-  goOn,
   html,
   next,
   read,
   script,
   servers,
+  storyButton,
   test,
   three,
 } from "./article.js";
@@ -23,11 +23,11 @@ const listens = `<script>
   for (const type of ["keydown", "keypress", "keyup"])
     document.addEventListener(type, ({ key }) => heard.push(type + " " + key));
 </script>`;
-const heard = (page) => page.evaluate(() => globalThis.heard.splice(0));
+const takeEvents = (page) => page.evaluate(() => globalThis.heard.splice(0));
 
 test("keys that a figure handles don't reach the host page", async ({ page, show }) => {
   await show(figureWith(three), listens);
-  const position = async () => (await ask(page, "frame")).position;
+  const position = async () => (await callFigure(page, "frame")).position;
   const start = await position();
   await next(page).focus();
   for (const key of ["ArrowRight", "ArrowLeft", " ", " ", "Enter", ".", "Home"])
@@ -45,9 +45,9 @@ test("keys that a figure handles don't reach the host page", async ({ page, show
   await settled(page);
   await page.keyboard.press("ArrowLeft");
   await expect(page.getByRole("button", { name: /^n1 .*down/ })).toBeHidden();
-  expect((await heard(page)).filter((key) => !/^keyup (ArrowDown|Escape)$/.test(key))).toEqual([]);
-  await goOn(page).press("q");
-  expect(await heard(page)).toEqual(["keydown q", "keypress q", "keyup q"]);
+  expect((await takeEvents(page)).filter((key) => !/^keyup (ArrowDown|Escape)$/.test(key))).toEqual([]);
+  await storyButton(page).press("q");
+  expect(await takeEvents(page)).toEqual(["keydown q", "keypress q", "keyup q"]);
 });
 
 const colours = (place) =>
@@ -160,10 +160,10 @@ test("the README's example page plays and logs the documented output", { tag: "@
 });
 
 test("a scenario can be loaded from a file, even behind a login", async ({ page, site, baseURL }) => {
-  const isKnown = ({ headers }) => headers.cookie === "session=1";
+  const isLoggedIn = ({ headers }) => headers.cookie === "session=1";
   for (const count of ["2", "4"])
     site.put(`/${count}.scenario`, (request) =>
-      isKnown(request) ? three.replace("3", count) : "<p>Log in first.</p>",
+      isLoggedIn(request) ? three.replace("3", count) : "<p>Log in first.</p>",
     );
   const body = '<consensus-playground src="2.scenario"></consensus-playground>';
   const login = { "Set-Cookie": "session=1; HttpOnly; SameSite=Strict" };

@@ -2,7 +2,17 @@
 
 import { proceed } from "../support/cluster.js";
 import { playUntil } from "../support/playback.js";
-import { ask, caption, expect, figureWith, goOn, next, servers, test, three } from "./article.js";
+import {
+  callFigure,
+  caption,
+  expect,
+  figureWith,
+  next,
+  servers,
+  storyButton,
+  test,
+  three,
+} from "./article.js";
 
 /** Removes the page's first figure and keeps a reference to it. */
 const remove = (page) =>
@@ -106,13 +116,13 @@ const UNIVERSAL = "color: red !important; letter-spacing: 9px; text-transform: u
  * doesn't always anti-alias rounded corners the same way.
  */
 function changedBy(figure, rule) {
-  const below = (root) =>
+  const descendantsOf = (root) =>
     [...root.querySelectorAll("*")].flatMap((each) => [
       each,
-      ...(each.shadowRoot ? below(each.shadowRoot) : []),
+      ...(each.shadowRoot ? descendantsOf(each.shadowRoot) : []),
     ]);
   const read = () =>
-    below(figure.shadowRoot)
+    descendantsOf(figure.shadowRoot)
       .filter((each) => each.checkVisibility())
       .flatMap((each, place) => {
         for (const animation of each.getAnimations()) animation.cancel();
@@ -131,7 +141,7 @@ function changedBy(figure, rule) {
 
 test("styles don't leak between a page and its figures", async ({ page, show }) => {
   await show(`<div style="width: 700px">${figureWith(three)}</div><p>Words</p>`);
-  await expect(goOn(page)).toBeVisible();
+  await expect(storyButton(page)).toBeVisible();
   await expect(servers(page)).toHaveCount(3);
   const figure = page.locator("consensus-playground");
   expect(await figure.evaluate(changedBy, `main > div { ${INHERITED} }`)).toEqual([]);
@@ -149,7 +159,7 @@ test("a page can hide a figure or disable its pointer events", async ({ page, sh
   await show(`<div id="place">${figureWith(three)}</div>`);
   const place = page.locator("#place");
   await expect(next(page)).toBeVisible();
-  const { position } = await ask(page, "frame");
+  const { position } = await callFigure(page, "frame");
   await place.evaluate(({ style }) => Object.assign(style, { visibility: "hidden" }));
   await expect(page.locator("playground-stage")).toBeHidden();
   await place.evaluate(({ style }) => Object.assign(style, { visibility: "", pointerEvents: "none" }));
@@ -160,7 +170,7 @@ test("a page can hide a figure or disable its pointer events", async ({ page, sh
     [x + width / 2, y + height / 2],
   );
   expect(hit).not.toBe("consensus-playground");
-  expect((await ask(page, "frame")).position).toBe(position);
+  expect((await callFigure(page, "frame")).position).toBe(position);
 });
 
 /** Puts an outdated change before every change of visibility, as a busy page may get them. */

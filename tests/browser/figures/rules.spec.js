@@ -1,8 +1,8 @@
 // Tests a rule's story and the sheet of rules in an embedded figure.
 
-import { inspect, line, stepToOffer } from "../support/cluster.js";
+import { openSandboxTab, ruleLine, stepToOffer } from "../support/cluster.js";
 import { playToStop, settled } from "../support/playback.js";
-import { expect, figureWith, goOn, read, test, three } from "./article.js";
+import { expect, figureWith, read, storyButton, test, three } from "./article.js";
 
 const LINE = "Vote for only one candidate per term";
 
@@ -11,7 +11,7 @@ test("a figure of a rule's story shows its line struck out, and then restored", 
   await stepToOffer(page, "Switch the rule on");
   await expect(page.getByRole("deletion")).toHaveText(LINE);
 
-  await goOn(page).click();
+  await storyButton(page).click();
   await playToStop(page);
   await expect(page.getByRole("insertion")).toHaveText(LINE);
   await expect(page.getByRole("deletion")).toHaveCount(0);
@@ -22,10 +22,10 @@ test("a line can be struck out in a figure's sandbox, which has no links to the 
   show,
 }) => {
   await show(figureWith(three, 'sandbox style="display: block; width: 1100px"'));
-  await inspect(page, "Rules");
-  await line(page, "one-vote-per-term").click();
+  await openSandboxTab(page, "Rules");
+  await ruleLine(page, "one-vote-per-term").click();
   await settled(page);
-  await expect(line(page, "one-vote-per-term")).not.toBeChecked();
+  await expect(ruleLine(page, "one-vote-per-term")).not.toBeChecked();
   await expect(page.locator("playground-headline .text")).toContainText("hasn't made a difference yet");
   await expect(page.getByRole("button", { name: /what breaks|needs it/ })).toHaveCount(0);
 });

@@ -31,7 +31,7 @@ export const embeddings = [
 
 /**
  * Serves a scenario that any origin may read. Returns an iframe that asks for it, and a list that records the requests.
- * @param {Awaited<ReturnType<typeof import("./third-party-site.js").foreignSite>>} site
+ * @param {Awaited<ReturnType<typeof import("./third-party-site.js").startThirdPartySite>>} site
  * @param {string} root
  */
 export function foreignScenario(site, root) {

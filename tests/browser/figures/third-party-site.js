@@ -9,7 +9,7 @@ import { stop } from "../support/static-server.js";
  */
 
 /** Starts the site. Its `put` method adds a page and returns the page's URL. */
-export async function foreignSite() {
+export async function startThirdPartySite() {
   /** @type {Map<string, Page>} */
   const pages = new Map();
   const server = createServer((request, response) => {

@@ -1,9 +1,9 @@
 // Tests touch gestures on a phone. A swipe scrolls the page if it can scroll, and cuts network links
 // otherwise. The browser makes that decision, so this needs a real one.
 
-import { halt, lead, openFree, server } from "../support/cluster.js";
+import { halt, openSandbox, server, stepUntilLeader } from "../support/cluster.js";
 import { controlledContext } from "../support/playback.js";
-import { ask, test as base, expect, figureWith, three } from "./article.js";
+import { test as base, callFigure, expect, figureWith, three } from "./article.js";
 
 /** Uses a separate context, because mobile emulation can't be undone on the shared page. */
 const test = base.extend({
@@ -51,7 +51,7 @@ test("scrolling past a figure leaves it unchanged, but a sideways swipe seeks", 
   // A shorter figure hides its history on a phone.
   await show(figureWith(story, 'height="600"') + words, width);
   await expect(page.getByRole("slider", { name: /^Playhead/ })).toBeVisible();
-  const { position } = await ask(page, "frame");
+  const { position } = await callFigure(page, "frame");
   for (const place of [
     page.getByRole("slider", { name: /^Playhead/ }),
     page.getByRole("group", { name: /^Servers/ }),
@@ -63,7 +63,7 @@ test("scrolling past a figure leaves it unchanged, but a sideways swipe seeks", 
       { x: x + 8, y: y - 160 },
     ]);
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(before + 50);
-    expect((await ask(page, "frame")).position).toBe(position);
+    expect((await callFigure(page, "frame")).position).toBe(position);
     await expect.poll(() => scrolledBack(page), "the page has stopped").toBe(0);
   }
   const { x, y } = await middleOf(page.getByRole("slider", { name: /^Playhead/ }));
@@ -72,14 +72,14 @@ test("scrolling past a figure leaves it unchanged, but a sideways swipe seeks", 
     { x, y },
     { x: start + 4, y: y + 4 },
   ]);
-  await expect.poll(async () => (await ask(page, "frame")).position).toBeLessThan(position);
+  await expect.poll(async () => (await callFigure(page, "frame")).position).toBeLessThan(position);
 });
 
 test("a swipe cuts any link in the app, including a vertical swipe across the horizontal link", async ({
   page,
 }) => {
-  await openFree(page);
-  await lead(page);
+  await openSandbox(page);
+  await stepUntilLeader(page);
   const [top, right, left] = await Promise.all(
     ["n1", "n2", "n3"].map((name) => middleOf(server(page, name))),
   );

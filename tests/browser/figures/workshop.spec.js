@@ -2,7 +2,7 @@
 
 import { frameSnippet } from "../../../www/playground/share/snippets.js";
 import { decodeProgramLink, encodeProgramLink } from "../../../www/workshop/program/link.js";
-import { ask, expect, html, read, servers, test, three } from "./article.js";
+import { callFigure, expect, html, read, servers, test, three } from "./article.js";
 
 const source = `// <b>Not markup</b>\n${read("www/workshop/examples/raft.js")}`;
 const linkTo = (source) => encodeProgramLink({ source, stage: "retries", run: "", passed: null });
@@ -17,23 +17,23 @@ test("a program waits for Run, shares itself, and makes way for other runs", asy
   const asked = [];
   page.on("request", (request) => asked.push(request.url()));
   await show(figureOf(linkTo(source)));
-  const seeking = ask(page, "seekTime", 2_000_000);
+  const seeking = callFigure(page, "seekTime", 2_000_000);
   await expect(page.getByRole("region", { name: "The program's source" })).toContainText("<b>Not markup</b>");
   expect([page.workers(), asked.filter((url) => url.endsWith(".wasm"))]).toEqual([[], []]);
   await run(page).click();
   await seeking;
-  await ask(page, "crash", "leader");
-  const link = await ask(page, "toLink", true);
+  await callFigure(page, "crash", "leader");
+  const link = await callFigure(page, "toLink", true);
   expect(decodeProgramLink(link)).toMatchObject({ source, run: expect.stringMatching(/./) });
   await expect(page.getByRole("link", { name: "Open in the editor" })).toHaveAttribute(
     "href",
     /\/write\.html#program1=/,
   );
 
-  await expect(ask(page, "fromText", "consensus 1\nnonsense\n")).rejects.toThrow();
-  expect(await ask(page, "toText")).toMatch(/protocol program.*crash/s);
-  await ask(page, "fromText", three);
-  expect((await ask(page, "info")).protocol.key).toBe("raft");
+  await expect(callFigure(page, "fromText", "consensus 1\nnonsense\n")).rejects.toThrow();
+  expect(await callFigure(page, "toText")).toMatch(/protocol program.*crash/s);
+  await callFigure(page, "fromText", three);
+  expect((await callFigure(page, "info")).protocol.key).toBe("raft");
   await open(page, "fromLink", link);
   await run(page).click();
   await expect(page.getByRole("button", { name: /^n\d .*down/ })).toHaveCount(1);

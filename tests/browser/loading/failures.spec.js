@@ -1,7 +1,7 @@
 // Tests the error message and the recovery when a download fails or the worker dies.
 
 import { expect } from "@playwright/test";
-import { item, lead, open, server, step, toSandbox } from "../support/cluster.js";
+import { menuItem, open, server, step, stepUntilLeader, toSandbox } from "../support/cluster.js";
 import { freshTest } from "../support/kept-page.js";
 import { settled } from "../support/playback.js";
 import { test } from "../support/playground.js";
@@ -97,7 +97,7 @@ freshTest("a link can be reopened after the engine fails to download", async ({ 
 
 test("a worker that dies during a request is reported, and the next attempt succeeds", async ({ page }) => {
   await open(page);
-  const leader = await lead(page);
+  const leader = await stepUntilLeader(page);
   await settled(page);
   await page.workers()[0].evaluate(() => {
     globalThis.onmessage = () => globalThis.close();
@@ -105,6 +105,6 @@ test("a worker that dies during a request is reported, and the next attempt succ
   await server(page, leader).click();
   await expect(page.getByRole("alert")).toContainText("its worker ended. The run is back where it was.");
   await server(page, leader).click();
-  await item(page, /^Crash/).click();
+  await menuItem(page, /^Crash/).click();
   await expect(server(page, leader)).toHaveAccessibleName(/down/);
 });

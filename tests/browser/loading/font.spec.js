@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 import { html, script } from "../figures/article.js";
-import { foreignSite } from "../figures/third-party-site.js";
+import { startThirdPartySite } from "../figures/third-party-site.js";
 import { servers } from "../support/cluster.js";
 import { loadedFonts } from "../support/fonts.js";
 import { freshTest } from "../support/kept-page.js";
@@ -88,7 +88,7 @@ for (const name of ["index", "course"])
   });
 
 test("the element doesn't load the font into another site's page", async ({ page, site }) => {
-  const blog = await foreignSite();
+  const blog = await startThirdPartySite();
   await page.goto(
     blog.put("/article", html("<consensus-playground></consensus-playground>", script(site.address))),
   );

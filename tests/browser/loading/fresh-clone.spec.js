@@ -38,7 +38,7 @@ function cloneInto(clone) {
  * Puts a cargo wrapper on the PATH that blocks until `release` is called.
  * @param {string} folder
  */
-function heldCargo(folder) {
+function blockCargo(folder) {
   const [go, bin] = [path.join(folder, "go"), path.join(folder, "bin")];
   const cargo = execFileSync("sh", ["-c", "command -v cargo"], { encoding: "utf8" }).trim();
   mkdirSync(bin);
@@ -47,7 +47,7 @@ function heldCargo(folder) {
   return { PATH: `${bin}${path.delimiter}${process.env.PATH}`, release: () => writeFileSync(go, "") };
 }
 
-/** Runs `npm start`. The returned `says` function waits for matching output. */
+/** Runs `npm start`. The returned `waitForOutput` function waits for matching output. */
 function start(cwd, PATH) {
   const env = { ...process.env, PATH, CARGO_TARGET_DIR: "" };
   delete env.CARGO_TARGET_DIR;
@@ -57,15 +57,15 @@ function start(cwd, PATH) {
     stream.on("data", (text) => {
       output += text;
     });
-  const says = async (words) => {
+  const waitForOutput = async (words) => {
     await expect.poll(() => words.test(output) || child.exitCode !== null, LONG_TIMEOUT).toBe(true);
     return words.exec(output)?.[0] ?? expect(output).toMatch(words);
   };
-  return { says, stop: () => child.exitCode === null && process.kill(-child.pid) };
+  return { waitForOutput, stop: () => child.exitCode === null && process.kill(-child.pid) };
 }
 
 /** Returns every same-origin URL that the page refers to, without its fragment. */
-const namedBy = (page) =>
+const referencedUrls = (page) =>
   page.evaluate(() => {
     const roots = [document];
     for (const root of roots)
@@ -84,12 +84,12 @@ test("in a fresh clone, the poster appears before compilation and everything wor
   const folder = mkdtempSync(path.join(tmpdir(), "nothing-"));
   const clone = path.join(folder, "clone");
   cloneInto(clone);
-  const { PATH, release } = heldCargo(folder);
+  const { PATH, release } = blockCargo(folder);
   const started = start(clone, PATH);
   const missing = [];
   page.on("response", (response) => response.status() >= 400 && missing.push(response.url()));
   try {
-    const address = await started.says(/http:\/\/127\.0\.0\.1:\d+\//);
+    const address = await started.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
     await page.goto(address);
     await page.getByRole("button", { name: "Crash n1", exact: true }).click();
     await expect(page.getByRole("progressbar", { name: "Building the engine" })).toBeVisible();
@@ -102,9 +102,13 @@ test("in a fresh clone, the poster appears before compilation and everything wor
     release();
     await expect(server(page, "n1")).toHaveAccessibleName(/down/, LONG_TIMEOUT); // the queued click was handled
     await expect(course.locator('img[src$="?drawn"]')).toHaveCount(12, LONG_TIMEOUT);
-    await started.says(/all engines are built/);
+    await started.waitForOutput(/all engines are built/);
 
-    const named = new Set([...(await namedBy(page)), ...(await namedBy(course)), `${address}embed.html`]);
+    const named = new Set([
+      ...(await referencedUrls(page)),
+      ...(await referencedUrls(course)),
+      `${address}embed.html`,
+    ]);
     expect(named.size).toBeGreaterThan(25);
     for (const one of named) expect((await page.request.get(one)).status(), one).toBe(200);
     const picture = await page.request.get(`${address}course/a-split-vote-elects-nobody.svg`);

@@ -2,7 +2,7 @@
 // place.
 
 import { expect } from "@playwright/test";
-import { item, open, server } from "../support/cluster.js";
+import { menuItem, open, server } from "../support/cluster.js";
 import { freshTest } from "../support/kept-page.js";
 import { playToStop } from "../support/playback.js";
 import { countingServer } from "../support/static-server.js";
@@ -74,7 +74,7 @@ test("a click on one of the poster's servers opens its menu later", async ({ pag
   await poster(page).locator("[data-press=n2]:visible").click();
   await expect(progress(page)).toBeVisible();
   site.release();
-  await expect(item(page, /^Crash n2/)).toBeVisible();
+  await expect(menuItem(page, /^Crash n2/)).toBeVisible();
 });
 
 test("a click on the poster's Share button opens the dialog later", async ({ page, site }) => {

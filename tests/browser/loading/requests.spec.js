@@ -1,6 +1,6 @@
 // Counts the engine requests that a click causes, since each is a round trip to the worker.
 
-import { item, lead, open, server } from "../support/cluster.js";
+import { menuItem, open, server, stepUntilLeader } from "../support/cluster.js";
 import { settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -23,11 +23,11 @@ test("crashing a server takes three requests: for the menu, the action and the h
   page,
 }) => {
   await open(page);
-  const leader = await lead(page);
+  const leader = await stepUntilLeader(page);
   await settled(page);
   await countRequests(page);
   await server(page, leader).click();
-  await item(page, /^Crash/).click();
+  await menuItem(page, /^Crash/).click();
   await expect(server(page, leader)).toHaveAccessibleName(/down/);
   await settled(page);
   expect(await requests(page)).toHaveLength(3);

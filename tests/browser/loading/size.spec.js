@@ -1,7 +1,7 @@
 // The project's one size limit. It is an alarm for accidents, not a budget to optimise against.
 
 import { expect } from "@playwright/test";
-import { accept, caption } from "../support/cluster.js";
+import { caption, playAndPress } from "../support/cluster.js";
 import { freshTest as test } from "../support/kept-page.js";
 import { playUntil } from "../support/playback.js";
 import { countingServer } from "../support/static-server.js";
@@ -12,7 +12,7 @@ test("the first story and a counterexample search download less than 1.3 MB", as
   const site = await countingServer();
   await page.goto(site.address);
   await expect(page.locator(".poster")).toHaveCount(0);
-  for (const label of ["Crash n1", "Next", /^Switch the rule off/]) await accept(page, label);
+  for (const label of ["Crash n1", "Next", /^Switch the rule off/]) await playAndPress(page, label);
   const switchOn = page.getByRole("button", { name: "Switch it on again" });
   await playUntil(page, switchOn);
   await switchOn.click();

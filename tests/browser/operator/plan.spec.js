@@ -1,4 +1,4 @@
-import { caption, goOn, proceed } from "../support/cluster.js";
+import { caption, proceed, storyButton } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 test("a plan link shows its answer, follows an edit and replays the slowest crash", async ({ page }) => {
@@ -8,7 +8,7 @@ test("a plan link shows its answer, follows an edit and replays the slowest cras
   await plan.getByRole("button", { name: "Remove a server from Ireland" }).click();
   await expect(plan.getByText("With two regions, the cluster always depends")).toBeVisible();
   await expect(page).toHaveURL(/#plan\/etcd\/virginia=2,washington=2$/);
-  await expect(goOn(page)).toHaveText("Watch the slowest crash");
+  await expect(storyButton(page)).toHaveText("Watch the slowest crash");
   await proceed(page);
   await expect(plan).toHaveCount(0);
   await expect(page.getByRole("navigation", { name: "Breadcrumb" })).toContainText("The slowest of");

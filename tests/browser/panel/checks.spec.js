@@ -1,4 +1,4 @@
-import { clock, inspect, open } from "../support/cluster.js";
+import { clock, open, openSandboxTab } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 /**
@@ -15,7 +15,7 @@ test("a violated invariant links to its witnesses, and a property that isn't gua
 }) => {
   await open(page, STALE);
   await page.keyboard.press("End");
-  await inspect(page, "Invariants");
+  await openSandboxTab(page, "Invariants");
   const broken = panel(page).locator(".check.broken").filter({ hasText: "Fresh reads" });
   await expect(broken.getByText(/c3 was told 1 for get x, an old value/)).toBeVisible();
   const witnesses = broken.getByRole("group").locator(".witness");

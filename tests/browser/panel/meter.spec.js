@@ -1,4 +1,4 @@
-import { inspect, line, open } from "../support/cluster.js";
+import { open, openSandboxTab, ruleLine } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 const ask = "\nrun 1s\nsubmit c1 set x=1\nrun 9s\n";
@@ -17,7 +17,7 @@ const seek = (page, seconds) =>
 
 test("the stall meter rises while a liveness rule is off and resets when it is back on", async ({ page }) => {
   await open(page, text(`${EVEN}\nwithout random-timeout`));
-  await inspect(page, "Invariants");
+  await openSandboxTab(page, "Invariants");
   await seek(page, 3);
   await expect(progress(page)).toContainText("A majority is connected: n1, n2, n3 and n4 are up");
   await expect(progress(page)).toContainText(/No progress for [12],\d{3} ms\. They have no leader\./);
@@ -27,10 +27,10 @@ test("the stall meter rises while a liveness rule is off and resets when it is b
   expect(Number(await gauge(page).getAttribute("aria-valuenow"))).toBeGreaterThan(2 * early);
 
   // The meter also appears in the Rules tab. Safety isn't affected, but the cluster makes no progress.
-  await inspect(page, "Rules");
+  await openSandboxTab(page, "Rules");
   await expect(progress(page)).toContainText("No progress for");
-  await line(page, "random-timeout").click();
-  await inspect(page, "Invariants");
+  await ruleLine(page, "random-timeout").click();
+  await openSandboxTab(page, "Invariants");
   await seek(page, 8);
   await expect(progress(page)).toContainText("Nothing is stalled.");
 });

@@ -1,15 +1,15 @@
 import {
   clock,
-  inspect,
-  key,
-  lead,
   leaders,
-  line,
   open,
-  openFree,
-  openHeld,
+  openAtStart,
+  openSandbox,
+  openSandboxTab,
+  playbackButton,
+  ruleLine,
   SMALL_CLUSTER,
   server,
+  stepUntilLeader,
 } from "../support/cluster.js";
 import { settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
@@ -18,14 +18,14 @@ const cell = (page, from, to) => page.getByRole("button", { name: `${from} to ${
 
 /** Elects a leader, then opens a tab. */
 async function openTab(page, name) {
-  await openFree(page);
-  await lead(page);
-  await inspect(page, name);
+  await openSandbox(page);
+  await stepUntilLeader(page);
+  await openSandboxTab(page, name);
 }
 
 async function enterManualMode(page) {
-  await openHeld(page, SMALL_CLUSTER);
-  await inspect(page, "Messages");
+  await openAtStart(page, SMALL_CLUSTER);
+  await openSandboxTab(page, "Messages");
   await page.getByRole("switch", { name: "Deliver manually" }).check();
 }
 
@@ -83,7 +83,7 @@ test("an election can be won in manual mode using the list and the main button",
     await settled(page);
   }
   for (let n = 0; n < 8 && !(await leaders(page).isVisible()); n++) {
-    await key(page, "Step").click();
+    await playbackButton(page, "Step").click();
     await settled(page);
   }
   await expect(leaders(page)).toHaveAccessibleName(/^n2 /);
@@ -93,7 +93,7 @@ test("a rule can be switched off, which shows on the stage, in the title and URL
   tag: "@everyday",
 }, async ({ page }) => {
   await openTab(page, "Rules");
-  const knob = line(page, "one-vote-per-term");
+  const knob = ruleLine(page, "one-vote-per-term");
   await knob.focus();
   await page.keyboard.press("Enter");
   await expect(knob).not.toBeChecked();
@@ -106,7 +106,7 @@ test("a rule can be switched off, which shows on the stage, in the title and URL
 
 test("a rule that isn't part of Raft is hidden by default and can be added", async ({ page }) => {
   await openTab(page, "Rules");
-  const knob = line(page, "all-must-confirm");
+  const knob = ruleLine(page, "all-must-confirm");
   await expect(knob).toBeAttached();
   await expect(knob).toBeHidden();
   await page.locator("summary", { hasText: "Not in Raft" }).click();
@@ -121,7 +121,7 @@ test("pressing an inactive line sets the option that it needs, and the feed mark
 }) => {
   await openTab(page, "Rules");
   await page.locator("summary", { hasText: "Stable leaders" }).click();
-  const rule = line(page, "refusal-carries-term");
+  const rule = ruleLine(page, "refusal-carries-term");
   await expect(rule).toContainClass("inactive");
   await rule.hover();
   await expect(page.locator("playground-sheet .footer")).toContainText("Needs the option “pre-vote on”.");
@@ -130,7 +130,7 @@ test("pressing an inactive line sets the option that it needs, and the feed mark
   await expect(rule).toBeChecked();
   await page.locator("summary", { hasText: /^\s*Options/ }).click();
   await expect(page.getByRole("switch", { name: "Option: pre-vote", exact: true })).toBeChecked();
-  await inspect(page, "Events");
+  await openSandboxTab(page, "Events");
   const marks = page.getByRole("list", { name: "Switched for the whole run" });
   await expect(marks).toContainText("Option set: pre-vote on");
   await marks.getByRole("button").click();
@@ -138,13 +138,13 @@ test("pressing an inactive line sets the option that it needs, and the feed mark
 });
 
 test("the Inspect tab shows durable state, volatile state and changes", async ({ page }) => {
-  await openHeld(page, SMALL_CLUSTER);
+  await openAtStart(page, SMALL_CLUSTER);
   await page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
     await app.openText("consensus 1\nprotocol raft\ndisk explicit\nfire n1 election\n", false);
     await app.player.move((cursor) => cursor.next());
   });
-  await inspect(page, "Inspect");
+  await openSandboxTab(page, "Inspect");
   const disk = page.getByRole("region", { name: "On disk" });
   const memory = page.getByRole("region", { name: "Lost in a crash" });
   await expect(disk.getByText("not yet on disk")).toBeVisible();
@@ -190,16 +190,16 @@ test("when a message leaves the list, focus moves to the next item", async ({ pa
 test("stepping swaps the feed for the card, but leaves any other tab open", async ({ page }) => {
   await openTab(page, "Events");
   const shown = page.getByRole("tabpanel");
-  await key(page, "Step").click();
+  await playbackButton(page, "Step").click();
   await expect(shown).toHaveAccessibleName("Step");
   await page.keyboard.press("s");
   await expect(shown).toHaveAccessibleName("Events");
 
-  await inspect(page, "Inspect");
-  await key(page, "Step").click();
+  await openSandboxTab(page, "Inspect");
+  await playbackButton(page, "Step").click();
   await settled(page);
   await expect(shown).toHaveAccessibleName("Inspect");
-  await inspect(page, "Step");
+  await openSandboxTab(page, "Step");
   await expect(page.getByRole("article", { name: "This step" })).toBeVisible();
 });
 
@@ -225,10 +225,10 @@ test("an untimed run labels events with consistent numbers instead of times", as
   await settled(page);
   const step = await clock(page).textContent();
   for (const name of ["Rules", "Invariants", "Inspect", "Messages"]) {
-    await inspect(page, name);
+    await openSandboxTab(page, name);
     await settled(page);
     expect(await page.locator("playground-panel").innerText(), name).not.toMatch(/(^|\D)0 ms/);
   }
-  await inspect(page, "Events");
+  await openSandboxTab(page, "Events");
   await expect(page.locator("playground-feed .moment").first()).toHaveText(new RegExp(`${step}.*n2`, "s"));
 });

@@ -2,14 +2,14 @@ import {
   caption,
   choose,
   clock,
-  goOn,
-  goOnTo,
   halt,
-  inspect,
-  lead,
   open,
+  openSandboxTab,
   proceed,
   server,
+  stepUntilLeader,
+  stepUntilVisible,
+  storyButton,
   toSandbox,
 } from "../support/cluster.js";
 import { playUntil } from "../support/playback.js";
@@ -19,9 +19,9 @@ const box = (page) => page.getByRole("region", { name: "Why" });
 
 test("a server's field explains when and why it changed, one cause at a time", async ({ page }) => {
   await open(page);
-  const leader = await lead(page);
+  const leader = await stepUntilLeader(page);
   await halt(page);
-  await inspect(page, "Inspect");
+  await openSandboxTab(page, "Inspect");
   const other = ["n1", "n2", "n3"].find((name) => name !== leader);
   await page.getByRole("tabpanel").getByRole("button", { name: other, exact: true }).click();
   await page.getByTitle(/^Explain n\d's voted/i).click();
@@ -44,7 +44,7 @@ test("a server's field explains when and why it changed, one cause at a time", a
 
 test("the page explains why there is no leader and why an entry isn't committed", async ({ page }) => {
   await open(page);
-  const leader = await lead(page);
+  const leader = await stepUntilLeader(page);
   await halt(page);
   const others = ["n1", "n2", "n3"].filter((name) => name !== leader);
   const act = (...calls) =>
@@ -52,7 +52,7 @@ test("the page explains why there is no leader and why an entry isn't committed"
   await act(...others.map((name) => ["crash", [name]]), ["submit", ["c1", leader, "set y=2"]]);
   const entry = page.locator("playground-log-grid .cell", { hasText: "y=2" }).first();
   await toSandbox(page);
-  await goOnTo(page, entry);
+  await stepUntilVisible(page, entry);
   await entry.click();
   await expect(box(page)).toContainText(`${others[0]} is down.`);
   await box(page).getByRole("button", { name: "Close" }).click();
@@ -68,7 +68,7 @@ test("at a violation, Why? gives the whole chain, and the picture stays in its f
 }, async ({ page }) => {
   await open(page, FIGURE_8);
   await proceed(page);
-  await expect(goOn(page)).toHaveText("Skip to the damage");
+  await expect(storyButton(page)).toHaveText("Skip to the damage");
   await playUntil(page, caption(page), "b=2 is lost.");
   await page.getByRole("button", { name: "Why?" }).click();
   const sentences = box(page).getByRole("listitem");

@@ -1,7 +1,7 @@
 // Whatever the user does in the sandbox, its parts stay where they are and its text stays within reach.
 
 import { clippedTexts } from "../support/clipped-text.js";
-import { halt, inspect, open } from "../support/cluster.js";
+import { halt, open, openSandboxTab } from "../support/cluster.js";
 import { playFor, playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 import { SCREENS } from "../support/screens.js";
@@ -27,14 +27,14 @@ const MOVES = {
   step: (page) => button(page, "Step").click(),
   back: (page) => button(page, "Back").click(),
   why: async (page) => {
-    await inspect(page, "Events");
+    await openSandboxTab(page, "Events");
     await press(page.getByRole("button", { name: /^Why\? / }));
   },
   whyTerm: (page) => page.locator("consensus-app").evaluate((app) => app.askWhy("n1.term")),
   crash: (page) => page.locator("consensus-app").evaluate((app) => app.act(["act", ["try crash n3"]])),
-  inspect: (page) => inspect(page, "Inspect"),
-  rules: (page) => inspect(page, "Rules"),
-  messages: (page) => inspect(page, "Messages"),
+  inspect: (page) => openSandboxTab(page, "Inspect"),
+  rules: (page) => openSandboxTab(page, "Rules"),
+  messages: (page) => openSandboxTab(page, "Messages"),
 };
 
 /** A student's first experiment comes first, so that every run has two leaders and a discarded write. */

@@ -1,5 +1,5 @@
 import { STALE_LEADER, TRUNCATED } from "../../../www/engine/testing/stale-leader.js";
-import { violations, violationsInAnyLight } from "../support/axe.js";
+import { violations, violationsInBothThemes } from "../support/axe.js";
 import { clippedTexts } from "../support/clipped-text.js";
 import { halt, open } from "../support/cluster.js";
 import { settled } from "../support/playback.js";
@@ -68,7 +68,7 @@ test("a truncation's card has a cell for each change, and draws entries as the l
   await expect(card(page).locator(".fields .entries")).toHaveText("3 t2 no-op 4 t2 x=3");
   await expect(card(page).locator(".checks header")).toHaveText("Checked Raft Fig. 2, AppendEntries");
   await expect(card(page)).toContainText("† An addition to");
-  expect(await violationsInAnyLight(page, card(page))).toEqual([]);
+  expect(await violationsInBothThemes(page, card(page))).toEqual([]);
 });
 
 test("manual mode opens on the Messages tab, and explains each event that the user chooses", async ({

@@ -1,9 +1,9 @@
-import { bar, inspect, line, open, stepToOffer } from "../support/cluster.js";
+import { bar, open, openSandboxTab, ruleLine, stepToOffer } from "../support/cluster.js";
 import { playToStop, playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 /** Returns all text on the page, including its title and URL. Runs in the page. */
-function everything() {
+function allPageText() {
   const parts = (node) => [...(node.shadowRoot?.childNodes ?? []), ...node.childNodes];
   const read = (node) =>
     node.nodeType === Node.TEXT_NODE
@@ -15,15 +15,15 @@ function everything() {
 test("the quiz switches off a random rule and doesn't reveal it before the answer", async ({ page }) => {
   await open(page, "?play=quiz");
   const box = bar(page);
-  const asks = () => playUntil(page, box, "One rule is off in this run. Which one?");
-  await asks();
+  const playToQuestion = () => playUntil(page, box, "One rule is off in this run. Which one?");
+  await playToQuestion();
   await expect(box.locator(".answer")).toHaveCount(4);
   const off = await page.evaluate(
     () => document.querySelector("consensus-app").page.modes.loaded.get("quiz").view.off,
   );
-  await inspect(page, "Events");
+  await openSandboxTab(page, "Events");
   await playToStop(page);
-  const before = await page.evaluate(everything);
+  const before = await page.evaluate(allPageText);
   expect(before.split(off.words).length - 1, "only among the choices, shown and announced").toBe(2);
   expect(before).not.toContain(off.key);
   expect(before).not.toContain(off.whenOff);
@@ -39,7 +39,7 @@ test("the quiz switches off a random rule and doesn't reveal it before the answe
   await expect(page.getByTitle(`Off: ${off.words}`)).toBeVisible();
 
   await box.getByRole("button", { name: "Try another" }).click();
-  await asks();
+  await playToQuestion();
   const next = await page.evaluate(
     () => document.querySelector("consensus-app").page.modes.loaded.get("quiz").view.off,
   );
@@ -52,12 +52,12 @@ test("the quiz switches off a random rule and doesn't reveal it before the answe
 
   await box.getByRole("button", { name: "Watch it break" }).click();
   await settled(page);
-  await expect(line(page, next.key)).not.toBeChecked();
+  await expect(ruleLine(page, next.key)).not.toBeChecked();
   await stepToOffer(page, "Switch the rule on");
   expect(await page.locator("consensus-app").evaluate(({ player }) => player.frame.harm.harm)).toBe(
     described,
   );
 
   await page.getByRole("button", { name: "Back to the quiz" }).click();
-  await asks();
+  await playToQuestion();
 });

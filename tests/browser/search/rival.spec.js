@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { bar, caption, open, path, violatedInvariants } from "../support/cluster.js";
+import { bar, breadcrumb, caption, open, violatedInvariants } from "../support/cluster.js";
 import { playToStop } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -34,9 +34,9 @@ test("one link holds both the manual run and the computer's, and plays either", 
   await press("Watch the computer’s run");
   await playToStop(page);
   expect(await violatedInvariants(page)).not.toEqual([]);
-  await expect(path(page)).not.toContainText("Break it yourself");
+  await expect(breadcrumb(page)).not.toContainText("Break it yourself");
   await press("Watch the manual run");
-  await expect(path(page)).toContainText("Break it yourself");
+  await expect(breadcrumb(page)).toContainText("Break it yourself");
   await playToStop(page);
   expect(await violatedInvariants(page)).not.toEqual([]);
   const link = await page.evaluate(() => document.querySelector("consensus-app").run.do("link", false));

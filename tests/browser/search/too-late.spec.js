@@ -1,4 +1,4 @@
-import { caption, goOn, open, proceed } from "../support/cluster.js";
+import { caption, open, proceed, storyButton } from "../support/cluster.js";
 import { playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -8,7 +8,7 @@ const ANSWER = "It was too late here: S1 commits entry 2 by counting copies";
 test("the question and its address go to the last step that the rule would have saved", async ({ page }) => {
   await open(page, `${LESSON}/10`);
   await proceed(page);
-  await expect(goOn(page)).toHaveText("Skip to the damage");
+  await expect(storyButton(page)).toHaveText("Skip to the damage");
   await playUntil(page, caption(page), "b=2 is lost.");
   await page.getByRole("button", { name: "When was it too late?" }).click();
   await settled(page);

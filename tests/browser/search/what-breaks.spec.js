@@ -1,12 +1,12 @@
 import {
-  accept,
   bar,
   caption,
   halt,
-  inspect,
-  line,
   open,
-  openFree,
+  openSandbox,
+  openSandboxTab,
+  playAndPress,
+  ruleLine,
   ruleSwitch,
   stepToOffer,
   violatedInvariants,
@@ -15,7 +15,7 @@ import { playToStop, playUntil } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 const press = (page, name) => bar(page).getByRole("button", { name, exact: true }).click();
-const ask = (page, name) => page.getByRole("tabpanel").getByRole("button", { name }).click();
+const pressInTab = (page, name) => page.getByRole("tabpanel").getByRole("button", { name }).click();
 
 async function searchAgain(page) {
   await page.getByRole("button", { name: "Answer", exact: true }).click();
@@ -24,9 +24,9 @@ async function searchAgain(page) {
 
 /** Switches off a rule in the Rules tab. */
 async function switchOff(page, rule) {
-  await inspect(page, "Rules");
-  await line(page, rule).click();
-  await expect(line(page, rule)).not.toBeChecked();
+  await openSandboxTab(page, "Rules");
+  await ruleLine(page, rule).click();
+  await expect(ruleLine(page, rule)).not.toBeChecked();
   await halt(page);
 }
 
@@ -52,9 +52,9 @@ test("a search with two rules off ends in a drafted story, which leads back to t
   page,
 }) => {
   const rules = ["one-vote-per-term", "up-to-date-log"];
-  await openFree(page);
+  await openSandbox(page);
   for (const rule of rules) await switchOff(page, rule);
-  await ask(page, "Show what breaks");
+  await pressInTab(page, "Show what breaks");
   await expectDraftedStory(page, rules);
 
   await page.getByRole("button", { name: "Back to your run" }).click();
@@ -63,12 +63,12 @@ test("a search with two rules off ends in a drafted story, which leads back to t
 
 test("What breaks? in the first story opens the story of the rule that is off", async ({ page }) => {
   await open(page);
-  await accept(page, "Crash n1");
+  await playAndPress(page, "Crash n1");
   await playToStop(page);
-  await inspect(page, "Rules");
-  await line(page, "votes-are-a-set").click();
+  await openSandboxTab(page, "Rules");
+  await ruleLine(page, "votes-are-a-set").click();
   await page.getByRole("button", { name: "Leave the sandbox" }).click();
-  await accept(page, /^What breaks\?$/);
+  await playAndPress(page, /^What breaks\?$/);
   await expect(page).toHaveURL(/#rules\/raft\/votes-are-a-set$/);
 
   await page.getByRole("button", { name: "Back to your run" }).click();
@@ -81,7 +81,7 @@ test("Break it yourself opens the sandbox with the rule off, and Back returns to
   await open(page, "#rules/raft/up-to-date-log/answer");
   await page.getByRole("button", { name: "Break it yourself" }).click();
   await expect(page.getByRole("tabpanel")).toContainText("1 rule switched");
-  await expect(line(page, "up-to-date-log")).not.toBeChecked();
+  await expect(ruleLine(page, "up-to-date-log")).not.toBeChecked();
 
   await page.goBack();
   await expect(page.getByRole("region", { name: "Answer" })).toBeVisible();

@@ -4,24 +4,24 @@ import {
   bar,
   compareProtocols,
   follow,
-  frameText,
-  goOn,
-  key,
-  lead,
+  frameDigest,
   open,
+  openFirstStory,
   choose as pick,
+  playbackButton,
   server,
   servers,
-  setProtocol,
   setServers,
   share,
   step,
+  stepUntilLeader,
+  storyButton,
 } from "../support/cluster.js";
 import { controlledContext, playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 /** Summarises the run that the page is showing. */
-const shown = (page) =>
+const runOnScreen = (page) =>
   page.evaluate(() => {
     const { title, protocol, servers, comparison } = document.querySelector("consensus-app").player.info;
     return `${title}, ${protocol.key}, ${servers} servers${comparison ? ", side by side" : ""}`;
@@ -30,7 +30,7 @@ const shown = (page) =>
 const TITLES = new Map(course().flatMap(({ lessons }) => lessons.map(({ key, title }) => [key, title])));
 
 /** Summarises the run that the current URL would open. */
-const held = async (page) => {
+const runInAddress = async (page) => {
   const link = new URL(page.url()).hash.slice(1);
   if (TITLES.has(link)) return `${TITLES.get(link)}, a lesson`;
   return page.evaluate(async (link) => {
@@ -50,7 +50,7 @@ const PLAIN = `#text=${encodeURIComponent("consensus 1\nprotocol raft\n")}`;
  */
 async function openPaused(page) {
   await open(page, PLAIN);
-  const leader = await lead(page);
+  const leader = await stepUntilLeader(page);
   await page.keyboard.press("."); // stepping pauses playback
   await settled(page);
   return leader;
@@ -62,11 +62,11 @@ test("a link opens the same moment in another browser profile", { tag: "@everyda
   baseURL,
 }) => {
   await open(page);
-  const leader = await lead(page);
+  const leader = await stepUntilLeader(page);
   await pick(page, server(page, leader), /^Crash/);
-  await key(page, /^Next/).click();
-  await key(page, /^Next/).click();
-  const mine = await frameText(page);
+  await playbackButton(page, /^Next/).click();
+  await playbackButton(page, /^Next/).click();
+  const mine = await frameDigest(page);
   await share(page, "This moment");
   const link = await page.getByLabel("Opens at this moment", { exact: true }).inputValue();
   expect(link.split("#")[1]).toMatch(/^[A-Za-z0-9_.-]*[A-Za-z0-9]$/);
@@ -74,7 +74,7 @@ test("a link opens the same moment in another browser profile", { tag: "@everyda
   const context = await controlledContext(browser, { baseURL });
   const other = await context.newPage();
   await open(other, `#${link.split("#")[1]}`);
-  expect(await frameText(other)).toBe(mine);
+  expect(await frameDigest(other)).toBe(mine);
   await expect(server(other, leader)).toHaveAccessibleName(/down|crashed/);
   await context.close();
 });
@@ -92,7 +92,7 @@ test("after leaving a story, the shared run is named after what happens in it", 
 /** Actions that open a different run. */
 const CHOICES = {
   "a lesson": (page) => follow(page, "three-servers-agree-on-one-command"),
-  "a protocol": (page) => setProtocol(page, "ZAB"),
+  "a protocol": (page) => openFirstStory(page, "ZAB"),
   "a number of servers": (page) => setServers(page, "5"),
   "side by side": (page) => compareProtocols(page),
 };
@@ -102,28 +102,28 @@ test("the browser's Back button returns to the previous run, and each run has it
 }) => {
   const leader = await openPaused(page);
   await pick(page, server(page, leader), /^Crash/);
-  const mine = await frameText(page);
-  const first = await shown(page);
+  const mine = await frameDigest(page);
+  const first = await runOnScreen(page);
   const link = await page.evaluate(() => document.querySelector("consensus-app").run.do("link", true));
   await expect.poll(() => new URL(page.url()).hash).toBe(`#${link}`); // the URL includes the crash
-  const isMineAgain = async (what) => expect(await frameText(page), what).toBe(mine);
+  const expectOriginalRun = async (what) => expect(await frameDigest(page), what).toBe(mine);
   for (const [what, choose] of Object.entries(CHOICES)) {
     await choose(page);
     await settled(page);
-    const now = await shown(page);
+    const now = await runOnScreen(page);
     expect(now, what).not.toBe(first);
     const named = `${now.split(",")[0]}, a lesson`;
     // Even while the run is playing.
-    expect([now, named], what).toContain(await held(page));
+    expect([now, named], what).toContain(await runInAddress(page));
     await page.goBack();
-    await isMineAgain(what);
+    await expectOriginalRun(what);
     await expect(server(page, leader), "a single cluster").toHaveCount(1);
     await expect(server(page, leader)).toHaveAccessibleName(/down|crashed/);
-    expect(await shown(page)).toBe(first);
+    expect(await runOnScreen(page)).toBe(first);
     await page.goForward();
-    await expect.poll(() => shown(page), what).not.toBe(first);
+    await expect.poll(() => runOnScreen(page), what).not.toBe(first);
     await page.goBack();
-    await isMineAgain(what);
+    await expectOriginalRun(what);
   }
 });
 
@@ -147,12 +147,12 @@ test("a truncated link shows an error and falls back to a running playground", {
 
 test("a new link opens its run, and an invalid one keeps the current run", async ({ page }) => {
   await openPaused(page);
-  const mine = await frameText(page);
+  const mine = await frameDigest(page);
   for (const bad of ["#%3Cimg%20src=x%20onerror=alert(1)%3E", "#text=consensus%201%0Aprotocol%20nonsense"]) {
     await follow(page, bad);
     await expect(page.getByRole("alert"), bad).toContainText("Couldn't open this link");
     await expect(page.locator("img")).toHaveCount(0);
-    expect(await frameText(page)).toBe(mine);
+    expect(await frameDigest(page)).toBe(mine);
     await page.getByRole("button", { name: "Close this message" }).click();
   }
   await follow(page, "#text=consensus%201%0Aprotocol%20raft%0Aservers%207%0A");
@@ -179,7 +179,7 @@ test("a link from an engine that behaved differently shows a notice rather than 
 test("a lesson's URL contains its name and step", { tag: "@everyday" }, async ({ page }) => {
   await open(page, "#a-split-vote-elects-nobody");
   await expect(step(page)).toHaveText(/^Step 1 /);
-  await expect(goOn(page)).toHaveText("Next");
+  await expect(storyButton(page)).toHaveText("Next");
   await page.getByLabel("Story step").selectOption({ index: 3 });
   await expect(page).toHaveURL(/#a-split-vote-elects-nobody\/4$/);
   await page.reload();
@@ -216,7 +216,7 @@ for (const link of ["build-paxos-99=2.3.2.", "text99=consensus%201"])
     await open(page, `#${link}`);
     await expect(page.getByRole("alert")).toContainText("made by a newer version");
     await page.getByRole("button", { name: "Close this message" }).click();
-    const leader = await lead(page);
+    const leader = await stepUntilLeader(page);
     expect(new URL(page.url()).hash).toBe(`#${link}`);
     await pick(page, server(page, leader), /^Crash/);
     await expect.poll(() => new URL(page.url()).hash).not.toBe(`#${link}`); // the user's own run
@@ -229,7 +229,7 @@ test("a rule's story from the feed starts a new history entry after a link that 
   page,
 }) => {
   await open(page, "?play=free");
-  await lead(page);
+  await stepUntilLeader(page);
   await page.evaluate(() => Object.assign(location, { hash: "text99=consensus%201" }));
   await page.getByRole("button", { name: "Close this message" }).click();
   await page

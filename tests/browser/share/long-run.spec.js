@@ -1,6 +1,6 @@
 // Checks that a run that is too long for a short link is preserved like any other.
 
-import { frameText, halt, open, openEditor, openFree } from "../support/cluster.js";
+import { frameDigest, halt, open, openEditor, openSandbox } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 /** Returns a lesson with too many captions to fit in a short link. */
@@ -17,7 +17,7 @@ function lesson(captions = 700) {
 
 const title = (page) => page.evaluate(() => document.querySelector("consensus-app").player.info?.title);
 /** Whether the editor holds the whole lesson. */
-const isWritten = (page) =>
+const editorHasLesson = (page) =>
   page.evaluate(() => {
     const { renderRoot } = document.querySelector("consensus-app");
     const editor = renderRoot.querySelector("playground-panel")?.renderRoot.querySelector("playground-text");
@@ -29,11 +29,11 @@ const isWritten = (page) =>
  * @param isMoving whether the run is playing, so that the URL lags behind the run
  */
 async function playText(page, text, isMoving = false) {
-  await (isMoving ? openFree(page) : open(page).then(() => halt(page)));
+  await (isMoving ? openSandbox(page) : open(page).then(() => halt(page)));
   await openEditor(page);
   const file = { name: "long.scenario", mimeType: "", buffer: Buffer.from(text) };
   await page.locator("playground-text input").setInputFiles(file);
-  await expect.poll(() => isWritten(page)).toBe(true);
+  await expect.poll(() => editorHasLesson(page)).toBe(true);
 }
 
 test("a long lesson keeps its position across reload, Back and Forward", async ({ page }) => {
@@ -43,17 +43,17 @@ test("a long lesson keeps its position across reload, Back and Forward", async (
   await page.evaluate(() =>
     document.querySelector("consensus-app").player.move((cursor) => cursor.seekTime(300_000)),
   );
-  const mine = await frameText(page);
+  const mine = await frameDigest(page);
   await expect.poll(() => page.evaluate(() => location.hash.includes("open%20at%20300ms"))).toBe(true);
   await page.reload();
   await expect.poll(() => title(page)).toBe("A long lesson");
-  await expect.poll(() => frameText(page)).toBe(mine);
-  await expect.poll(() => isWritten(page)).toBe(true);
+  await expect.poll(() => frameDigest(page)).toBe(mine);
+  await expect.poll(() => editorHasLesson(page)).toBe(true);
   await page.goBack();
   await expect.poll(() => title(page)).not.toBe("A long lesson");
   await page.goForward();
   await expect.poll(() => title(page)).toBe("A long lesson");
-  await expect.poll(() => frameText(page)).toBe(mine);
+  await expect.poll(() => frameDigest(page)).toBe(mine);
 });
 
 test("the text survives a reload that happens before the URL is updated", async ({ page }) => {
@@ -69,7 +69,7 @@ test("the text survives a reload that happens before the URL is updated", async 
   await page.waitForFunction(() => window.hasStepped);
   await page.reload();
   await openEditor(page);
-  await expect.poll(() => isWritten(page)).toBe(true);
+  await expect.poll(() => editorHasLesson(page)).toBe(true);
 });
 
 test("Share warns when a link is too long for email", async ({ page }) => {

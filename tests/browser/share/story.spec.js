@@ -3,9 +3,9 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { unzipSync } from "fflate";
-import { foreignSite } from "../figures/third-party-site.js";
+import { startThirdPartySite } from "../figures/third-party-site.js";
 import { violations } from "../support/axe.js";
-import { line, open, share } from "../support/cluster.js";
+import { open, ruleLine, share } from "../support/cluster.js";
 import { playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -67,7 +67,7 @@ test("a run becomes a captioned figure on a static site that hosts the player it
   const { bytes } = await save(page, "Download the player");
   console.log(`the player is ${Math.round(bytes.length / 1000)} kB`);
 
-  const site = await foreignSite();
+  const site = await startThirdPartySite();
   const files = unzipSync(bytes);
   expect(Object.keys(files).filter((name) => SKIPPED_BY_JEKYLL.test(name))).toEqual([]);
   for (const [name, file] of Object.entries(files))
@@ -175,7 +175,7 @@ test("acting on a shared story keeps its captions, and a replay asks before it d
   await dialog.getByRole("button", { name: "Close" }).click();
 
   await page.getByRole("tab", { name: "Rules" }).click();
-  const rule = line(page, "term-survives-crash");
+  const rule = ruleLine(page, "term-survives-crash");
   for (const [choice, isOn] of [
     ["Cancel", true],
     ["Replay", false],

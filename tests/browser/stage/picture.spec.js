@@ -2,7 +2,7 @@
 
 import { STALE_LEADER, TWO_LEADERS } from "../../../www/engine/testing/stale-leader.js";
 import { violations } from "../support/axe.js";
-import { halt, item, open, server } from "../support/cluster.js";
+import { halt, menuItem, open, server } from "../support/cluster.js";
 import { playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -28,7 +28,7 @@ test("the picture names a stale leader, and its menus work from the keyboard", a
   expect(await violations(page)).toEqual([]);
   await server(page, "n5").focus();
   await page.keyboard.press("Enter");
-  await item(page, /^Crash/).press("Enter");
+  await menuItem(page, /^Crash/).press("Enter");
   await expect(server(page, "n5")).toHaveAccessibleName(/^n5 down/);
   await expect(server(page, "n5")).toBeFocused();
 });

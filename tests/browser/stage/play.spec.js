@@ -1,23 +1,23 @@
 import { violations } from "../support/axe.js";
 import {
-  ask,
   choose,
   client,
   clock,
-  goOnTo,
-  item,
-  key,
-  lead,
-  openFree,
+  menuItem,
+  openSandbox,
+  playbackButton,
   server,
   setServers,
+  stepUntilLeader,
+  stepUntilVisible,
+  submitCommand,
   useTool,
 } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 test("dragging along the track moves the playhead", async ({ page }) => {
-  await openFree(page);
-  await lead(page);
+  await openSandbox(page);
+  await stepUntilLeader(page);
   await page.keyboard.press("Home");
   await expect(clock(page)).toHaveText("0.000 s");
   const track = await page.getByRole("slider", { name: /^Playhead/ }).boundingBox();
@@ -29,30 +29,30 @@ test("dragging along the track moves the playhead", async ({ page }) => {
 });
 
 test("the speed can be changed by menu and by key", async ({ page }) => {
-  await openFree(page);
+  await openSandbox(page);
   const speed = page.getByRole("button", { name: /^Speed/ });
   await expect(speed).toHaveText("0.1×");
   await page.keyboard.press("+");
   await expect(speed).toHaveText("0.2×");
   await speed.click();
-  await item(page, "0.01× real time").click();
+  await menuItem(page, "0.01× real time").click();
   await expect(speed).toHaveText("0.01×");
 });
 
 test("an invalid command shows an error, and a valid one gets a response", async ({ page }) => {
-  await openFree(page);
-  await lead(page);
-  await ask(page, "sett y=2");
+  await openSandbox(page);
+  await stepUntilLeader(page);
+  await submitCommand(page, "sett y=2");
   // A typed command has no line number.
   await expect(page.getByRole("alert").locator("p")).toContainText(/^Unknown operation sett/);
-  await ask(page, "set y=2");
+  await submitCommand(page, "set y=2");
   await expect(page.getByRole("alert")).toBeHidden();
-  await goOnTo(page, client(page, "y=2.* saved"));
+  await stepUntilVisible(page, client(page, "y=2.* saved"));
 });
 
 test("dragging across the ring partitions the network, which can then be healed", async ({ page }) => {
-  await openFree(page);
-  await lead(page);
+  await openSandbox(page);
+  await stepUntilLeader(page);
   const { x, y, width, height } = await server(page, "n3").boundingBox();
   await page.mouse.move(x, y - 25);
   await page.mouse.down();
@@ -64,16 +64,16 @@ test("dragging across the ring partitions the network, which can then be healed"
 });
 
 test("two branches can be compared and are named after their actions", async ({ page }) => {
-  await openFree(page);
+  await openSandbox(page);
   await setServers(page, "5");
-  const leader = await lead(page);
+  const leader = await stepUntilLeader(page);
   await choose(page, server(page, leader), /^Crash/);
-  await key(page, "Back").click();
-  await key(page, "Back").click();
+  await playbackButton(page, "Back").click();
+  await playbackButton(page, "Back").click();
   await choose(page, server(page, leader), /^Pause n\d$/);
   await useTool(page, "Branches…");
-  await expect(item(page, /^n\d /)).toHaveText([/^\s*n\d crashed/, /^\s*n\d paused at /]);
-  await item(page, "Compare side by side").click();
+  await expect(menuItem(page, /^n\d /)).toHaveText([/^\s*n\d crashed/, /^\s*n\d paused at /]);
+  await menuItem(page, "Compare side by side").click();
   await expect(page.getByText("You acted in the past")).toHaveCount(0);
   const both = page.locator("playground-lanes");
   await expect(page.locator("playground-story .text")).toHaveText(
@@ -84,23 +84,23 @@ test("two branches can be compared and are named after their actions", async ({ 
   await both.getByRole("button", { name: "Continue with this branch" }).click();
   await expect(both).toBeHidden();
   await useTool(page, "Branches…");
-  await expect(item(page, /^n\d crashed/)).toBeDisabled();
+  await expect(menuItem(page, /^n\d crashed/)).toBeDisabled();
 });
 
 test("a message in flight can be dropped", async ({ page }) => {
-  await openFree(page);
-  await lead(page);
+  await openSandbox(page);
+  await stepUntilLeader(page);
   const message = page.getByRole("button", { name: /^\w+ from n\d to n\d/ }).first();
-  await goOnTo(page, message);
+  await stepUntilVisible(page, message);
   const name = await message.getAttribute("aria-label");
   await message.focus();
   await page.keyboard.press("Enter");
-  await item(page, /^(Drop|Lose)/).click();
+  await menuItem(page, /^(Drop|Lose)/).click();
   await expect(page.getByRole("button", { name, exact: true })).toBeHidden();
 });
 
 test("when a leader steps down, the other servers' DOM nodes aren't moved", async ({ page }) => {
-  await openFree(page);
+  await openSandbox(page);
   const moved = await page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
     const fires = "fire n9 election\nrun 100ms\nfire n1 election\n";
@@ -127,7 +127,7 @@ test("when a leader steps down, the other servers' DOM nodes aren't moved", asyn
 });
 
 test("a focused message keeps its focus ring wherever the mouse is", async ({ page }) => {
-  await openFree(page);
+  await openSandbox(page);
   await page.evaluate(async () => {
     const app = document.querySelector("consensus-app");
     await app.openText("consensus 1\nprotocol raft\nfire n1 election\nrun 10ms\nhold messages\n", false);

@@ -2,7 +2,7 @@
 // is legible. Each step is measured at three window sizes, alternating between light and dark mode.
 
 import { contrast, PALETTE } from "../../../www/ui/colour.js";
-import { goOn, proceed } from "../support/cluster.js";
+import { proceed, storyButton } from "../support/cluster.js";
 import { playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -110,7 +110,7 @@ test("only the cluster moves during the first story", async ({ page }) => {
   const first = new Map();
   for (const [step, name] of ["Crash n1", "Next", "Switch the rule off", "Start the course", ""].entries()) {
     await playToStop(page);
-    await expect(goOn(page)).toHaveText(name || /./);
+    await expect(storyButton(page)).toHaveText(name || /./);
     for (const [n, size] of WINDOWS.entries()) {
       const colorScheme = (step + n) % 2 ? "dark" : "light";
       await page.emulateMedia({ colorScheme });

@@ -1,7 +1,7 @@
 // Tests the course page, which tracks the user's progress and doesn't load the engine.
 
-import { violations, violationsInAnyLight } from "../support/axe.js";
-import { bar, clock, goOn, line, open, proceed, step } from "../support/cluster.js";
+import { violations, violationsInBothThemes } from "../support/axe.js";
+import { bar, clock, open, proceed, ruleLine, step, storyButton } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 const FIGURE_8 = "a-majority-is-not-enough-for-an-entry-of-an-older-term";
@@ -21,7 +21,7 @@ test("the course resumes an unfinished lesson and marks finished ones", { tag: "
   await page.getByRole("link", { name: "Continue: A split vote elects nobody" }).click();
   await expect(step(page)).toHaveText(/^Step 3 /);
   await page.getByLabel("Story step").selectOption({ index: 6 });
-  await expect(goOn(page)).toHaveText("Next lesson");
+  await expect(storyButton(page)).toHaveText("Next lesson");
   await expect(page).toHaveURL(/\/7$/);
   await page.goBack();
   await expect(lesson).toHaveAccessibleDescription("done");
@@ -38,7 +38,7 @@ test("a lecturer can select lessons and play them in sequence", async ({ page })
   await page.getByRole("link", { name: "Start", exact: true }).click();
   await expect(step(page)).toHaveText(/^Step 1 /);
   await page.getByLabel("Story step").selectOption({ index: 6 });
-  await expect(goOn(page)).toHaveText("Go to the question");
+  await expect(storyButton(page)).toHaveText("Go to the question");
   await proceed(page);
   await expect(page).toHaveURL(/\?lessons=a-split-vote-elects-nobody,who-will-lead#who-will-lead/);
   await expect(page.getByText("Who will lead term 1?").first()).toBeVisible();
@@ -52,13 +52,13 @@ test("the course doesn't load the engine, fits every width and passes axe", asyn
     await page.setViewportSize({ width, height: 664 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
   }
-  expect(await violationsInAnyLight(page)).toEqual([]);
+  expect(await violationsInBothThemes(page)).toEqual([]);
   for (const picture of await page.getByRole("listitem").locator("img").all())
     await expect.poll(() => picture.evaluate(({ naturalWidth }) => naturalWidth)).toBeGreaterThan(100);
   await expect(clock(page)).toHaveCount(0);
   await page.getByRole("searchbox").fill("figure 8");
   await expect(page.locator(`#found a[href$="#${FIGURE_8}"]`)).toBeVisible();
-  expect(await violationsInAnyLight(page)).toEqual([]);
+  expect(await violationsInBothThemes(page)).toEqual([]);
   expect(asked.filter((url) => /\.wasm$|\b(app|opening)\b/.test(url))).toEqual([]);
   await page.getByRole("link", { name: "True or false?" }).click();
   const claim = page
@@ -84,14 +84,14 @@ test("Search leads to the field, an empty search to the questions, and a rule's 
   await expect(page.getByRole("status")).toContainText("Nothing matches");
   await page.getByRole("link", { name: /^Browse all/ }).click();
   await expect(page.getByRole("heading", { name: /questions, answered/ })).toBeVisible();
-  expect(await violationsInAnyLight(page)).toEqual([]);
+  expect(await violationsInBothThemes(page)).toEqual([]);
 
   await page.getByRole("searchbox").fill("one-vote-per-term");
   await page
     .locator("#found")
     .getByRole("link", { name: /vote once per term/ })
     .click();
-  await expect(line(page, "one-vote-per-term")).not.toBeChecked();
+  await expect(ruleLine(page, "one-vote-per-term")).not.toBeChecked();
   await expect(bar(page)).toContainText("Without the rule");
 });
 

@@ -1,6 +1,6 @@
 // Tests what a first-time visitor sees: at first, little more than three servers and one button.
 
-import { accept, caption, choose, goOn, playToOffer, server } from "../support/cluster.js";
+import { caption, choose, playAndPress, playToOffer, server, storyButton } from "../support/cluster.js";
 import { playFor, playUntil } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -8,8 +8,8 @@ test.use({ isFirstVisit: true });
 
 async function begin(page) {
   await page.goto("./");
-  await expect(goOn(page)).toBeVisible();
-  await expect(goOn(page)).toHaveText("Crash n1");
+  await expect(storyButton(page)).toBeVisible();
+  await expect(storyButton(page)).toHaveText("Crash n1");
 }
 
 const history = (page) => page.getByRole("region", { name: "History", exact: true });
@@ -23,14 +23,14 @@ test("a first-time visitor sees the servers, one button and Share, and other con
     await expect(there).toBeVisible();
   await expect(caption(page)).toContainText("Paxos and ZAB");
   await expect(tools(page)).toHaveCount(0);
-  await accept(page, "Crash n1");
+  await playAndPress(page, "Crash n1");
   await expect(tools(page)).toHaveCount(0);
   await page.getByRole("button", { name: "Pause" }).click();
-  await accept(page, "Next");
+  await playAndPress(page, "Next");
   await playToOffer(page, "Next");
   await expect(caption(page), "the story waits at its key step").toContainText("n2 refuses.");
-  await accept(page, "Next");
-  await accept(page, "Switch the rule off");
+  await playAndPress(page, "Next");
+  await playAndPress(page, "Switch the rule off");
   const switchOn = page.getByRole("button", { name: "Switch it on again" });
   await playUntil(page, switchOn);
   await switchOn.click();
@@ -45,12 +45,12 @@ test("the main button leads from the first story through the essentials to the R
 }) => {
   await begin(page);
   for (const name of ["Crash n1", "Next", "Switch the rule off", "Start the course"])
-    await accept(page, name);
+    await playAndPress(page, name);
   await expect(page.getByRole("navigation", { name: "Breadcrumb" })).toContainText("The consensus problem");
 
   await page.goto("./course.html");
   await page.goto(`${await page.locator(".cards a").last().getAttribute("href")}/99`);
-  await accept(page, "See all the rules");
+  await playAndPress(page, "See all the rules");
   await expect(page).toHaveURL(/#rules\/raft$/);
 });
 
@@ -75,6 +75,6 @@ for (const isFirstVisit of [true, false])
       await pause.click();
       await playFor(page, 5_000);
       await expect(pause).toHaveCount(0);
-      await expect(goOn(page)).toHaveText("Crash n1");
+      await expect(storyButton(page)).toHaveText("Crash n1");
     });
   });

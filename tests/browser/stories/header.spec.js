@@ -1,7 +1,7 @@
 // Tests the header that every page shares, and the landing pages that it leads to.
 
-import { violationsInAnyLight } from "../support/axe.js";
-import { bar, chooseInHeader, open, path, servers } from "../support/cluster.js";
+import { violationsInBothThemes } from "../support/axe.js";
+import { bar, breadcrumb, chooseInHeader, open, servers } from "../support/cluster.js";
 import { playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -59,7 +59,7 @@ test("a lesson's header fits on either side of its breakpoints", async ({ page }
   for (const width of [1340, 1300, 1200, 1100, 1024, 960, 959, 600]) {
     await page.setViewportSize({ width, height: 664 });
     await expect(page.getByRole("button", { name: "Share" }), `${width}`).toBeInViewport({ ratio: 1 });
-    expect((await path(page).boundingBox()).width, `${width}`).toBeGreaterThan(120);
+    expect((await breadcrumb(page).boundingBox()).width, `${width}`).toBeGreaterThan(120);
   }
 });
 
@@ -90,13 +90,13 @@ test("Help, the theme and Share work on the landing pages, without the engine", 
   page.on("request", (request) => asked.push(request.url()));
   for (const name of ["cluster", "play"]) {
     await page.goto(`./${name}.html`);
-    expect(await violationsInAnyLight(page), name).toEqual([]);
+    expect(await violationsInBothThemes(page), name).toEqual([]);
   }
   await page.reload(); // so that the page has caught up with the colour scheme
-  const ground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-  const before = await ground();
+  const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+  const before = await background();
   await chooseInHeader(page, "Switch theme");
-  expect(await ground()).not.toBe(before);
+  expect(await background()).not.toBe(before);
   await chooseInHeader(page, "Help");
   await expect(page.getByRole("dialog", { name: "Help" })).toContainText("Keyboard shortcuts");
   await page.keyboard.press("Escape");
@@ -125,7 +125,7 @@ test("a puzzle's breadcrumb leads to Play, and the puzzles' old address still li
 }) => {
   await open(page, "#make-n3-lead");
   await expect(current(page)).toHaveText("Play");
-  await path(page).getByRole("link").click();
+  await breadcrumb(page).getByRole("link").click();
   await expect(page).toHaveURL(/play\.html#puzzles$/);
   await page.goto("./course.html#puzzles");
   await expect(page.locator('[data-lesson="make-n3-lead"]')).toBeInViewport();

@@ -28,7 +28,7 @@ export function readNames() {
  * @returns {{ named: number, hidden: string[], places: Record<string, string> }} how many named entries the logs hold,
  *   the ones that can't be seen, and where each part of the picture is
  */
-export function lookAtStep({ commands, indexes }) {
+export function findNamedEntries({ commands, indexes }) {
   const app = document.querySelector("consensus-app");
   const { frame } = app.player;
   const root = app.renderRoot.querySelector("playground-lanes")?.renderRoot ?? app.renderRoot;
@@ -55,7 +55,7 @@ export function lookAtStep({ commands, indexes }) {
     const parts = { grid, stage };
     for (const head of grid?.renderRoot.querySelectorAll("tbody th") ?? [])
       parts[`row ${head.parentElement.rowIndex}`] = head;
-    for (const [name, part] of Object.entries(parts)) if (part) found.places[`${name} ${n}`] = placeOf(part);
+    for (const [name, part] of Object.entries(parts)) if (part) found.places[`${name} ${n}`] = boundsOf(part);
   }
   return found;
 
@@ -116,7 +116,7 @@ export function lookAtStep({ commands, indexes }) {
     );
   }
 
-  function placeOf(element) {
+  function boundsOf(element) {
     const { x, y, width, height } = element.getBoundingClientRect();
     return [x, y, width, height].map(Math.round).join(" ");
   }

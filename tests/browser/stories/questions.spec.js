@@ -10,13 +10,13 @@ const answers = (page) => bar(page).getByRole("group", { name: "Answers" }).getB
 const verdict = (page) => bar(page).locator(".verdict");
 
 /** Opens a question and waits for its answers to appear. */
-async function ask(page, key) {
+async function openQuestion(page, key) {
   await open(page, `#${key}`);
   await playUntil(page, answers(page));
 }
 
 test("clicking a server answers the question, and later clicks open its menu again", async ({ page }) => {
-  await ask(page, "who-will-lead");
+  await openQuestion(page, "who-will-lead");
   await server(page, "n5").click();
   await expect(page.getByRole("menu")).toHaveCount(0);
   await playUntil(page, verdict(page), "✓ You were right.");
@@ -30,19 +30,19 @@ test("clicking a server answers the question, and later clicks open its menu aga
 });
 
 test("an entry can be chosen in the log grid", async ({ page }) => {
-  await ask(page, "which-entry-will-be-lost");
+  await openQuestion(page, "which-entry-will-be-lost");
   const entries = page.locator("playground-log-grid .cell.answer");
   await expect(entries).toHaveCount(6);
   await entries.filter({ hasText: "x=3" }).first().click();
   await playUntil(page, verdict(page), "You chose");
   await playUntil(page, page.getByRole("button", { name: "See what would happen" }));
-  await ask(page, "which-transaction-will-be-deleted");
+  await openQuestion(page, "which-transaction-will-be-deleted");
   await page.locator("playground-log-grid .cell.answer").filter({ hasText: "x=3" }).click();
   await playUntil(page, verdict(page), "✓ You were right.");
 });
 
 test("the commit line can be dragged to answer how much will be committed", async ({ page }) => {
-  await ask(page, "how-much-is-safe");
+  await openQuestion(page, "how-much-is-safe");
   await expect(page.locator("playground-log-grid td .unlearned")).toHaveCount(0); // it would reveal the answer
   const line = await page.locator("playground-log-grid .commit-line").boundingBox();
   const entry = await page

@@ -1,19 +1,19 @@
 // Tests the story bar's text and buttons.
 
 import {
-  accept,
   bar,
   caption,
   choose,
   chooseInMenu,
   client,
-  goOn,
-  instant,
+  currentTime,
   open,
+  playAndPress,
   playToOffer,
   present,
   server,
   step,
+  storyButton,
 } from "../support/cluster.js";
 import { playFor, playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
@@ -22,7 +22,7 @@ import { expect, test } from "../support/playground.js";
 async function begin(page, lesson = "") {
   await open(page, lesson && `#${lesson}`);
   if (lesson) await expect(step(page)).toHaveText(/^Step \d+ of \d+$/);
-  else await expect(goOn(page)).toHaveText("Crash n1");
+  else await expect(storyButton(page)).toHaveText("Crash n1");
 }
 
 /** Plays until the story's button shows this label, then presses it with the given input. */
@@ -37,18 +37,18 @@ test("the first screen plays automatically, and opening a menu pauses it", async
   await open(page);
   await expect(bar(page)).toContainText("This is Raft");
   await expect(caption(page)).toContainText("Make them lose it.");
-  await expect(goOn(page)).toHaveText("Crash n1");
-  const begun = await instant(page);
+  await expect(storyButton(page)).toHaveText("Crash n1");
+  const begun = await currentTime(page);
   await playFor(page, 1_000);
-  expect(await instant(page)).toBeGreaterThan(begun);
+  expect(await currentTime(page)).toBeGreaterThan(begun);
   await server(page, "n2").click();
   // Even if the click came just before the write was saved.
   await expect(client(page, "x=1 is saved")).toBeVisible();
   await page.keyboard.press("Escape");
   await settled(page);
-  const pausedAt = await instant(page);
+  const pausedAt = await currentTime(page);
   await playFor(page, 1_000);
-  expect(await instant(page)).toBe(pausedAt);
+  expect(await currentTime(page)).toBe(pausedAt);
 });
 
 test("a long caption is refitted when the window is resized", async ({ page }) => {
@@ -75,7 +75,7 @@ test("the mouse, Space, Enter and PageDown all advance the first story", { tag: 
   let presses = 0;
   const press = () => {
     const input = INPUTS[presses++ % INPUTS.length];
-    return input === "the mouse" ? goOn(page).click() : page.keyboard.press(input);
+    return input === "the mouse" ? storyButton(page).click() : page.keyboard.press(input);
   };
   await begin(page);
   await acceptWith(page, "Crash n1", press);
@@ -92,27 +92,27 @@ test("the mouse, Space, Enter and PageDown all advance the first story", { tag: 
 
 test("a double click counts once, and the button keeps the focus", async ({ page }) => {
   await begin(page);
-  await goOn(page).dblclick();
+  await storyButton(page).dblclick();
   await playToOffer(page, "Next");
-  await expect(goOn(page)).toBeFocused();
+  await expect(storyButton(page)).toBeFocused();
 });
 
 test("Space pauses playback, and the left arrow returns to the previous step", async ({ page }) => {
   await begin(page);
-  await accept(page, "Crash n1");
+  await playAndPress(page, "Crash n1");
   await playFor(page, 1_000);
-  await expect(goOn(page)).toHaveText("Skip");
+  await expect(storyButton(page)).toHaveText("Skip");
   await page.keyboard.press("Space");
-  await expect(goOn(page)).toHaveText("Next");
+  await expect(storyButton(page)).toHaveText("Next");
   await settled(page);
-  const pausedAt = await instant(page);
+  const pausedAt = await currentTime(page);
   await playFor(page, 1_000);
-  expect(await instant(page)).toBe(pausedAt);
-  for (let presses = 0; presses < 2 && (await goOn(page).textContent()) !== "Crash n1"; presses += 1) {
+  expect(await currentTime(page)).toBe(pausedAt);
+  for (let presses = 0; presses < 2 && (await storyButton(page).textContent()) !== "Crash n1"; presses += 1) {
     await page.keyboard.press("ArrowLeft"); // the first press may only rewind to the start of this step
     await settled(page);
   }
-  await expect(goOn(page)).toHaveText("Crash n1");
+  await expect(storyButton(page)).toHaveText("Crash n1");
 });
 
 test("after an action, the run plays until there is a result, and Undo reverts it", async ({ page }) => {
@@ -121,7 +121,7 @@ test("after an action, the run plays until there is a result, and Undo reverts i
   await choose(page, server(page, "n1"), /^Crash/);
   await expect(bar(page)).toContainText("n1 crashed");
   await playUntil(page, caption(page), /n\d is the leader of term/);
-  await expect(goOn(page)).toHaveText(/^Crash n\d too$/);
+  await expect(storyButton(page)).toHaveText(/^Crash n\d too$/);
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(caption(page)).toHaveText(words);
   await expect(server(page, "n1")).not.toHaveAccessibleName(/down/);
@@ -132,30 +132,30 @@ test("while paused, actions happen at the current moment without advancing time"
   await choose(page, server(page, "n1"), /^Crash/);
   await playToOffer(page, /^Crash n\d too$/);
   await page.keyboard.press("Space");
-  await expect(goOn(page)).toHaveText("Let time run");
+  await expect(storyButton(page)).toHaveText("Let time run");
   await settled(page);
-  const pausedAt = await instant(page);
+  const pausedAt = await currentTime(page);
   await choose(page, server(page, "n2"), /^Crash/);
   await playFor(page, 1_000);
-  expect(await instant(page)).toBe(pausedAt);
-  await accept(page, "Let time run");
-  await playUntil(page, async () => (await instant(page)) > pausedAt);
+  expect(await currentTime(page)).toBe(pausedAt);
+  await playAndPress(page, "Let time run");
+  await playUntil(page, async () => (await currentTime(page)) > pausedAt);
 });
 
 test("a question can be answered with a number key, and the run reveals the result", {
   tag: "@everyday",
 }, async ({ page }) => {
   await begin(page, "two-majorities-always-meet");
-  await accept(page, "Next");
+  await playAndPress(page, "Next");
   await playUntil(page, step(page), /^Step 2 /);
-  await accept(page, "Next");
+  await playAndPress(page, "Next");
   await playToOffer(page, "Just show me");
   const right = "Yes: it has not voted in term 1";
   const digit = await answer(page, right).locator("kbd").textContent();
   await settled(page);
   await page.keyboard.press(digit);
   await playUntil(page, page.getByText("✓ You were right."));
-  await expect(goOn(page)).toBeFocused();
+  await expect(storyButton(page)).toBeFocused();
 });
 
 test("a number key counts once the answers have been visible long enough, even if timers are late", async ({
@@ -180,7 +180,7 @@ test("on a phone, the first story's menu leads to the other protocols", async ({
   await chooseInMenu(page, "Watch ZAB");
   await expect(page.getByRole("group", { name: "Options" })).toBeHidden();
   await expect(page.getByRole("banner").getByRole("button", { name: "ZAB" })).toBeVisible();
-  await expect(goOn(page)).toBeFocused();
+  await expect(storyButton(page)).toBeFocused();
 });
 
 test("autoplay advances a lesson automatically", async ({ page }) => {

@@ -49,7 +49,7 @@ export async function walk(page, { choice = 0, key = "", holder = undefined } = 
       frameMs: FRAME_MS,
       maxSilenceMs: MAX_SILENCE_MS,
     });
-    const stop = { ...reached, ...(await page.evaluate(lookOfStop)) };
+    const stop = { ...reached, ...(await page.evaluate(appearanceOfStop)) };
     const at = `${stop.step}: ${stop.words.slice(0, 60)}`;
     if (pressed && stop.ms > found.slowest.ms) found.slowest = { ms: Math.round(stop.ms), at };
     found.stops += 1;
@@ -57,7 +57,9 @@ export async function walk(page, { choice = 0, key = "", holder = undefined } = 
     // The stop's own captions stay on screen.
     const passed = pressed ? recorded.filter(({ text }) => ![stop.text, stop.headline].includes(text)) : [];
     found.captions += passed.length + 1;
-    found.hasty.push(...passed.filter((caption) => !isRead(caption)).map(({ text }) => `${at} ← ${text}`));
+    found.hasty.push(
+      ...passed.filter((caption) => !wasShownLongEnough(caption)).map(({ text }) => `${at} ← ${text}`),
+    );
     for (const words of [...passed.map(({ text }) => text), stop.text, stop.headline])
       if (countWords(words) > MAX_WORDS) found.long.push(words);
     if (!stop.lit.length) found.blind.push(at);
@@ -101,7 +103,7 @@ function captionsSince() {
  * Whether a caption was shown for long enough to be read.
  * @param {{ text: string, ms: number }} caption
  */
-function isRead({ text, ms }) {
+function wasShownLongEnough({ text, ms }) {
   return ms + FRAME_MS >= Math.max(READING.least, (1_000 * text.length) / READING.perSecond);
 }
 
@@ -141,10 +143,10 @@ async function nextStop({ pressed, frameMs, maxSilenceMs }) {
     };
   };
   /** Identifies the current text: the story's step, plus the caption if this is a side run. */
-  const saying = ({ content, text }) => `${content.now} ${content.heading ? text : ""}`;
+  const textKey = ({ content, text }) => `${content.now} ${content.heading ? text : ""}`;
   await app.settled();
   let seen = read();
-  const before = seen && saying(seen);
+  const before = seen && textKey(seen);
   let played = 0;
   let silence = 0;
   let ms = 0;
@@ -158,7 +160,7 @@ async function nextStop({ pressed, frameMs, maxSilenceMs }) {
     played += frameMs;
     silence = next?.words === seen?.words ? silence + frameMs : 0;
     seen = next;
-    if (!ms && seen && saying(seen) !== before) ms = played;
+    if (!ms && seen && textKey(seen) !== before) ms = played;
   }
   ms ||= played;
   await app.settled();
@@ -168,7 +170,7 @@ async function nextStop({ pressed, frameMs, maxSilenceMs }) {
 }
 
 /** Returns the appearance of the stop that is on screen. Runs in the page. */
-function lookOfStop() {
+function appearanceOfStop() {
   const found = document.querySelector("consensus-app, consensus-playground");
   const app = found.figure ?? found;
   const { content, renderRoot: root } = app.bar;
@@ -188,11 +190,13 @@ function lookOfStop() {
     isOver: ["lesson", "again"].includes(content.offer.kind),
     place: answers.length ? "" : [x, y].map(Math.round).join(" "), // answers may need more room than a button
     lit: lit.filter(isInSight).map(middleOf),
-    cut: [...root.querySelectorAll(".said, .text, .answers button, .note, .go")].flatMap(cutSizes).join(),
+    cut: [...root.querySelectorAll(".said, .text, .answers button, .note, .go")]
+      .flatMap(overflowSizes)
+      .join(),
   };
 
   /** Returns an element's dimensions if its text overflows. */
-  function cutSizes({ className, scrollHeight, clientHeight, scrollWidth, clientWidth }) {
+  function overflowSizes({ className, scrollHeight, clientHeight, scrollWidth, clientWidth }) {
     const fits = scrollHeight <= clientHeight + 1 && scrollWidth <= clientWidth + 1;
     return fits ? [] : [`${className}: ${scrollWidth} × ${scrollHeight} in ${clientWidth} × ${clientHeight}`];
   }

@@ -26,8 +26,8 @@ const SIZES = [
   { name: "390 × 664", width: 390, height: 664, path: "" },
 ];
 
-const dealtTo = (size) => LESSONS.filter((_, n) => (n + SEED) % SIZES.length === size);
-const WALKS = SIZES.map((size, n) => ({ ...size, lessons: isFull ? dealtTo(n) : [SAMPLE[n]] }));
+const lessonsForSize = (size) => LESSONS.filter((_, n) => (n + SEED) % SIZES.length === size);
+const WALKS = SIZES.map((size, n) => ({ ...size, lessons: isFull ? lessonsForSize(n) : [SAMPLE[n]] }));
 
 for (const { lessons, ...size } of WALKS) {
   test(`at ${size.name}, the highlighted button leads through each lesson and nothing is clipped`, async ({

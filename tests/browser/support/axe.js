@@ -32,12 +32,12 @@ export async function violationsIn(part, rules = undefined) {
  * @param {PageOrFrame} frame
  * @param {import("@playwright/test").Locator} [part]
  */
-export async function violationsInAnyLight(frame, part) {
-  const look = (rules) => (part ? violationsIn(part, rules) : violations(frame, rules));
+export async function violationsInBothThemes(frame, part) {
+  const check = (rules) => (part ? violationsIn(part, rules) : violations(frame, rules));
   const page = "page" in frame ? frame.page() : frame;
-  const found = await look();
+  const found = await check();
   await page.emulateMedia({ colorScheme: "dark" });
-  found.push(...(await look(ON_COLOURS)).map((fault) => `in dark: ${fault}`));
+  found.push(...(await check(ON_COLOURS)).map((fault) => `in dark: ${fault}`));
   await page.emulateMedia({ colorScheme: "light" });
   return found;
 }

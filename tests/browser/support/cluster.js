@@ -25,20 +25,20 @@ export async function follow(page, hash) {
 }
 
 /** Opens the sandbox with three servers and one client. */
-export const openFree = (page) => open(page, SMALL_CLUSTER);
+export const openSandbox = (page) => open(page, SMALL_CLUSTER);
 export const SMALL_CLUSTER = `#text=${encodeURIComponent("consensus 1\nprotocol raft\nseed 10\noption no-op off\n")}`;
 
 /** The maximum number of moments to step through while waiting for something. */
 const MAX_MOMENTS = 200;
 
 /** The breadcrumb in the top bar. */
-export const path = (page) => page.getByRole("navigation", { name: "Breadcrumb" });
+export const breadcrumb = (page) => page.getByRole("navigation", { name: "Breadcrumb" });
 export const clock = (page) => page.locator("playground-track .clock");
 export const playhead = (page) => page.getByRole("slider", { name: /^Playhead/ }).first();
 export const bar = (page) => page.locator("playground-story");
 export const caption = (page) => bar(page).locator(".text");
 /** The button that advances the story. */
-export const goOn = (page) => bar(page).locator(".go");
+export const storyButton = (page) => bar(page).locator(".go");
 export const step = (page) => page.getByLabel("Story step").locator("option:checked");
 export const server = (page, name) => page.getByRole("button", { name: new RegExp(`^${name} `) });
 export const servers = (page) => page.getByRole("button", { name: /^n\d+ / });
@@ -46,16 +46,16 @@ export const leaders = (page) => page.getByRole("button", { name: /^n\d+ (stale 
 export const client = (page, status) =>
   page.getByRole("button", { name: new RegExp(`^client (c1 )?.*${status}`) });
 /** A rule's line on the sheet. */
-export const line = (page, rule) => page.locator(`playground-sheet [data-rule="${rule}"]`);
+export const ruleLine = (page, rule) => page.locator(`playground-sheet [data-rule="${rule}"]`);
 /** The switches below the question of a rule's story. */
 export const ruleSwitch = (page, options) =>
   page.getByRole("region", { name: "Question" }).getByRole("switch", options);
-export const item = (page, name) =>
+export const menuItem = (page, name) =>
   page
     .getByRole("menuitem", { name })
     .or(page.getByRole("menuitemradio", { name }))
     .or(page.getByRole("menuitemcheckbox", { name }));
-export const key = (page, name) =>
+export const playbackButton = (page, name) =>
   page.getByRole("group", { name: "Playback" }).getByRole("button", { name });
 
 /**
@@ -64,33 +64,35 @@ export const key = (page, name) =>
  */
 export function playToOffer(scope, label) {
   const exactly = typeof label === "string" ? new RegExp(`^${label}$`) : label;
-  return playUntilLasting(scope, goOn(scope), exactly);
+  return playUntilLasting(scope, storyButton(scope), exactly);
 }
 
 /** Clicks the story's button. It ignores a click just after its label has changed, so the page must settle first. */
 export async function proceed(scope) {
   await settled(scope);
-  await goOn(scope).click();
+  await storyButton(scope).click();
 }
 
 /** Plays until the story's button shows a label, and clicks it. */
-export async function accept(scope, label) {
+export async function playAndPress(scope, label) {
   await playToOffer(scope, label);
-  await goOn(scope).click();
+  await storyButton(scope).click();
 }
 
 /** Steps through a story until its button shows a label. */
 export async function stepToOffer(scope, label) {
   await playToStop(scope);
-  while ((await goOn(scope).innerText()).trim() !== label) {
-    await expect(goOn(scope), `the way to “${label}”`).toHaveText(/^\s*(Next|Switch the rules? on)\s*$/);
+  while ((await storyButton(scope).innerText()).trim() !== label) {
+    await expect(storyButton(scope), `the way to “${label}”`).toHaveText(
+      /^\s*(Next|Switch the rules? on)\s*$/,
+    );
     await proceed(scope);
     await playToStop(scope);
   }
 }
 
 /** Opens the page paused at the start of the run. */
-export async function openHeld(page, hash = "") {
+export async function openAtStart(page, hash = "") {
   await open(page, hash);
   await halt(page);
   await page.evaluate(() => document.querySelector("consensus-app").player.seek(0));
@@ -98,7 +100,7 @@ export async function openHeld(page, hash = "") {
 }
 
 /** Pauses, then steps until the locator is visible. Stepping reaches the same moment on every machine. */
-export async function goOnTo(page, shown) {
+export async function stepUntilVisible(page, shown) {
   await halt(page);
   for (let n = 0; n < MAX_MOMENTS && !(await shown.isVisible()); n += 1) {
     await page.evaluate(() => document.querySelector("consensus-app").player.move((cursor) => cursor.next()));
@@ -108,12 +110,12 @@ export async function goOnTo(page, shown) {
 }
 
 /** Steps until there is a leader, and returns its name. */
-export async function lead(page) {
+export async function stepUntilLeader(page) {
   await halt(page);
   await page.evaluate(async (most) => {
     const { player } = document.querySelector("consensus-app");
-    const led = () => player.frame?.nodes.some(({ up, role }) => up && role === "Leader");
-    for (let n = 0; n < most && !led(); n += 1) await player.move((cursor) => cursor.next());
+    const hasLeader = () => player.frame?.nodes.some(({ up, role }) => up && role === "Leader");
+    for (let n = 0; n < most && !hasLeader(); n += 1) await player.move((cursor) => cursor.next());
   }, MAX_MOMENTS);
   await settled(page);
   await expect(leaders(page)).toBeVisible();
@@ -121,13 +123,13 @@ export async function lead(page) {
 }
 
 /** The header's button for the current view's options, which also shows how many rules are off. */
-export const cluster = (page) => page.locator("header .cluster:visible");
+export const optionsButton = (page) => page.locator("header .cluster:visible");
 
 /**
  * Opens the first story of the given protocol.
  * @param {string} label
  */
-export async function setProtocol(page, label) {
+export async function openFirstStory(page, label) {
   await page.evaluate((key) => document.querySelector("consensus-app").enter(key), label.toLowerCase());
 }
 
@@ -146,21 +148,21 @@ export async function toSandbox(page) {
 export async function useTool(page, name) {
   await toSandbox(page);
   await page.getByRole("button", { name: /^More tabs/ }).click();
-  await item(page, "Tools…").click();
-  await item(page, name).click();
+  await menuItem(page, "Tools…").click();
+  await menuItem(page, name).click();
 }
 
 /** Chooses an item from the menu at the end of the time bar, after any submenus that lead to it. */
 export async function chooseOption(page, ...names) {
   await page.getByTitle("Options", { exact: true }).click();
-  for (const name of names) await item(page, name).click();
+  for (const name of names) await menuItem(page, name).click();
   await settled(page);
 }
 
 /** Chooses a protocol, a number of servers or another item from the menu that starts a new cluster. */
 export async function chooseCluster(page, name) {
   await page.getByRole("button", { name: /\d+ servers?$/ }).click();
-  await item(page, new RegExp(`^${name}$`)).click();
+  await menuItem(page, new RegExp(`^${name}$`)).click();
   await settled(page);
 }
 
@@ -171,7 +173,7 @@ export async function compareProtocols(page) {
 }
 
 /** Opens one of the sandbox's tabs. */
-export async function inspect(page, name) {
+export async function openSandboxTab(page, name) {
   await toSandbox(page);
   await expect(page.locator(".sandbox")).toBeVisible();
   const panel = page.locator("playground-panel");
@@ -179,13 +181,13 @@ export async function inspect(page, name) {
   if (await tab.isVisible()) await tab.click();
   else {
     await panel.getByRole("button", { name: /^More tabs/ }).click();
-    await item(page, name).click();
+    await menuItem(page, name).click();
   }
   await settled(page);
 }
 
 /** Opens the scenario editor. */
-export const openEditor = (page) => inspect(page, "Scenario");
+export const openEditor = (page) => openSandboxTab(page, "Scenario");
 
 /** Returns the names of the invariants that are violated at the current position. */
 export const violatedInvariants = (page) =>
@@ -203,7 +205,7 @@ export async function chooseInHeader(page, name) {
 
 /** Chooses an item from the header's menu for the current view. */
 export async function chooseInMenu(page, name) {
-  await cluster(page).click();
+  await optionsButton(page).click();
   await page.getByRole("group", { name: "Options" }).getByRole("button", { name }).click();
 }
 
@@ -241,7 +243,7 @@ servers ${count}
 
 /** Resumes playback. */
 export async function play(page) {
-  await key(page, /^Play/).click();
+  await playbackButton(page, /^Play/).click();
 }
 
 /** Pauses playback until `play` is called. */
@@ -258,20 +260,20 @@ export async function halt(page) {
 }
 
 /** Returns the run's current time in microseconds. */
-export const instant = (page) => page.evaluate(() => document.querySelector("consensus-app").player.at);
+export const currentTime = (page) => page.evaluate(() => document.querySelector("consensus-app").player.at);
 
 /** Chooses an item from a server's or client's menu, looking under "More…" if necessary. */
 export async function choose(page, target, name) {
   await settled(page); // a pending redraw could move the target in the middle of the click
   await target.click();
-  await expect(item(page, /./).first()).toBeVisible();
-  if (!(await item(page, name).isVisible())) await item(page, "More…").click();
-  await item(page, name).click();
+  await expect(menuItem(page, /./).first()).toBeVisible();
+  if (!(await menuItem(page, name).isVisible())) await menuItem(page, "More…").click();
+  await menuItem(page, name).click();
   await settled(page);
 }
 
 /** Types a command for the client. */
-export async function ask(page, command) {
+export async function submitCommand(page, command) {
   await choose(page, page.getByRole("button", { name: /^client (c1 )?/ }), "Requests and commands…");
   const field = page.getByRole("form", { name: "Send a command from c1" }).getByRole("textbox");
   await expect(field).toBeFocused();
@@ -280,7 +282,7 @@ export async function ask(page, command) {
 }
 
 /** Returns a digest of the engine's current frame. Equal digests mean the same moment of the same run. */
-export async function frameText(page) {
+export async function frameDigest(page) {
   await settled(page);
   return page.evaluate(async () => {
     const app = document.querySelector("consensus-app");

@@ -82,7 +82,7 @@ async function clear({ page, storage }) {
 }
 
 /** Marks the user as a returning visitor, so that all controls are shown. */
-export function knowThePage({ storage }) {
+export function markAsReturningVisitor({ storage }) {
   return storage.evaluate(() => localStorage.setItem("consensus-playground.knows-the-page", "yes"));
 }
 

@@ -6,13 +6,13 @@ import { changedLinks } from "../../javascript/workshop/frozen.js";
 export const isProgramRunning = () => Boolean(document.querySelector("write-page")?.workbench?.running);
 
 /** Runs in the page. The run's ID only has to differ from that of the run on the stage. */
-const callHere = (calls) => document.querySelector("write-page").cluster.connection.host.call(0, calls);
+const callInPage = (calls) => document.querySelector("write-page").cluster.connection.host.call(0, calls);
 
 /**
  * Returns the names of the links that play differently in the browser.
  * @param {(work: Function, ...args: unknown[]) => Promise<any>} run evaluates a function in the page
  */
-export async function programsPlayedOtherwise(run) {
+export async function findMismatchedPrograms(run) {
   await run(() => document.querySelector("write-page").cluster.pause()); // drawing competes for the CPU
-  return changedLinks((calls) => run(callHere, calls));
+  return changedLinks((calls) => run(callInPage, calls));
 }

@@ -1,12 +1,12 @@
 // Replays recorded runs (tests/javascript/records.js) in a page, alongside the run on the stage.
 
-import { sumOf } from "../../javascript/records.js";
+import { checksumOf } from "../../javascript/records.js";
 
 /** Matches the `beside` line and protocol names in conditions, which only comparisons have. */
 const OF_SEVERAL = /^beside .*\n|\b(multi-paxos|paxos|raft|zab)(?=\()/gm;
 
 /** Runs in the page. */
-async function playHere(source, events) {
+async function playInPage(source, events) {
   const { host } = document.querySelector("consensus-app").engine;
   const asked = [source, ["differs"], ["seek", [events]], ["lines", [0, events]], ["fingerprint"], ["free"]];
   // Any ID other than that of the run on the stage.
@@ -19,13 +19,13 @@ async function playHere(source, events) {
  * @param {(work: Function, ...args: unknown[]) => Promise<any>} run evaluates a function in the page
  * @param {import("../../javascript/records.js").Recorded[]} records
  */
-export async function playedOtherwise(run, records) {
+export async function findMismatchedRuns(run, records) {
   const found = [];
   for (const { name, source, events, summary } of records) {
     const [method, [text]] = source; // only the first protocol's run is recorded
     const alone = [method, [text.replace(OF_SEVERAL, "")]];
-    const { differs, lines, fingerprint } = await run(playHere, alone, events);
-    const now = `${fingerprint} ${lines.length} ${sumOf(lines)}`;
+    const { differs, lines, fingerprint } = await run(playInPage, alone, events);
+    const now = `${fingerprint} ${lines.length} ${checksumOf(lines)}`;
     if (differs || now !== summary) found.push(`${name}: ${now}, not ${summary} ${differs}`);
   }
   return found;

@@ -2,7 +2,7 @@
 // (which Chromium logs as an error) or makes a request to another origin.
 
 import { expect } from "@playwright/test";
-import { test as base, knowThePage, listen } from "./kept-page.js";
+import { test as base, listen, markAsReturningVisitor } from "./kept-page.js";
 
 export { expect };
 
@@ -15,7 +15,7 @@ export const test = base.extend({
   /** Allows cross-origin requests, for tests of third-party pages. */
   asksOthers: [false, { option: true }],
   page: async ({ page, kept, isFirstVisit }, use) => {
-    if (!isFirstVisit) await knowThePage(kept);
+    if (!isFirstVisit) await markAsReturningVisitor(kept);
     await use(page);
   },
   watchPage: [

@@ -24,8 +24,8 @@ export async function startWebKit(program) {
   };
   try {
     const address = `http://127.0.0.1:${port}`;
-    await patiently(() => ask(address, "GET", "/status"), "the driver to start");
-    const session = await ask(address, "POST", "/session", { capabilities: { alwaysMatch: {} } });
+    await waitFor(() => request(address, "GET", "/status"), "the driver to start");
+    const session = await request(address, "POST", "/session", { capabilities: { alwaysMatch: {} } });
     return new WebKit(`${address}/session/${session.sessionId}`, session.capabilities, stop);
   } catch (failure) {
     stop();
@@ -55,8 +55,8 @@ class WebKit {
     this.stop = stop;
   }
 
-  ask(method, path, body) {
-    return ask(this.address, method, path, body);
+  request(method, path, body) {
+    return request(this.address, method, path, body);
   }
 
   /** Returns the uncaught errors and rejections in all the documents that have been open since the last call. */
@@ -66,7 +66,7 @@ class WebKit {
 
   async #changeDocument(path, body) {
     this.#uncaught = await this.takeUncaught();
-    await this.ask("POST", path, body);
+    await this.request("POST", path, body);
     await this.run(takeUncaught);
   }
 
@@ -86,7 +86,7 @@ class WebKit {
   async run(body, ...args) {
     const script = `const [args, done] = [[...arguments].slice(0, -1), arguments[arguments.length - 1]];
       Promise.resolve().then(() => (${body})(...args)).then((value) => done({ value }), (error) => done({ error: String(error) }));`;
-    const { value, error } = await this.ask("POST", "/execute/async", { script, args });
+    const { value, error } = await this.request("POST", "/execute/async", { script, args });
     if (error) throw new Error(error);
     return value;
   }
@@ -94,17 +94,17 @@ class WebKit {
   /** Clicks the element returned by a function that runs in the page. */
   async click(find) {
     const script = `return (${find})()`;
-    const element = await this.ask("POST", "/execute/sync", { script, args: [] });
-    await this.ask("POST", `/element/${element[ELEMENT]}/click`, {});
+    const element = await this.request("POST", "/execute/sync", { script, args: [] });
+    await this.request("POST", `/element/${element[ELEMENT]}/click`, {});
   }
 
   async close() {
-    await this.ask("DELETE", "").catch(() => {});
+    await this.request("DELETE", "").catch(() => {});
     this.stop();
   }
 }
 
-async function ask(address, method, path, body) {
+async function request(address, method, path, body) {
   const headers = { "Content-Type": "application/json" };
   const answer = await fetch(address + path, { method, headers, body: body && JSON.stringify(body) });
   const { value } = await answer.json();
@@ -118,7 +118,7 @@ async function ask(address, method, path, body) {
  * @param {() => Promise<T>} attempt
  * @param {string} what
  */
-export async function patiently(attempt, what) {
+export async function waitFor(attempt, what) {
   const end = Date.now() + TIMEOUT_MS;
   for (;;) {
     let failure;

@@ -42,7 +42,7 @@ const overlap = (a, b) =>
   b.box.left < a.box.left + a.box.width;
 
 /** Returns a sentence for each fault. */
-export function faultsOf(layout) {
+export function layoutErrorsOf(layout) {
   const faults = [];
   const marks = marksOf(layout);
   for (const [n, later] of marks.entries()) {

@@ -6,7 +6,7 @@ import { hash32 } from "../../../www/playground/search/shuffle.js";
 import { layoutOf } from "../../../www/views/diagram/layout.js";
 import { lineOfStep, stepsOf } from "../../../www/views/player/story/story.js";
 import { Run, scenarios } from "../engines.js";
-import { faultsOf, movedRows } from "./faults.js";
+import { layoutErrorsOf, movedRows } from "./faults.js";
 
 const WIDTHS = [640, 375];
 const SEEDS = process.env.CAMPAIGN === "full" ? 30 : 3;
@@ -25,7 +25,10 @@ test.each(["www/lessons", "www/content/rules"])("every step in %s is drawn in it
 
       const drawn = layouts[0].arrows.map(({ message }) => message.id);
       const missing = looks.filter(({ kind, id }) => kind === "message" && !drawn.includes(id));
-      const found = [...layouts.flatMap(faultsOf), ...missing.map(({ id }) => `message ${id} is missing`)];
+      const found = [
+        ...layouts.flatMap(layoutErrorsOf),
+        ...missing.map(({ id }) => `message ${id} is missing`),
+      ];
       faults.push(...found.map((fault) => `${path}, step ${n + 1}: ${fault}`));
     }
     run.free();
@@ -62,7 +65,7 @@ test.each(RUNS)("%s with seed %i is drawn in its true order, and holds still", (
     .events(events[0].position, events.length - 1)
     .map(({ ended }) => new Set(ended.map(({ id }) => id)));
   expect(events.slice(1).map(({ delivered, lost }) => new Set([...delivered, ...lost]))).toEqual(traced);
-  expect(faultsOf(layoutOf(run.diagramEvents(position, 2_000, ""), info, 640))).toEqual([]);
+  expect(layoutErrorsOf(layoutOf(run.diagramEvents(position, 2_000, ""), info, 640))).toEqual([]);
   run.free();
 
   const faults = [];
@@ -70,7 +73,7 @@ test.each(RUNS)("%s with seed %i is drawn in its true order, and holds still", (
   for (let count = 1; count <= events.length; count += 1) {
     const layout = layoutOf({ events: events.slice(0, count), clients }, info, 375);
     faults.push(...movedRows(before, layout).map((key) => `${key} moves at ${events[count - 1].position}`));
-    if (count % 25 === 0) faults.push(...faultsOf(layout));
+    if (count % 25 === 0) faults.push(...layoutErrorsOf(layout));
     before = layout;
   }
   expect(faults).toEqual([]);

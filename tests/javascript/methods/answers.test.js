@@ -3,7 +3,7 @@
 
 import { expect, test } from "vitest";
 import { open, scenarios, toScriptEnd } from "../engines.js";
-import { complaint } from "./compiler.js";
+import { compilerErrors } from "./compiler.js";
 
 /** Every fifth scenario is sampled, or all of them with CAMPAIGN=full. */
 const STRIDE = process.env.CAMPAIGN === "full" ? 1 : 5;
@@ -52,6 +52,6 @@ test("real results have the types that the page expects", async () => {
   const declarations = [...sampled].map((one, index) => `export const a${index}: ${one}`);
   for (const word of ["turning", "leading", "unknown", "safety", "refused"])
     expect(declarations.some((one) => one.includes(`"${word}"`))).toBe(true);
-  expect(complaint(TYPES, declarations)).toBe("");
-  expect(complaint(TYPES, ['export const wrong: Moment["grade"] = "loud";'])).toContain('"loud"');
+  expect(compilerErrors(TYPES, declarations)).toBe("");
+  expect(compilerErrors(TYPES, ['export const wrong: Moment["grade"] = "loud";'])).toContain('"loud"');
 }, 300_000);

@@ -130,12 +130,12 @@ const METHODS = [
 function anyCall(frame, rules) {
   const method = oneOf(METHODS);
   const args = Object.keys(PARAMETERS[method]).map((name) =>
-    roll() < 0.08 ? oneOf(ODD) : fitting(method, name, frame, rules),
+    roll() < 0.08 ? oneOf(ODD) : validArgument(method, name, frame, rules),
   );
   return [method, args];
 }
 
-function fitting(method, name, frame, rules) {
+function validArgument(method, name, frame, rules) {
   const fits = VALID_VALUES[`${method}.${name}`] ?? VALID_VALUES[name];
   return fits ? fits(frame, rules) : roll() < 0.5;
 }
@@ -175,21 +175,21 @@ test(
       table.do(0, ["fromText", [text]]);
       const rules = table.do(0, ["rules"]);
       const calls = [];
-      const made = () =>
-        `${path}\n${calls.map(([method, args]) => `${method}(${args.map(shown)})`).join("\n")}`;
+      const describeCalls = () =>
+        `${path}\n${calls.map(([method, args]) => `${method}(${args.map(formatValue)})`).join("\n")}`;
       for (let n = Math.min(left, 1 + below(MAX_CALLS_PER_RUN)); n > 0; n -= 1, left -= 1) {
         calls.push(anyCall(table.do(0, ["frame"]), rules));
-        makeCall(table, calls.at(-1), made);
-        if (calls.length % CHECK_INTERVAL === 0) checkReplay(table, made);
+        makeCall(table, calls.at(-1), describeCalls);
+        if (calls.length % CHECK_INTERVAL === 0) checkReplay(table, describeCalls);
       }
-      checkReplay(table, made);
+      checkReplay(table, describeCalls);
       table.close();
     }
   },
   60_000 + CALLS * 60,
 );
 
-function shown(value) {
+function formatValue(value) {
   if (typeof value === "function") return "() => …";
   return typeof value === "object" ? JSON.stringify(value) : String(value);
 }

@@ -14,7 +14,7 @@ const RESOLUTION = ["--module", "esnext", "--moduleResolution", "bundler", "--ty
  * @param {string} imports
  * @param {string[]} declarations
  */
-export function complaint(imports, declarations) {
+export function compilerErrors(imports, declarations) {
   const target = fileURLToPath(new URL("target/", root));
   mkdirSync(target, { recursive: true });
   const folder = mkdtempSync(path.join(target, "types-")); // tests run in parallel

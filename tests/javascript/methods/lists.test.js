@@ -7,7 +7,7 @@ import { manifest } from "../../../scripts/package/manifest.mjs";
 import { ALIASES as NEW_NAMES } from "../../../www/engine/bindings/aliases.js";
 import { ConsensusPlayground } from "../../../www/playground/embed/element.js";
 import { root } from "../engines.js";
-import { complaint } from "./compiler.js";
+import { compilerErrors } from "./compiler.js";
 
 const page = readFileSync(new URL("docs/element.md", root), "utf8");
 /**
@@ -59,5 +59,5 @@ test("the docs, the element, the engine in Node and their types have the same me
     `export const asked = (figure: ConsensusPlaygroundElement) => [${calls.join(", ")}];`,
   ];
   const types = 'import type { Asked, ConsensusPlaygroundElement } from "../../www/playground/embed/types";';
-  expect(complaint(types, declarations)).toBe("");
+  expect(compilerErrors(types, declarations)).toBe("");
 });

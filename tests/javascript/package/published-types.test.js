@@ -9,7 +9,7 @@ import { expect, test } from "vitest";
 import { loadEngine } from "../../../scripts/build/engine.mjs";
 import { elementTypes } from "../../../scripts/package/element-types.mjs";
 import { root } from "../engines.js";
-import { complaint } from "../methods/compiler.js";
+import { compilerErrors } from "../methods/compiler.js";
 
 const FROZEN = "tests/data/frozen/types";
 const ENTRY = "engine/types.d.ts";
@@ -78,7 +78,7 @@ function incompatibilities(before, after) {
     "(load: typeof NewEngine.loadEngine): Promised<typeof OldEngine.loadEngine> => load;",
   ];
   try {
-    return complaint(imports.join("\n") + PROMISED, checks);
+    return compilerErrors(imports.join("\n") + PROMISED, checks);
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -94,7 +94,8 @@ test("today's declarations are compatible with the published ones", () => {
   expect(incompatibilities(published, current)).toBe("");
 
   if (process.env.FREEZE)
-    for (const [file, text] of Object.entries(current)) writeFileSync(new URL(`${FROZEN}/${file}`, root), text);
+    for (const [file, text] of Object.entries(current))
+      writeFileSync(new URL(`${FROZEN}/${file}`, root), text);
 });
 
 test("changing NodeFrame.fault from a string to an object is reported", () => {

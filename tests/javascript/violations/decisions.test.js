@@ -32,12 +32,12 @@ const NEXT = new Map(
  * Scrambles letters and digits. Spaces stay, so that lines break in the same places. Client data such as `x=1` is preserved.
  * @param {string} text
  */
-const other = (text) => text.replace(/ ?\S+=[^\s,]+|./g, (part) => NEXT.get(part) ?? part);
+const scramble = (text) => text.replace(/ ?\S+=[^\s,]+|./g, (part) => NEXT.get(part) ?? part);
 
 /** Returns the frame with its text scrambled, except for what clients wrote. */
 function reworded(value, key = "", list = "") {
   if (typeof value === "string")
-    return TEXT_FIELDS.has(key) && !(key === "name" && ENDPOINT_LISTS.has(list)) ? other(value) : value;
+    return TEXT_FIELDS.has(key) && !(key === "name" && ENDPOINT_LISTS.has(list)) ? scramble(value) : value;
   if (Array.isArray(value)) return value.map((one) => reworded(one, key, key));
   const isOfClient = key === "ops" || value?.family === "client" || (key === "cells" && !value.plain);
   if (value === null || typeof value !== "object" || isOfClient) return value;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { layoutOf } from "../../../www/views/diagram/layout.js";
-import { faultsOf } from "../diagram/faults.js";
+import { layoutErrorsOf } from "../diagram/faults.js";
 import { load, play } from "./harness.js";
 
 test("a program's messages are drawn in order, including those that a server sends to itself", async () => {
@@ -15,7 +15,7 @@ on("NoteReply", () => {});`);
     ["Note", true],
     ["NoteReply", true],
   ]);
-  expect(faultsOf(layout)).toEqual([]);
+  expect(layoutErrorsOf(layout)).toEqual([]);
 });
 
 test("a program's messages show their commands", async () => {

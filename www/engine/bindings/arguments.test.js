@@ -130,15 +130,17 @@ test("copied arguments can always be posted to a worker", () => {
 });
 
 test("a run that can't be displayed doesn't replace the previous one", () => {
-  class Odd extends SampleRun {
+  class UndisplayableRun extends SampleRun {
     static fromText(text) {
-      return text.includes("odd") ? SampleRun.fromText.call(Odd, SAMPLE) : SampleRun.fromText(text);
+      return text.includes("odd")
+        ? SampleRun.fromText.call(UndisplayableRun, SAMPLE)
+        : SampleRun.fromText(text);
     }
     info() {
       throw new Error("this has no picture");
     }
   }
-  const table = new RunTable(Odd);
+  const table = new RunTable(UndisplayableRun);
   table.do(0, ["fromText", [SAMPLE]]);
   table.do(0, ["seekTime", [400_000]]);
   expect(() => table.do(0, ["fromText", ["protocol odd"]])).toThrow("this has no picture");

@@ -7,7 +7,12 @@ const caption = (
   /** @type {object} */ more = {},
 ) => /** @type {any} */ ({ text, position, grade: "notable", authored: false, ...more });
 /** Passes a frame to the captions and returns how long playback waits. */
-const hear = (/** @type {Captions} */ captions, /** @type {any} */ frame, isPlaying = true, toRead = 0) => {
+const waitAfter = (
+  /** @type {Captions} */ captions,
+  /** @type {any} */ frame,
+  isPlaying = true,
+  toRead = 0,
+) => {
   const player = /** @type {any} */ ({
     frame: { caption: null, told: null, ...frame },
     isPlaying,
@@ -23,9 +28,9 @@ test("playback waits for story captions to be read, but not for events", () => {
   expect(readingTime("x".repeat(170))).toBe(10_000);
   const captions = new Captions();
   const said = caption("x".repeat(170), 1, { authored: true });
-  expect(hear(captions, { caption: said })).toBe(10_000);
-  expect(hear(captions, { caption: said }, true, 500)).toBe(500);
-  expect(hear(captions, { told: caption("n1 leads.", 2, { grade: "turning" }) })).toBe(0);
+  expect(waitAfter(captions, { caption: said })).toBe(10_000);
+  expect(waitAfter(captions, { caption: said }, true, 500)).toBe(500);
+  expect(waitAfter(captions, { told: caption("n1 leads.", 2, { grade: "turning" }) })).toBe(0);
 });
 
 test("with a rule off, playback only waits for the opening caption", () => {
@@ -49,6 +54,6 @@ test("with a rule off, playback only waits for the opening caption", () => {
 test("starting playback doesn't wait for a caption that was already visible", () => {
   const captions = new Captions();
   const said = caption("The author says so.", 1, { authored: true });
-  hear(captions, { caption: said }, false);
-  expect(hear(captions, { caption: said })).toBe(0);
+  waitAfter(captions, { caption: said }, false);
+  expect(waitAfter(captions, { caption: said })).toBe(0);
 });

@@ -11,7 +11,7 @@ const SEEDS = [1, 2, 3];
 const SAMPLES = 60;
 
 /** Returns a run in which the seed decides how the servers are partitioned before each write. */
-function troubledRun(protocol, seed) {
+function partitionedRun(protocol, seed) {
   const rounds = Array.from({ length: WRITES }, (_, n) => {
     const [a, b] = [0, 1].map((offset) => `n${((seed * (n + 1) + offset) % 5) + 1}`);
     const rest = ["n1", "n2", "n3", "n4", "n5"].filter((name) => name !== a && name !== b);
@@ -28,7 +28,7 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
   (protocol) => {
     const seen = new Set();
     for (const seed of SEEDS) {
-      const run = troubledRun(protocol, seed);
+      const run = partitionedRun(protocol, seed);
       const end = toScriptEnd(run);
       run.seek(end);
       const [final] = run.logs(1, 100).toSorted((a, b) => b.cells.length - a.cells.length);

@@ -1,7 +1,7 @@
 // Checks the rules for messages in seeded runs of every protocol.
 
 import { describe, expect, test } from "vitest";
-import { wordsOf } from "../../../tests/javascript/boxes.js";
+import { textBoxesOf } from "../../../tests/javascript/boxes.js";
 import { Run } from "../../../tests/javascript/engines.js";
 import { withEventMarked } from "../../playground/sandbox/step-event.js";
 import { distance, pointAt } from "../draw/geometry.js";
@@ -52,7 +52,9 @@ describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
         const shapes = picture({ ...scene, isMoving: true });
         const { routes } = fixedParts(scene);
 
-        for (const { key, x, y, w, h } of wordsOf(shapes).filter(({ key }) => key.startsWith("label m"))) {
+        for (const { key, x, y, w, h } of textBoxesOf(shapes).filter(({ key }) =>
+          key.startsWith("label m"),
+        )) {
           const route = routes.find(({ message }) => key === `label m${message.id}`);
           expect(distanceFrom(route, { x: x + w / 2, y: y + h / 2 })).toBeLessThan(1);
           expect([x, y], key).toEqual(places.get(key) ?? [x, y]);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { clashes, thingsOf, wordsOf } from "../../../tests/javascript/boxes.js";
+import { clashes, obstaclesOf, textBoxesOf } from "../../../tests/javascript/boxes.js";
 import { pointOfView } from "../../engine/point-of-view.js";
 import { sampleRun } from "../../engine/testing/sample-run.js";
 import { distanceOutside, hull } from "../draw/geometry.js";
@@ -233,10 +233,11 @@ describe.each(SIZES)("on a stage of %i × %i", (width, height) => {
       for (const servers of [3, 5, 7, 9]) {
         const one = scene(ms, [width, height], servers);
         const shapes = picture(one);
-        const words = wordsOf(shapes);
-        expect(clashes(words, thingsOf(shapes, one.layout, false), one.layout), `${servers} servers`).toEqual(
-          [],
-        );
+        const words = textBoxesOf(shapes);
+        expect(
+          clashes(words, obstaclesOf(shapes, one.layout, false), one.layout),
+          `${servers} servers`,
+        ).toEqual([]);
       }
     },
   );

@@ -11,13 +11,16 @@ import {
 import { LEADING } from "./window.js";
 
 /** Returns a window in which servers lead, from rows of [lane, from, to, term]. */
-function led(...rows) {
+function windowWithLeaders(...rows) {
   const lanes = rows.flatMap(([lane, from, to, term]) => [lane, from, to, term, LEADING, 0, 0, 0]);
   return { lanes: Float64Array.from(lanes), to: 1_000 };
 }
 
 test("a leader only takes the second row while an earlier one still leads", () => {
-  const leaderships = leadershipsOf(led([0, 600, 900, 3], [1, 300, 550, 2], [4, 100, 500, 1]), 1_000);
+  const leaderships = leadershipsOf(
+    windowWithLeaders([0, 600, 900, 3], [1, 300, 550, 2], [4, 100, 500, 1]),
+    1_000,
+  );
   expect(leaderships.map(({ term, row, isNewest }) => [term, row, isNewest])).toEqual([
     [1, 0, false],
     [2, 1, false],
@@ -26,7 +29,7 @@ test("a leader only takes the second row while an earlier one still leads", () =
 });
 
 test("the segments of one term's leader form one bar", () => {
-  expect(leadershipsOf(led([0, 100, 300, 1], [0, 300, 500, 1]), 1_000)).toMatchObject([
+  expect(leadershipsOf(windowWithLeaders([0, 100, 300, 1], [0, 300, 500, 1]), 1_000)).toMatchObject([
     { from: 100, to: 500 },
   ]);
 });

@@ -8,7 +8,7 @@ beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
 /** Returns a fake worker. `answer` returns the result of a request, or undefined to stay silent. */
-function fakeLine(answer = () => undefined) {
+function fakeWorker(answer = () => undefined) {
   const line = {
     terminate: vi.fn(),
     post: (data) => line.onmessage({ data }),
@@ -29,7 +29,7 @@ function engineThatHangs(hangs) {
     if (calls.some(hangs)) return undefined;
     return calls.map(([method]) => ({ frame: { position: 0, at: 0 }, text: "saved" })[method] ?? null);
   };
-  return { engine: new Engine(() => new WatchedWorker(() => fakeLine(answer))), received };
+  return { engine: new Engine(() => new WatchedWorker(() => fakeWorker(answer))), received };
 }
 
 /** Returns the error that a promise rejects with, once all timers have run. */
@@ -39,7 +39,7 @@ async function errorOf(promise) {
 }
 
 test("a worker is ended after five seconds of silence, but not while it starts or sends heartbeats", async () => {
-  const line = fakeLine();
+  const line = fakeWorker();
   const call = new WatchedWorker(() => line).call("batch").catch((error) => error);
   await vi.advanceTimersByTimeAsync(10 * SILENCE_MS);
   for (let n = 0; n < 5; n += 1) {
@@ -54,12 +54,12 @@ test("a worker is ended after five seconds of silence, but not while it starts o
 });
 
 test("an idle worker isn't watched", async () => {
-  await new WatchedWorker(() => fakeLine(() => 1)).call("prepare");
+  await new WatchedWorker(() => fakeWorker(() => 1)).call("prepare");
   expect(vi.getTimerCount()).toBe(0);
 });
 
 test("the watchdog is paused during a download, and resumes afterwards", async () => {
-  const line = fakeLine();
+  const line = fakeWorker();
   const call = new WatchedWorker(() => line).call("prepare").catch((error) => error);
   const heartbeat = new Heartbeat((progress) => line.post({ progress }));
   heartbeat.beat();

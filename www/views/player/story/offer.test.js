@@ -12,7 +12,7 @@ const story = (/** @type {object} */ more) =>
     pause: null,
     ...more,
   });
-const place = (/** @type {object} */ state, /** @type {any} */ { frame, ...more } = {}) =>
+const offerWith = (/** @type {object} */ state, /** @type {any} */ { frame, ...more } = {}) =>
   offerOf({ story: story(state), frame: { storyWaits: false, off: [], ...frame }, moving: false, ...more });
 const OWN = { onStory: false, isFree: true };
 const acted = (/** @type {string} */ phase) => ({
@@ -21,7 +21,7 @@ const acted = (/** @type {string} */ phase) => ({
 });
 
 test("the button continues at a pause, and the answers do at a question", () => {
-  const at = (/** @type {string} */ kind, text = "") => place({ pause: { kind, text } });
+  const at = (/** @type {string} */ kind, text = "") => offerWith({ pause: { kind, text } });
   expect(at("stop")).toEqual({ kind: "proceed", words: "Next", lit: true });
   expect(at("invite", "Crash n1")).toEqual({ kind: "proceed", words: "Crash n1", lit: true });
   expect(at("ask")).toEqual({ kind: "proceed", words: "Just show me", lit: false });
@@ -29,45 +29,45 @@ test("the button continues at a pause, and the answers do at a question", () => 
 });
 
 test("there is always something to do", () => {
-  expect(place({})).toEqual({ kind: "play", words: "Next", lit: true }); // after a step back
-  expect(place({}, { moving: true }).words).toBe("Skip");
-  expect(place({ isFree: true }, { moving: true }).kind).toBe("halt");
-  expect(place({ isFree: true }, { away: "Back to your run" }).words).toBe("Back to your run");
-  expect(place({ isOver: true }, { next: NEXT }).words).toBe("Next lesson");
-  expect(place({ isOver: true }).kind).toBe("again");
+  expect(offerWith({})).toEqual({ kind: "play", words: "Next", lit: true }); // after a step back
+  expect(offerWith({}, { moving: true }).words).toBe("Skip");
+  expect(offerWith({ isFree: true }, { moving: true }).kind).toBe("halt");
+  expect(offerWith({ isFree: true }, { away: "Back to your run" }).words).toBe("Back to your run");
+  expect(offerWith({ isOver: true }, { next: NEXT }).words).toBe("Next lesson");
+  expect(offerWith({ isOver: true }).kind).toBe("again");
 });
 
 test("after an action, the user is offered another action rather than a way out", () => {
-  expect(place(OWN, { ...acted("waiting"), moving: true })).toEqual({
+  expect(offerWith(OWN, { ...acted("waiting"), moving: true })).toEqual({
     kind: "ahead",
     words: "Skip ahead",
     lit: false,
   });
   for (const phase of ["reporting", "running", "idle"])
-    expect(place(OWN, acted(phase))).toEqual({
+    expect(offerWith(OWN, acted(phase))).toEqual({
       kind: "act",
       words: "Crash n3 too",
       lit: true,
       isDestructive: true,
     });
-  expect(place(OWN, { ...acted("waiting"), paused: true }).words).toBe("Let time run");
+  expect(offerWith(OWN, { ...acted("waiting"), paused: true }).words).toBe("Let time run");
 });
 
 test("with a rule off, the button skips to the violation and then switches the rule back on", () => {
   const frame = { storyWaits: true, off: [{}] };
-  expect(place(OWN, { frame, moving: true }).kind).toBe("ahead");
-  expect(place(OWN, { frame })).toEqual({ kind: "return", words: "Switch it on again", lit: true });
+  expect(offerWith(OWN, { frame, moving: true }).kind).toBe("ahead");
+  expect(offerWith(OWN, { frame })).toEqual({ kind: "return", words: "Switch it on again", lit: true });
 });
 
 test("a replay without a rule can be resumed until it has ended", () => {
   const frame = { storyWaits: true, off: [{}] };
-  expect(place(OWN, { frame, paused: true })).toEqual({ kind: "play", words: "Resume", lit: true });
-  expect(place(OWN, { frame: { ...frame, scriptDone: true }, paused: true }).kind).toBe("return");
+  expect(offerWith(OWN, { frame, paused: true })).toEqual({ kind: "play", words: "Resume", lit: true });
+  expect(offerWith(OWN, { frame: { ...frame, scriptDone: true }, paused: true }).kind).toBe("return");
 });
 
 test("in a puzzle, the button starts playback but never acts, and leads to the next puzzle once solved", () => {
   const tried = (/** @type {object} */ attempt, more = {}) =>
-    place(OWN, {
+    offerWith(OWN, {
       frame: { storyWaits: true, attempt: { moves: 1, of: 2, reached: false, ...attempt } },
       next: NEXT,
       ...more,
