@@ -16,7 +16,7 @@ await main(async (args) => {
   keepOutputClean();
   await installPackages();
   const { readPicture } = await import("../www/package/cli/picture.js");
-  const { gifOf, resolveUserPath, openRun, pngOf, sourceOf, svgOf } = await import("./picture/stills.mjs");
+  const { gifOf, resolveUserPath, openRun, pngOf, sourceOf, svgOf } = await import("./picture/draw.mjs");
   const { run, file, where, appearance } = readPicture(args);
   await buildEngines(["engine"]);
 

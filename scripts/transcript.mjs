@@ -11,7 +11,7 @@ await main(async (args) => {
   keepOutputClean();
   await installPackages();
   const { FORMS, transcript } = await import("../www/playground/share/transcript/transcript.js");
-  const { momentOf, openRun, sourceOf } = await import("./picture/stills.mjs");
+  const { momentOf, openRun, sourceOf } = await import("./picture/draw.mjs");
   const options = { at: { type: "string" }, address: { type: "string" } };
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   const [what, form = "markdown"] = positionals;

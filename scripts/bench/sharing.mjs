@@ -12,7 +12,7 @@ const MINUTES = 42;
 
 /** Draws the scenario in its argument as a GIF, and prints the process's peak memory in kilobytes. */
 const DRAW_GIF = `
-  const { gifOf, openRun } = await import("${new URL("../picture/stills.mjs", import.meta.url)}");
+  const { gifOf, openRun } = await import("${new URL("../picture/draw.mjs", import.meta.url)}");
   await gifOf(await openRun({ text: process.argv[1] }), { colours: "light", width: 640 });
   console.log(process.resourceUsage().maxRSS);`;
 

@@ -2,7 +2,7 @@
 
 import { card, gapsCard } from "../../www/playground/course/card.js";
 import { pictureFile } from "../../www/views/pictures/markup.js";
-import { momentOf, openRun, sourceOf } from "../picture/stills.mjs";
+import { momentOf, openRun, sourceOf } from "../picture/draw.mjs";
 import { course, essentialLessons } from "./course.mjs";
 import { isBuilt, loadEngine } from "./engine.mjs";
 

@@ -196,7 +196,7 @@ export async function writePackage() {
   writeEngineEntry();
   copyIntoPackage(path.join(files, "engine.d.ts"), "engine/types.d.ts");
   await writeCli();
-  const { fontFiles, fontLicence } = await import("../picture/stills.mjs");
+  const { fontFiles, fontLicence } = await import("../picture/draw.mjs");
   for (const file of [...fontFiles, fontLicence]) copyIntoPackage(file, `bin/fonts/${path.basename(file)}`);
   copyIntoPackage(path.join(files, "README.md"), "README.md");
   copyIntoPackage(path.join(files, "react.d.ts"), "types/react.d.ts");

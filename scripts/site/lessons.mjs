@@ -13,7 +13,7 @@ import { stepsOf } from "../../www/views/player/story/story.js";
 import { STORY } from "../../www/views/stage/presets.js";
 import { course, essentialLessons, movedLessons, readingHtml, unlisted } from "../build/course.mjs";
 import { loadEngine } from "../build/engine.mjs";
-import { momentOf, openRun } from "../picture/stills.mjs";
+import { momentOf, openRun } from "../picture/draw.mjs";
 import { at, readText } from "../tools.mjs";
 import { altText, page, previewOf, truncate } from "./pages.mjs";
 

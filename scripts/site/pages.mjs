@@ -6,16 +6,16 @@ import path from "node:path";
 import { colourRules, sizeRules } from "../../www/ui/colour.js";
 import { escaped } from "../../www/ui/escape.js";
 import { bandShapes } from "../../www/views/pictures/band.js";
+import { placed, svgImage } from "../../www/views/pictures/image.js";
 import { pictureFile } from "../../www/views/pictures/markup.js";
 import { stageShapes } from "../../www/views/pictures/stage.js";
-import { placed, svgImage } from "../../www/views/pictures/still.js";
 import { firstStoryFile } from "../build/course.mjs";
 import { metaPolicy } from "../build/csp.mjs";
 import { BUILT_FONT, FONT_FOLDER, fontPreload } from "../build/font.mjs";
 import { headerOf } from "../build/header.mjs";
 import { SECTION_PAGES } from "../build/landing-pages.mjs";
 import { withQuestionPages } from "../build/question-list.mjs";
-import { momentOf, openRun, pngOf } from "../picture/stills.mjs";
+import { momentOf, openRun, pngOf } from "../picture/draw.mjs";
 import { at } from "../tools.mjs";
 
 /** @import { Site } from "./make.mjs" */
@@ -135,7 +135,7 @@ export function altText({ nodes }) {
 
 /**
  * Draws a link preview image, with a headline below the servers. Unlike a card, it has a fixed size.
- * @param {import("../../www/views/pictures/still.js").PictureInput} moment
+ * @param {import("../../www/views/pictures/image.js").PictureInput} moment
  * @param {string} claim the headline
  */
 export function previewOf(moment, claim) {

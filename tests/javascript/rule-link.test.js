@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sourceOf } from "../../scripts/picture/stills.mjs";
+import { sourceOf } from "../../scripts/picture/draw.mjs";
 import { openingRun, recordedStory } from "../../www/content/rule-stories.js";
 import { runOf } from "../../www/playground/embed/attributes.js";
 import { stepsOf } from "../../www/views/player/story/story.js";

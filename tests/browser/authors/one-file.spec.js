@@ -16,8 +16,8 @@ import {
   step,
 } from "../support/cluster.js";
 import { loadedFonts } from "../support/fonts.js";
-import { freshTest as test } from "../support/kept-page.js";
 import { controlledContext, playUntil } from "../support/playback.js";
+import { freshTest as test } from "../support/reused-page.js";
 
 const LESSON = "a-split-vote-elects-nobody";
 

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { pngOf } from "../../../scripts/picture/stills.mjs";
+import { pngOf } from "../../../scripts/picture/draw.mjs";
 import { target } from "../../../scripts/tools.mjs";
 import { expect, servers, test } from "../figures/article.js";
 import { filesIn, serve } from "./files.js";

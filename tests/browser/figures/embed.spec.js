@@ -4,8 +4,8 @@
 import { walk } from "../stories/walk.js";
 import { violations, violationsInBothThemes } from "../support/axe.js";
 import { open as openPage, playToOffer, proceed, share, stepUntilLeader } from "../support/cluster.js";
-import { markAsReturningVisitor } from "../support/kept-page.js";
 import { playFor, playUntil, settled } from "../support/playback.js";
+import { markAsReturningVisitor } from "../support/reused-page.js";
 import {
   callFigure,
   caption,

@@ -8,8 +8,8 @@ import { expect } from "@playwright/test";
 import { beginSite } from "../../../scripts/site/make.mjs";
 import { addOfflineSupport } from "../../../scripts/site/offline.mjs";
 import { server, step } from "../support/cluster.js";
-import { freshTest } from "../support/kept-page.js";
 import { settled } from "../support/playback.js";
+import { freshTest } from "../support/reused-page.js";
 import { countingServer } from "../support/static-server.js";
 
 const LESSON = "#a-split-vote-elects-nobody/3";

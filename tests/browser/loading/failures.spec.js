@@ -2,9 +2,9 @@
 
 import { expect } from "@playwright/test";
 import { menuItem, open, server, step, stepUntilLeader, toSandbox } from "../support/cluster.js";
-import { freshTest } from "../support/kept-page.js";
 import { settled } from "../support/playback.js";
 import { test } from "../support/playground.js";
+import { freshTest } from "../support/reused-page.js";
 import { countingServer } from "../support/static-server.js";
 
 const LESSON = "#a-split-vote-elects-nobody/3";

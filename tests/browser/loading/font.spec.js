@@ -5,7 +5,7 @@ import { html, script } from "../figures/article.js";
 import { startThirdPartySite } from "../figures/third-party-site.js";
 import { servers } from "../support/cluster.js";
 import { loadedFonts } from "../support/fonts.js";
-import { freshTest } from "../support/kept-page.js";
+import { freshTest } from "../support/reused-page.js";
 import { countingServer } from "../support/static-server.js";
 
 const FONT = /\.woff2$/;

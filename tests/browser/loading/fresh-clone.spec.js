@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import { expect } from "@playwright/test";
 import { cargoOutput } from "../../../scripts/cargo.mjs";
 import { server, servers } from "../support/cluster.js";
-import { freshTest as test } from "../support/kept-page.js";
+import { freshTest as test } from "../support/reused-page.js";
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
 /** A generous timeout, so that a busy machine doesn't fail the test. */

@@ -3,8 +3,8 @@
 
 import { expect } from "@playwright/test";
 import { menuItem, open, server } from "../support/cluster.js";
-import { freshTest } from "../support/kept-page.js";
 import { playToStop } from "../support/playback.js";
+import { freshTest } from "../support/reused-page.js";
 import { countingServer } from "../support/static-server.js";
 
 /** Serves the site, but holds back the second half of the engine until `site.release()`. */

@@ -9,7 +9,7 @@ import { beginSite, makeSite } from "../../../scripts/site/make.mjs";
 import { escaped } from "../../../www/ui/escape.js";
 import { share } from "../support/cluster.js";
 import { loadedFonts } from "../support/fonts.js";
-import { freshTest as test } from "../support/kept-page.js";
+import { freshTest as test } from "../support/reused-page.js";
 import { countingServer } from "../support/static-server.js";
 
 const LESSON = "a-split-vote-elects-nobody";

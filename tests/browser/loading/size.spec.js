@@ -2,8 +2,8 @@
 
 import { expect } from "@playwright/test";
 import { caption, playAndPress } from "../support/cluster.js";
-import { freshTest as test } from "../support/kept-page.js";
 import { playUntil } from "../support/playback.js";
+import { freshTest as test } from "../support/reused-page.js";
 import { countingServer } from "../support/static-server.js";
 
 const MAX_GZIPPED_BYTES = 1_300_000;

@@ -2,7 +2,7 @@
 // (which Chromium logs as an error) or makes a request to another origin.
 
 import { expect } from "@playwright/test";
-import { test as base, listen, markAsReturningVisitor } from "./kept-page.js";
+import { test as base, listen, markAsReturningVisitor } from "./reused-page.js";
 
 export { expect };
 

@@ -6,7 +6,7 @@ import { hash32 } from "../../../www/playground/search/shuffle.js";
 import { layoutOf } from "../../../www/views/diagram/layout.js";
 import { lineOfStep, stepsOf } from "../../../www/views/player/story/story.js";
 import { Run, scenarios } from "../engines.js";
-import { layoutErrorsOf, movedRows } from "./faults.js";
+import { layoutErrorsOf, movedRows } from "./layout-errors.js";
 
 const WIDTHS = [640, 375];
 const SEEDS = process.env.CAMPAIGN === "full" ? 30 : 3;

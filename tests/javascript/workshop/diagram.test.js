@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { layoutOf } from "../../../www/views/diagram/layout.js";
-import { layoutErrorsOf } from "../diagram/faults.js";
+import { layoutErrorsOf } from "../diagram/layout-errors.js";
 import { load, play } from "./harness.js";
 
 test("a program's messages are drawn in order, including those that a server sends to itself", async () => {

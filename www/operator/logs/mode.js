@@ -6,8 +6,8 @@ import { html } from "../../ui/element.js";
 import { formatPosition } from "../../ui/format.js";
 import { hasMouse } from "../../ui/media-queries.js";
 import { chooseFiles, dropStyles, renderDrop } from "../drop-zone.js";
+import { answer, event, question } from "./bar-content.js";
 import { readSample } from "./sample.js";
-import { answer, event, question } from "./words.js";
 
 /** @import { Explanation, Frame, Moment, ObservedView } from "../../engine/types" */
 /** @import { Navigation } from "../../playground/app/router.js" */

@@ -5,8 +5,8 @@ import { RunMode } from "../modes/run/mode.js";
 import { FirstScreen } from "./first-screen.js";
 import { LessonPicture } from "./lesson-picture.js";
 import { PageSandbox } from "./page-sandbox.js";
+import { ScenarioText } from "./scenario-text.js";
 import { ShownLesson } from "./shown-lesson.js";
-import { ScenarioText } from "./text-of-run.js";
 
 /** @import { App } from "./app.js" */
 /** @import { Page } from "../modes/types" */

@@ -5,7 +5,7 @@ import { PROTOCOLS } from "../../content/protocols.js";
 import { START_TITLE } from "../../content/scenarios.js";
 import { html, nothing, stopKeysExceptEscape } from "../../ui/element.js";
 import { ICONS } from "../../ui/sections.js";
-import { isInSandbox } from "./path.js";
+import { isInSandbox } from "./breadcrumb.js";
 import { openMenu } from "./top-bar.js";
 
 /** @import { Frame } from "../../engine/types" */

@@ -7,10 +7,10 @@ import { menuItem } from "../../ui/menu-item.js";
 import { isHandledByTarget, moveOf } from "../../views/player/keys.js";
 import { isChallengeLink, linkOf, triedIn } from "./link.js";
 import { Play } from "./play.js";
+import { contentOf, handlersOf, renderBelowButton } from "./prompts.js";
 import { hasNewerGame, isOwnGame, migrateGame, savedGame } from "./saved-game.js";
 import { wordStyles } from "./styles.js";
 import { subjectOf } from "./subjects.js";
-import { contentOf, handlersOf, renderBelowButton } from "./talk.js";
 
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Page } from "../modes/types" */

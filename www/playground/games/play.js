@@ -1,5 +1,5 @@
 // A game in progress: its session, plus everything around it, such as saved progress, votes and sharing. The
-// captions are in talk.js and the picture is in table.js.
+// captions are in prompts.js and the picture is in table.js.
 
 import { copyText } from "../../ui/copy.js";
 import { track } from "../../ui/pending.js";

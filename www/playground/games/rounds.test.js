@@ -4,8 +4,8 @@
 import { describe, expect, test } from "vitest";
 import { open } from "../../../tests/javascript/engines.js";
 import paxos from "./paxos/explored.json";
+import { plain } from "./paxos/narration.js";
 import { PAXOS } from "./paxos/paxos.js";
-import { plain } from "./paxos/words.js";
 import { describePicture, withFailure } from "./picture.js";
 import raft from "./raft/explored.json";
 import { RAFT } from "./raft/raft.js";

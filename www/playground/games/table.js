@@ -4,7 +4,7 @@
 import "./board.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
 import { base, controls } from "../../ui/styles.js";
-import { renderSituationGrid } from "./end/tried.js";
+import { renderSituationGrid } from "./end/situation-grid.js";
 import { renderCompletedPage, renderPage } from "./page-of-rules.js";
 import { arrowOf, withArrows, withFailure } from "./picture.js";
 import { tableStyles } from "./styles.js";

@@ -12,7 +12,7 @@ import type { App } from "../app/app.js";
 import type { FirstScreen } from "../app/first-screen.js";
 import type { ShownLesson } from "../app/shown-lesson.js";
 import type { PageSandbox } from "../app/page-sandbox.js";
-import type { ScenarioText } from "../app/text-of-run.js";
+import type { ScenarioText } from "../app/scenario-text.js";
 import type { Modes } from "./modes.js";
 import type { RunMode } from "./run/mode.js";
 

@@ -7,8 +7,8 @@ import { captionParts } from "../player/story/caption-parts.js";
 import { lineText, struckState } from "../player/story/struck.js";
 import { explainViolation } from "../player/violation.js";
 import { group } from "../stage/scene.js";
-import { EDGE } from "./still.js";
-import { note, paragraph, SMALL, TEXT } from "./words.js";
+import { EDGE } from "./image.js";
+import { note, paragraph, SMALL, TEXT } from "./text-layout.js";
 
 /** @import { Part } from "../player/commands.js" */
 /** @import { Shape } from "../stage/scene.js" */

@@ -2,14 +2,14 @@
 
 import { withNames } from "../../ui/names.js";
 import { BAND_PADDING, bandShapes } from "./band.js";
+import { EDGE, placed, svgImage } from "./image.js";
 import { logShapes } from "./logs.js";
 import { stageShapes } from "./stage.js";
-import { EDGE, placed, svgImage } from "./still.js";
-import { paragraph, TEXT } from "./words.js";
+import { paragraph, TEXT } from "./text-layout.js";
 
 /** @import { Shape } from "../stage/scene.js" */
 /** @import { Colours } from "./paint.js" */
-/** @import { PictureInput } from "./still.js" */
+/** @import { PictureInput } from "./image.js" */
 
 /** Dimensions in pixels. */
 const COLUMN = 380;

@@ -8,12 +8,12 @@ import { RECENT_EVENTS } from "../diagram/source.js";
 import { ENTRY_SVG_CSS } from "../draw/entry.js";
 import { isRestored } from "../player/story/struck.js";
 import { rulesOf, styled } from "./cascade.js";
-import { svgImage } from "./still.js";
+import { svgImage } from "./image.js";
 
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { History, Layout, View } from "../diagram/types" */
 /** @import { Shape } from "../stage/scene.js" */
-/** @import { PictureInput } from "./still.js" */
+/** @import { PictureInput } from "./image.js" */
 /** @import { Appearance } from "./story.js" */
 
 /** @typedef {{ all: (calls: Call[]) => Promise<unknown[]> }} Engine */

@@ -6,7 +6,7 @@ import { detailsOf } from "../player/headline.js";
 import { struckState } from "../player/story/struck.js";
 import { stepPicture } from "./story.js";
 
-/** @import { PictureInput } from "./still.js" */
+/** @import { PictureInput } from "./image.js" */
 
 /**
  * @param {PictureInput} moment

@@ -12,7 +12,7 @@ import { rulesOf, styled } from "./cascade.js";
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { Shape } from "../stage/scene.js" */
-/** @import { PictureInput } from "./still.js" */
+/** @import { PictureInput } from "./image.js" */
 
 /** @type {import("./cascade.js").CssRule[] | undefined} */
 let rules;

@@ -9,7 +9,7 @@ import { isRestored } from "../player/story/struck.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
-/** @import { PictureInput } from "./still.js" */
+/** @import { PictureInput } from "./image.js" */
 
 /**
  * @typedef {object} StepMoments

@@ -7,16 +7,16 @@ import { surveyOf } from "../log-grid/survey.js";
 import { readingTime } from "../player/captions.js";
 import { withoutRoutine } from "../stage/quiet.js";
 import { BAND_PADDING, bandShapes } from "./band.js";
+import { EDGE, placed, svgImage } from "./image.js";
 import { logShapes } from "./logs.js";
 import { stageShapes } from "./stage.js";
-import { EDGE, placed, svgImage } from "./still.js";
-import { SMALL } from "./words.js";
+import { SMALL } from "./text-layout.js";
 
 /** @import { Box } from "../draw/geometry.js" */
 /** @import { Preset } from "../stage/presets.js" */
 /** @import { Shape } from "../stage/scene.js" */
 /** @import { Colours } from "./paint.js" */
-/** @import { PictureInput } from "./still.js" */
+/** @import { PictureInput } from "./image.js" */
 /** @import { StepMoments } from "./story-moments.js" */
 
 /**

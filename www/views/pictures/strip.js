@@ -3,9 +3,9 @@
 import { counted } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { stepsOf } from "../player/story/story.js";
-import { placed, svgImage } from "./still.js";
+import { placed, svgImage } from "./image.js";
 import { cardOf, cardShapes } from "./story.js";
-import { note, paragraph, SMALL, STRONG } from "./words.js";
+import { note, paragraph, SMALL, STRONG } from "./text-layout.js";
 
 /** @import { Info } from "../../engine/types" */
 

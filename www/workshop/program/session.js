@@ -5,13 +5,13 @@
 // before the run is used. This is why a failed `open` leaves the previous run working.
 
 import { RunTable } from "../../engine/run-table.js";
+import { checkActivity } from "./activity.js";
 import { replayFailure, reviewFailure } from "./failure.js";
 import { Heartbeat } from "./heartbeat.js";
 import { openInterpreter } from "./interpreter.js";
 import { ProgramError } from "./mistake.js";
 import { OutputReader } from "./output.js";
 import { openSandbox } from "./quickjs.js";
-import { checkActivity } from "./silence.js";
 import { STAGES } from "./stages.js";
 
 /** @import { RunConstructor } from "../../engine/types" */

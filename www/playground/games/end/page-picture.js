@@ -2,9 +2,9 @@
 
 import "../../share/picture-box.js";
 import { html } from "../../../ui/element.js";
+import { svgImage } from "../../../views/pictures/image.js";
 import { pictureFile } from "../../../views/pictures/markup.js";
-import { svgImage } from "../../../views/pictures/still.js";
-import { paragraph } from "../../../views/pictures/words.js";
+import { paragraph } from "../../../views/pictures/text-layout.js";
 
 /** @import { Play } from "../play.js" */
 

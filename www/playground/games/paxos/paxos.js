@@ -2,10 +2,10 @@
 
 import { roundsOf } from "../rounds.js";
 import explored from "./explored.json";
+import { describeAnswer, describeChange, describeRequest, plain } from "./narration.js";
 import { draw, labelOf } from "./picture.js";
 import puzzles from "./puzzles.json";
 import descriptions from "./rounds.json";
-import { describeAnswer, describeChange, describeRequest, plain } from "./words.js";
 
 /** @type {Record<string, string>} */
 const RUNS = import.meta.glob("./*.scenario", { query: "?raw", import: "default", eager: true });

@@ -5,7 +5,7 @@ import { Engine } from "../../../engine/engine.js";
 import { startHost } from "../../../engine/worker-host.js";
 import { ParallelSearch } from "../../search/parallel-search.js";
 import { brokenRuleStory } from "../../share/story/broken-rule.js";
-import { searchContent } from "./words.js";
+import { searchContent } from "./bar-content.js";
 
 /** @import { RuleView } from "../../../engine/types" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */

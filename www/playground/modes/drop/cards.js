@@ -8,7 +8,7 @@ import { explainViolation } from "../../../views/player/violation.js";
 import { STORY } from "../../../views/stage/presets.js";
 import { draw } from "../../../views/stage/svg.js";
 
-/** @import { PictureInput } from "../../../views/pictures/still.js" */
+/** @import { PictureInput } from "../../../views/pictures/image.js" */
 
 /** @typedef {{ title: string, text: string, isSeen: boolean, isNext: boolean, moment?: PictureInput }} Card */
 

@@ -11,7 +11,7 @@ import { storyMoments } from "../../../views/pictures/story-moments.js";
 import { ALONE } from "../../../views/player/story/content.js";
 import { copyChallenge } from "../run/copy-links.js";
 
-/** @import { PictureInput } from "../../../views/pictures/still.js" */
+/** @import { PictureInput } from "../../../views/pictures/image.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 /** @import { Page } from "../types" */
 

@@ -7,7 +7,7 @@ import { css, html, media, nothing } from "../../../ui/element.js";
 import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
 import { withVariables } from "../../../views/player/story/struck.js";
 import { ruleAnswer } from "./answer-content.js";
-import { nextRule, renderLink } from "./words.js";
+import { nextRule, renderLink } from "./bar-content.js";
 
 /** @import { Answer } from "./answer-content.js" */
 /** @import { RulesMode } from "./mode.js" */

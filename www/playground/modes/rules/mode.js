@@ -9,11 +9,11 @@ import { css, html, nothing } from "../../../ui/element.js";
 import { closingMenuFirst } from "../../app/top-menu.js";
 import { freshCluster } from "../../sandbox/fresh-cluster.js";
 import { answerStyles } from "./answer.js";
+import { nextRule, storyContent } from "./bar-content.js";
 import { headStyles, renderHead } from "./head.js";
 import { SheetPage } from "./sheet-page.js";
 import { StoryPage } from "./story-page.js";
 import { storyStyles } from "./story-styles.js";
-import { nextRule, storyContent } from "./words.js";
 
 /** @import { Navigation } from "../../app/router.js" */
 /** @import { Page } from "../types" */

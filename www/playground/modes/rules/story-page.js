@@ -6,8 +6,8 @@ import { templateWithNames } from "../../../ui/names.js";
 import { toStep } from "../../../views/player/controls.js";
 import { isRestored, lineText, renderStruckLines } from "../../../views/player/story/struck.js";
 import { fetchAnswers, renderAnswers } from "./answer.js";
+import { ANSWER, backLink, boxesOf, NEXT_RULE, renderLink } from "./bar-content.js";
 import { forkOf, renderEarlier } from "./fork.js";
-import { ANSWER, backLink, boxesOf, NEXT_RULE, renderLink } from "./words.js";
 
 /** @import { SheetLineView } from "../../../engine/types" */
 /** @import { RulesMode } from "./mode.js" */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { momentOf, openRun } from "../../../../scripts/picture/stills.mjs";
+import { momentOf, openRun } from "../../../../scripts/picture/draw.mjs";
 import { transcript } from "./transcript.js";
 
 const BROKEN = `consensus 1

@@ -5,7 +5,7 @@ import { html, nothing } from "../../ui/element.js";
 import { capitalise, groupDigits } from "../../ui/format.js";
 import { courseUrl, playgroundUrl } from "../../ui/urls.js";
 import { commandStates } from "../../views/player/commands.js";
-import { networkPrompt } from "./network/talk.js";
+import { networkPrompt } from "./network/prompts.js";
 import { rightCardOf } from "./rounds.js";
 import { describeVotes, mostChosen, renderCounter } from "./votes.js";
 

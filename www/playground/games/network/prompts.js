@@ -3,7 +3,7 @@
 import { html, nothing } from "../../../ui/element.js";
 
 /** @import { GameSession } from "../session.js" */
-/** @import { Action, Prompt } from "../talk.js" */
+/** @import { Action, Prompt } from "../prompts.js" */
 /** @import { Network } from "./network.js" */
 
 /**

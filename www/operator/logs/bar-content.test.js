@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answer } from "./words.js";
+import { answer } from "./bar-content.js";
 
 const observed = {
   files: ["db.example.log"],

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { momentOf, openRun, pngOf } from "../../../scripts/picture/stills.mjs";
+import { momentOf, openRun, pngOf } from "../../../scripts/picture/draw.mjs";
 import { sampleRun } from "../../engine/testing/sample-run.js";
 import { STALE_LEADER, TRUNCATED } from "../../engine/testing/stale-leader.js";
 import { contrast, PALETTE } from "../../ui/colour.js";
@@ -10,7 +10,7 @@ import { pictureFile } from "./markup.js";
 import { momentPicture } from "./moment.js";
 import { colourOf, painted } from "./paint.js";
 import { asOnStage } from "./stage.js";
-import { paragraph, wrapped } from "./words.js";
+import { paragraph, wrapped } from "./text-layout.js";
 
 function moment(ms) {
   const run = sampleRun();
