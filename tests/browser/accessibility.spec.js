@@ -67,7 +67,7 @@ test("every control can be reached with Tab", async ({ page }) => {
   expect(missing).toEqual([]);
 });
 
-test("the skip link passes the header, and a question takes the focus to its answers", async ({ page }) => {
+test("the skip link skips the header, and a question moves the focus to its answers", async ({ page }) => {
   const skip = async () => {
     await page.keyboard.press("Tab");
     await expect(page.getByRole("link", { name: "Skip to content" })).toBeFocused();

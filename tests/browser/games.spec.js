@@ -123,7 +123,7 @@ function controlsOf(page) {
   return { game, button, press, advance, message: (label) => button(new RegExp(`^Hold back “${label}”`)) };
 }
 
-test("by touch, delivering in order is harmless, holding back wins, and the next round closes the hole", async ({
+test("on a touch screen, the puzzle is only won by holding messages back, and the next round adds the missing rule", async ({
   browser,
   baseURL,
 }) => {

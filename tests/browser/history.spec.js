@@ -76,7 +76,10 @@ for (const { name } of SCREENS)
     }
   });
 
-test("the front page keeps its bare address, and its story has short ones", async ({ page, baseURL }) => {
+test("the front page's URL has no fragment, and its story's steps have short links", async ({
+  page,
+  baseURL,
+}) => {
   await open(page);
   await press(page, "Switch theme");
   const front = await screenState(page);
@@ -92,7 +95,9 @@ test("the front page keeps its bare address, and its story has short ones", asyn
   await expectToReturn(page);
 });
 
-test("a run that has left its story reloads on the same screen, with the way back", async ({ page }) => {
+test("a run that has left its story reloads on the same screen, with “Back to the story”", async ({
+  page,
+}) => {
   for (const address of ["#first-story/4", "#a-split-vote-elects-nobody", "#rules/raft/up-to-date-log"]) {
     await open(page, address);
     const story = await screenState(page);

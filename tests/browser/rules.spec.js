@@ -65,7 +65,7 @@ test("a story plays its failure, the fork and the answer, and its question and b
   expect(await layoutOf()).toEqual(layout);
 });
 
-test("the answer leads back to its step, and survives the browser's history and a reload", async ({
+test("the left arrow returns from the answer to the last step shown, and the answer survives Back and a reload", async ({
   page,
 }) => {
   await open(page, `${STORY}/2`);
@@ -88,7 +88,9 @@ test("the answer leads back to its step, and survives the browser's history and 
   }
 });
 
-test("on a phone, the fork's captions flip one picture in place", async ({ page }) => {
+test("on a phone, the captions with and without the rule each show their picture in the same box", async ({
+  page,
+}) => {
   await page.setViewportSize(PHONE);
   await open(page, `${STORY}/99`);
   const place = await pictures(page).boundingBox();

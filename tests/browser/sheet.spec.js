@@ -71,9 +71,7 @@ test("the sheet is one tab stop, and the keyboard moves between its lines and sw
   await expect(page).toHaveURL(new RegExp(`#rules/raft/${RULE}$`));
 });
 
-test("the corner gives the question and the condition of the rule under the mouse, and nothing moves", async ({
-  page,
-}) => {
+test("hovering over a rule shows its question and condition, and nothing moves", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await open(page, "?play=rules");
   const layout = async () => [await layoutOf(page), await page.locator("playground-stage").boundingBox()];

@@ -6,7 +6,7 @@ import { RULE_CARDS } from "../../www/content/rule-cards.js";
 import { openingRun, recordedStory } from "../../www/content/rule-stories.js";
 import { Run } from "./engines.js";
 
-test("the cards are the sheet's lines to start with", () => {
+test("the cards are the rules that the sheet marks as good first rules", () => {
   const { columns } = Run.fromText(openingRun(FIRST)).sheet();
   const starts = columns.flat().flatMap(({ lines }) => lines.filter(({ isGoodStart }) => isGoodStart));
   expect(starts.map(({ rule }) => rule).sort()).toEqual(RULE_CARDS.map(({ rule }) => rule).sort());

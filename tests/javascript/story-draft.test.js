@@ -128,7 +128,7 @@ test.each(SEEDS)("the story of run %i replays it, with every command, result and
 });
 
 test.each(SEEDS.slice(0, RUNS / 3))(
-  "long run %i keeps its ending, and only repairs faults that it told",
+  "the story of long run %i includes its ending, and only shows a repair if it showed the fault",
   async (seed) => {
     const { steps, actions } = await propose(seededRun(seed, 20));
     expect(steps.length).toBeLessThanOrEqual(MAX_STEPS);
@@ -163,7 +163,7 @@ test.each([
     "partition n3; submit c1 -> n2 set x=1; heal",
     /n3 can't win .* term \d.*healed.*n2 steps down after seeing term \d from n3/,
   ],
-])("a story tells %s", async (_, protocol, script, expected) => {
+])("a story's captions include %s", async (_, protocol, script, expected) => {
   const run = Run.fromText(freshCluster(protocol, 3));
   for (const actions of script.split("; ")) {
     run.run(run.frame().at + 1_500_000);
@@ -195,7 +195,7 @@ test.each([
   expect(captionsOf(await propose(run)).join(" ")).toMatch(expected);
 });
 
-test("an author's words stay text, and a shared story can be edited again", async () => {
+test("an author's captions aren't parsed as scenario syntax, and a shared story can be edited again", async () => {
   const draft = await propose(splitRun());
   const words = 'A "quote", a \\ and {leader}.\nstop $& # not a comment';
   draft.rename(words);
@@ -296,7 +296,7 @@ test("a setting or the commit of a no-op is never a step", async () => {
   );
 });
 
-test("an election explains itself from the opening state, even if the author chose its winner", async () => {
+test("an election's story covers every step from the start, even if the author chose its winner", async () => {
   const run = Run.fromText(freshCluster("raft", 3));
   run.run(50_000);
   run.act("fire n1 election");
@@ -309,7 +309,7 @@ test("an election explains itself from the opening state, even if the author cho
   ]);
 });
 
-test("a single write explains itself, up to the followers learning of its commit", async () => {
+test("a single write's story covers every step until the followers learn of its commit", async () => {
   const run = Run.fromText(freshCluster("raft", 3));
   run.run(1_500_000);
   run.act("submit c1 -> n2 set key=value");

@@ -36,7 +36,7 @@ test("progress follows a renamed lesson", () => {
   expect(courseProgress()).toEqual({ last: "a", lessons: { a: done, b: done } });
 });
 
-test("a merged lesson continues at its part of the successor, unless that has progress of its own", () => {
+test("a merged lesson's progress moves to its step in the new lesson, unless that has its own progress", () => {
   stubStorage({ last: "x", lessons: { x: done, y: done, z: done, b: done, c: begun } });
   moveProgress({ x: "a/7", y: "b/3", z: "c/4" });
   const a = { step: 7, of: 7, isDone: false };

@@ -12,7 +12,7 @@ test("without storage, each area's text stays in memory until it is cleared", ()
   expect(storedText("theme")).toBe("");
 });
 
-test("a text that doesn't fit hides the stored one, until another tab replaces that", () => {
+test("when storage is full, the new value is read from memory until another tab stores one", () => {
   const storage = stubStorage();
   expect(storeText("step", "1")).toBe(true);
   storage.isFull = true;

@@ -13,7 +13,10 @@ const open = (page, method, what) =>
     .locator("consensus-playground")
     .evaluate((figure, [method, what]) => void figure[method](what).catch(() => {}), [method, what]);
 
-test("a program waits for Run, shares itself, and makes way for other runs", async ({ page, show }) => {
+test("a program waits for Run, is included in its links, and can be replaced by another run", async ({
+  page,
+  show,
+}) => {
   const asked = [];
   page.on("request", (request) => asked.push(request.url()));
   await show(figureOf(linkTo(source)));

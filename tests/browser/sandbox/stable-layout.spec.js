@@ -119,7 +119,7 @@ for (const { width, height } of SCREENS) {
   });
 }
 
-test("nothing moves during Figure 8 on a phone, and the track carries its labels", async ({ page }) => {
+test("nothing moves during Figure 8 on a phone, and the timeline labels its steps", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, "?play=free");
   await button(page, "Experiments").click();

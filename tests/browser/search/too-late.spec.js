@@ -5,7 +5,9 @@ import { expect, test } from "../support/playground.js";
 const LESSON = "#a-majority-is-not-enough-for-an-entry-of-an-older-term";
 const ANSWER = "It was too late here: S1 commits entry 2 by counting copies";
 
-test("the question and its address go to the last step that the rule would have saved", async ({ page }) => {
+test("“When was it too late?” and its URL go to the last step at which the rule would have saved the run", async ({
+  page,
+}) => {
   await open(page, `${LESSON}/10`);
   await proceed(page);
   await expect(storyButton(page)).toHaveText("Skip to the damage");

@@ -73,7 +73,7 @@ test("names typed in the dialog reach the figure and its exports, but not the st
   await expect(transcript).not.toHaveValue(NUMBERED);
 });
 
-test("a moment keeps its names when the dialog is reopened, and its link opens with them", async ({
+test("a shared moment keeps its server names when the dialog is reopened, and its link opens with them", async ({
   page,
 }) => {
   await open(page, `#text=${encodeURIComponent(RUN)}`);

@@ -141,7 +141,7 @@ test("the story is saved as a strip and as a GIF, which can be cancelled", async
   expect([gif.bytes.toString("latin1", 0, 6), gif.bytes.readUInt16LE(6)]).toEqual(["GIF89a", 1280]);
 });
 
-test("on a public address, two clicks put a stepped figure on the clipboard", async ({
+test("on a public address, two clicks copy the embed code for a story", async ({
   page,
   context,
   baseURL,

@@ -74,7 +74,7 @@ test("the course doesn't load the engine, fits every width and passes axe", asyn
   await expect(page.getByText(/^etcd, February 2017, issue 7331/).first()).toBeVisible();
 });
 
-test("Search leads to the field, an empty search to the questions, and a rule's result shows what breaks without it", async ({
+test("Search focuses its field, links to all questions if nothing matches, and opens a matching rule's story", async ({
   page,
 }) => {
   await page.goto("./play.html");
@@ -95,7 +95,9 @@ test("Search leads to the field, an empty search to the questions, and a rule's 
   await expect(bar(page)).toContainText("Without the rule");
 });
 
-test("a lesson's ending leads to its questions, and a question titles the tab", async ({ page }) => {
+test("a lesson's ending links to related questions, and an open question is the page's title", async ({
+  page,
+}) => {
   await page.goto(`./#${FIGURE_8}/99`);
   await page.getByRole("button", { name: "Related questions" }).click();
   const question = (await page.getByRole("menuitem").innerText()).trim();

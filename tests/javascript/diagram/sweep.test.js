@@ -55,26 +55,29 @@ network latency 5ms..40ms loss 10% duplicate 10% reorder 10%
 
 const RUNS = PROTOCOLS.flatMap((protocol) => Array.from({ length: SEEDS }, (_, n) => [protocol, n + 1]));
 
-test.each(RUNS)("%s with seed %i is drawn in its true order, and holds still", (protocol, seed) => {
-  const run = randomRun(protocol, seed);
-  const info = run.info();
-  const { position } = run.frame();
-  const { events, clients } = run.diagramEvents(position, 300, "");
+test.each(RUNS)(
+  "%s with seed %i is drawn in its true order, and finished rows don't move",
+  (protocol, seed) => {
+    const run = randomRun(protocol, seed);
+    const info = run.info();
+    const { position } = run.frame();
+    const { events, clients } = run.diagramEvents(position, 300, "");
 
-  const traced = run
-    .events(events[0].position, events.length - 1)
-    .map(({ ended }) => new Set(ended.map(({ id }) => id)));
-  expect(events.slice(1).map(({ delivered, lost }) => new Set([...delivered, ...lost]))).toEqual(traced);
-  expect(layoutErrorsOf(layoutOf(run.diagramEvents(position, 2_000, ""), info, 640))).toEqual([]);
-  run.free();
+    const traced = run
+      .events(events[0].position, events.length - 1)
+      .map(({ ended }) => new Set(ended.map(({ id }) => id)));
+    expect(events.slice(1).map(({ delivered, lost }) => new Set([...delivered, ...lost]))).toEqual(traced);
+    expect(layoutErrorsOf(layoutOf(run.diagramEvents(position, 2_000, ""), info, 640))).toEqual([]);
+    run.free();
 
-  const faults = [];
-  let before = { rows: [], arrows: [] };
-  for (let count = 1; count <= events.length; count += 1) {
-    const layout = layoutOf({ events: events.slice(0, count), clients }, info, 375);
-    faults.push(...movedRows(before, layout).map((key) => `${key} moves at ${events[count - 1].position}`));
-    if (count % 25 === 0) faults.push(...layoutErrorsOf(layout));
-    before = layout;
-  }
-  expect(faults).toEqual([]);
-});
+    const faults = [];
+    let before = { rows: [], arrows: [] };
+    for (let count = 1; count <= events.length; count += 1) {
+      const layout = layoutOf({ events: events.slice(0, count), clients }, info, 375);
+      faults.push(...movedRows(before, layout).map((key) => `${key} moves at ${events[count - 1].position}`));
+      if (count % 25 === 0) faults.push(...layoutErrorsOf(layout));
+      before = layout;
+    }
+    expect(faults).toEqual([]);
+  },
+);

@@ -21,7 +21,7 @@ test.each([
   expect(run.toText()).toContain(`\n${line}\n`);
 });
 
-test("healing a whole network does nothing", () => {
+test("healing does nothing if no link is cut", () => {
   const run = new Run();
   run.heal();
   expect(run.toText()).toBe(new Run().toText());
@@ -34,6 +34,6 @@ test.each([
   ["name a server such as n1", () => new Run().partition([["leader"]])],
   ["quotes around a value with spaces", () => new Run().submit("set greeting=hello world")],
   ["`run(time)` lets time pass", () => new Run().act("until leader within 2s")],
-])("a wrong guess gets the advice “%s”", (advice, guess) => {
+])("a plausible but invalid call gets the advice “%s”", (advice, guess) => {
   expect(guess).toThrow(advice);
 });

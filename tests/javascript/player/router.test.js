@@ -83,7 +83,7 @@ test("a run is freed once nothing leads back to it", async () => {
   expect(await unfreedRuns()).toEqual([]);
 });
 
-test("a run that has left the screen answers nothing, not even a call in flight", async () => {
+test("a run that has left the screen rejects every call, even one in flight", async () => {
   const mine = page.run;
   const inFlight = mine.do("frame");
   page.player.show(undefined, true);

@@ -68,7 +68,7 @@ deliver RequestVoteReply n3->n2
   expect(captions).toEqual(await captionsWithout(KEY));
 });
 
-test("a story tells the crash before a decisive restart", async () => {
+test("a story that fails after a restart has a step for the crash", async () => {
   const { steps } = await drafted(searched("raft", ["vote-survives-crash"]));
   const firstDown = steps.find(({ frame }) => frame.nodes.some(({ up }) => !up));
   expect(firstDown.caption).toMatch(/^n\d crashes/);

@@ -9,7 +9,7 @@ import { STYLES } from "./restyled.js";
 const raft = shipped("examples/raft");
 const SILENT = "onRequest(() => {});";
 
-test("a client that gets no reply for ten seconds of calm is a failure", async () => {
+test("a program fails if a client gets no reply for ten seconds without a new fault", async () => {
   await load(SILENT);
   expect(violated("submit c1 set x=1\nrun 9s")).toEqual([]);
   expect(violated("submit c1 set x=1\nrun 11s")).toEqual(["progress"]);
@@ -69,7 +69,7 @@ test("a failed assertion is a failure, but doesn't stop its event", async () => 
   expect(attack().failure).toMatchObject({ invariant: "no-errors", line: 2 });
 });
 
-test("messages that multiply are a failure", async () => {
+test("a program fails if its messages multiply without limit", async () => {
   await load('on("M", () => broadcast("M")); broadcast("M");');
   expect(violated("run 280ms")).toEqual(["progress"]);
 });
@@ -106,7 +106,7 @@ test("two leaders in a term only fail the election stage, and are otherwise a hi
   expect(run.hints()[0]).toMatchObject({ key: "election-safety", text: "n1 and n2 both lead term 1" });
 });
 
-test("a correct program that batches its commands shows no sign of trouble", async () => {
+test("a correct program that batches its commands gets no hints", async () => {
   const batching = plant(shipped("stages/crashes"), [
     ["let votes", "let waiting = [];\nlet executed = 0;\nlet votes"],
     ["disk.log.push({ term: disk.term, command });\n  replicate();", "waiting.push(command);"],
@@ -125,7 +125,7 @@ test("a correct program that batches its commands shows no sign of trouble", asy
   expect([run.frame().nodes.map(({ applied }) => applied), run.hints()]).toEqual([[4, 4, 4], []]);
 });
 
-test("a log in memory is only a sign of trouble once servers restart", async () => {
+test("a log that isn't on disk only gets a hint at a stage where servers restart", async () => {
   const hintsAt = async (stage) => {
     await load(shipped("stages/replicate"), stage);
     return play("run 700ms\nsubmit c1 set x=1\nrun 200ms").hints();

@@ -201,7 +201,7 @@ test("a program that is stopped is unfinished, and hasn't failed", async () => {
   expect(result).toMatchObject({ verdict: "unfinished", failure: null, mistake: null });
 });
 
-test("the highest stage comes with the failure at the next one", async () => {
+test("--highest reports the last stage passed and the failure at the next one", async () => {
   const elect = readFileSync(new URL("../../../www/workshop/stages/elect.js", import.meta.url), "utf8");
   const file = write("elect.js", elect + THROWS);
   const { code, printed } = await run(file, "--highest", "--stage", "crashes", "--schedules", "20", "--json");

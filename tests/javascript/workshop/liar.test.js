@@ -69,7 +69,7 @@ test.each([
   expect(() => play(settings)).toThrow(message);
 });
 
-test("a violation states the lie, but only if both copies have spoken", async () => {
+test("a violation describes the lie, but only if both of the liar's copies have sent a message", async () => {
   await load('onRequest((c) => send(c.value, "Do", c)); on("Do", (c) => apply(1, c));', "byzantine");
   const frameAfter = (second) =>
     play(`${TWIN}submit c1 -> n1 set x=n2\nrun 100ms\nsubmit c2 -> ${second} set x=n3\nrun 100ms`).frame();

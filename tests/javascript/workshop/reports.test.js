@@ -38,7 +38,7 @@ test.each([
     ['if (role !== "leader") return redirect(command, leader)', "return redirect(command, null)"],
     "request",
   ],
-])("a stall says that the command was %s, and opens there", async (words, edit, opensAt) => {
+])("a stall report says that the command was %s, and opens at that event", async (words, edit, opensAt) => {
   const stall = await stallOf(plant(REPLICATE, [edit, SLOW]), "replicate", "run 1s\nsubmit c1 set x=a");
   expect(stall).toMatchObject({ words: expect.stringContaining(words), opensAt });
 });
@@ -51,20 +51,20 @@ test("copies at different indexes aren't a majority", async () => {
   expect(words).toContain("logged, but never copied to a majority");
 });
 
-test("a stall names a server that has no timer running", async () => {
+test("a stall report names a server that has no timer running", async () => {
   const source =
     'onTimer("t", () => setTimer("t", 600)); if (me !== "n2") setTimer("t", 600); onRequest(() => {});';
   const { words } = await stallOf(source, "replicate", "submit c1 set x=a");
   expect(words).toMatch(/answered\. n2 has no timer running$/);
 });
 
-test("a stall names a message that is refused again and again", async () => {
+test("a stall report names a message that is refused again and again", async () => {
   const source = plant(REPLICATE, [SLOW, ["!== m.prevTerm)", "!== m.prevTerm || m.entries.length > 0)"]]);
   const { words } = await stallOf(source, "replicate", "run 1s\nsubmit c1 set x=a");
   expect(words).toMatch(/\. n\d refused n\d's AppendEntries \d\d times in a row$/);
 });
 
-test("a stall says if nobody votes, and opens at the first election", async () => {
+test("a stall report says that no server voted, and opens at the first election", async () => {
   const stall = await stallOf(plant(ELECT, [["&& isFree", "&& false"]]), "elect", "");
   expect(stall).toMatchObject({ words: expect.stringContaining("no server voted"), opensAt: "election" });
 });
@@ -85,7 +85,7 @@ test.each([
       ['on("RequestVoteReply", (m, from)', 'on("RequestVoteReply", ({ voteGranted, ...m }, from)'],
     ],
   ],
-])("a stall opens at the vote whose misspelt field is %s, and names the field", async (_, edits) => {
+])("a stall report opens at the vote whose misspelt field is %s, and names the field", async (_, edits) => {
   const { words, opensAt, warnings } = await stallOf(plant(ELECT, edits), "elect", "");
   expect([words, opensAt]).toEqual([expect.stringContaining("a majority voted for"), "RequestVoteReply"]);
   expect(warnings.map(({ message }) => message)).toEqual([

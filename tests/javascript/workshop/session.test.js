@@ -34,7 +34,7 @@ test("the page's copy of the stages matches the engine", async () => {
   expect(STAGES).toEqual((await loadPrograms()).Program.stages());
 });
 
-test("failed opens and notes don't disturb the run", async () => {
+test("neither a failed open nor a request for notes changes the run", async () => {
   await engine.open({ program: RAFT, text: FRESH });
   const expected = await fingerprintAt(120);
   await engine.open({ program: RAFT, text: FRESH });

@@ -117,7 +117,7 @@ test.each([
   expect(keys(query, course)).toContain(part);
 });
 
-test("a lesson says what it answers, and its conclusion makes sense without its run", () => {
+test("a lesson lists the questions that it answers, and its conclusion makes sense without its run", () => {
   const lessons = course.items.filter(({ kind, isTask }) => kind === "lesson" && !isTask);
   for (const { key, asks, answer } of lessons) {
     expect(asks, key).toMatch(/\? .+\?$/);

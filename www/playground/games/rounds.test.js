@@ -214,7 +214,7 @@ test.each([
 );
 
 test.each(numbered)(
-  "%s, round %i: the right card's verdict shows its moment",
+  "%s, round %i: the right card's verdict shows the step at which its rule applies",
   async (_, n, round, subject) => {
     const trial = await stepsIn(subject, n, round.right);
     const { messages } = verdictPictureOf(trial, forkOf(trial, await stepsIn(subject, n)), round).frame;

@@ -40,7 +40,7 @@ test("each side of a partition gets a client", () => {
   ]);
 });
 
-test("the minority consists of neighbours in the run's own seats, and gets the client next to it", () => {
+test("the minority consists of neighbours on the run's ring, and gets the client next to it", () => {
   const seats = { servers: ["n1", "n3", "n2", "n4", "n5"], clients: ["c1", "c2"] };
   const frame = cluster(5, { leader: 3 });
   const [, [sides]] = partitionCall(frame, [leaderMinority(frame, seats)], seats);

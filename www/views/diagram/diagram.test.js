@@ -79,13 +79,16 @@ test.each([
   ["paxos", "two-proposers-can-outbid", /Nack 1\.1, promised \d\.\d/],
   ["multi-paxos", "a-hole-is-filled", /Accept 1\.1 slot 2 y=2/],
   ["zab", "which-transaction-will-be-deleted", /TRUNC to \(1,2\), then add x=4/],
-])("a label in %s keeps what makes it true", (protocol, lesson, label) => {
-  const run = Run.fromText(
-    scenarios(`www/lessons/${protocol}`).find(({ path }) => path.includes(lesson)).text,
-  );
-  run.seekLine(run.info().story.at(-1).line);
-  expect(rowsOf(run).join("\n")).toMatch(label);
-});
+])(
+  "a message's label in %s includes the fields that are needed to read it correctly",
+  (protocol, lesson, label) => {
+    const run = Run.fromText(
+      scenarios(`www/lessons/${protocol}`).find(({ path }) => path.includes(lesson)).text,
+    );
+    run.seekLine(run.info().story.at(-1).line);
+    expect(rowsOf(run).join("\n")).toMatch(label);
+  },
+);
 
 /** Plays an election, a crash and a write, with a caption in place of some of the letters. */
 function story(letters, wait = "at") {

@@ -18,7 +18,7 @@ test("an early difference stays in view, with the middle folded", () => {
   expect(titles(1000, 4, [40], null)).toBe("1–39 40 41–999 1000");
 });
 
-test("wanted indexes come before the end of the logs, and change nothing if they are in view anyway", () => {
+test("pinned indexes take priority over the end of the logs, and change nothing if they are in view anyway", () => {
   expect(titles(30, 7, [3, 20], null)).toBe("1–2 3 4–19 20 21–28 29 30");
   expect(titles(30, 5, [3, 20, 10], null)).toBe("1–2 3 4–19 20 21–30");
   expect(titles(30, 6, [27, 29], null)).toBe(titles(30, 6, [], null));

@@ -27,7 +27,7 @@ test.each([
   [MARGINS.narrow, ""],
   [0, ""],
 ])(
-  "a margin of %i has the replies that the step looks at, with their discs, and nothing else",
+  "a margin of %i px only shows the step's highlighted replies, each marked as yes or no",
   (margin, label) => {
     const routes = [
       { from: 1, disc: "yes" },
@@ -37,6 +37,6 @@ test.each([
   },
 );
 
-test("a step that looks at nothing has the messages in flight", () => {
+test("a step without highlights shows the messages in flight", () => {
   expect(bundlesOf({ ...frame, looks: [] }, info, MARGINS.wide)).toMatchObject([{ label: "Append" }]);
 });

@@ -22,7 +22,7 @@ const steps = await storyMoments(new DirectEngine(Run, Run.fromText(WRITE)));
 const shapesIn = (shape) => [shape, ...(shape.children ?? []).flatMap(shapesIn)];
 const keyed = (picture, wanted) => shapesIn(picture).filter(({ key }) => key === wanted);
 
-test("a write's cards keep their columns, show the state and leave out the idle client", () => {
+test("the pictures of a write's steps keep their columns, show the state and leave out the idle client", () => {
   const [before, after] = cardsOf(steps);
   expect(keyed(before, "head 1")[0].attrs.x).toBe(keyed(after, "head 1")[0].attrs.x);
   expect(keyed(after, "value 0").map(({ text }) => text)).toEqual(Array(3).fill("key=value"));

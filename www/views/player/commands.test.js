@@ -76,7 +76,7 @@ test("Figure 8's b=2 isn't gold when a majority has it, and its question gives n
   ]);
 });
 
-test("a minority's write conflicts, and a comparison only shows a state that all its runs share", () => {
+test("a minority's write is marked as conflicting, and a comparison only shows a state that all its runs share", () => {
   const run = Run.fromText(STALE_LEADER);
   run.seekTime(2_400_000);
   const earlier = run.frame();
@@ -117,7 +117,7 @@ test("a command that matches entries in different states stays neutral, whatever
   expect(commandStates(frame, [{ kind: "entry", text: "x=1", state: "committed" }])("x=1")).toBeNull();
 });
 
-test("the feed decides for a command that no log has, unless it names entries in different states", () => {
+test("a command that isn't in any log takes its state from the feed, unless the feed has several", () => {
   const frame = Run.fromText(THREE_SERVERS).frame();
   const [discarded, committed] = ["discarded", "committed"].map((state) => ({
     kind: "entry",

@@ -30,7 +30,7 @@ test("the plain picture labels vote requests, votes and acknowledgements in ever
   });
 });
 
-test("a promise that reports an accepted value keeps saying so", () => {
+test("a promise's label includes the accepted value, even in the plain picture", () => {
   const label = "Promise 2.2, accepted 1.1: set x=1";
   const promise = { kind: "Promise", label, detail: "accepted 1.1: set x=1", family: "support", reply: true };
   expect(plainTextOf({ ...promise, entries: [] }, { kinds: [], protocol: {} })).toBe(label);
@@ -45,12 +45,12 @@ const FULL = { preset: SANDBOX };
 const wordings = (layout) => (message, info) =>
   wordingsOf(message, { layout, info }).map(({ text, entry }) => `${text} ${entry?.chip ?? ""}`.trim());
 
-test("a label shows the entry that is carried, and loses its name first", () => {
+test("a label shows the carried entry, and drops the message's name first when it's shortened", () => {
   expect(saidIn("raft", wordings(FULL)).AppendEntries).toEqual(["AppendEntries x=1", "x=1"]);
   expect(saidIn("paxos", wordings(FULL)).Accept).toEqual(["Accept x=1", "x=1"]);
 });
 
-test("an entry never seems to be what is truncated or promised", () => {
+test("a label doesn't suggest that the entry it carries is being truncated or promised", () => {
   const entries = [{ kind: "set", chip: "x=2" }];
   const trunc = { kind: "TRUNC", heading: "TRUNC to (0,0), then add", family: "synchronise", entries };
   expect(wordings(FULL)(trunc, {})).toEqual(["TRUNC to (0,0), then add x=2", "TRUNC"]);

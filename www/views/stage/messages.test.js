@@ -43,7 +43,7 @@ function distanceFrom({ path, end }, point) {
 
 describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
   test.each([3, 5, 9])(
-    "with %i servers, a label stays on its route and a disc tells the truth",
+    "with %i servers, a label stays on its route and a reply's disc shows whether it's a refusal",
     (servers) => {
       const places = new Map();
       let refusals = 0;
@@ -96,7 +96,7 @@ describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
   });
 });
 
-test("a step that looks at a server fades and unlabels the messages of the others", () => {
+test("a step that highlights a server fades the other servers' messages and hides their labels", () => {
   const run = Run.fromText("consensus 1\nprotocol raft\nfire n1 election\nfire n2 election\nlook n1\nstop\n");
   run.seekLine(3);
   const frame = run.frame();

@@ -62,12 +62,15 @@ test.each([
   [1, write(2, 20, null, "pending"), ["set x=1", "get x → 1"]],
   [2, write(2, 20, null, "pending"), ["set x=1", "set x=2", "get x → 2"]],
   [3, write(2, 20, 900), []],
-])("the dots explain a read of %i that overlaps a write (case %#)", (value, second, expected) => {
-  const writes = [write(1, 0, 10), second].map((one) => ({ ...one, replyKind: "done" }));
-  expect(orderOfDots(frameOf(writes, [read(value, 30, 40)]))).toEqual(expected);
-});
+])(
+  "the linearization points explain a read of %i that overlaps a write (case %#)",
+  (value, second, expected) => {
+    const writes = [write(1, 0, 10), second].map((one) => ({ ...one, replyKind: "done" }));
+    expect(orderOfDots(frameOf(writes, [read(value, 30, 40)]))).toEqual(expected);
+  },
+);
 
-test("a stale read gets no dot, and is marked together with the write that it missed", () => {
+test("a stale read gets no linearization point, and is marked together with the write that it missed", () => {
   const frame = frameOf([write(1, 0, 10), write(2, 20, 30)], [read(1, 40, 50)]);
   const { bars } = intervalsOf({ ...frame, harm: { falseAnswers: [{ client: "c2", seq: 1 }] } });
   expect(bars.map(({ role, effect }) => [role, effect !== null])).toEqual([

@@ -34,7 +34,7 @@ test("the segments of one term's leader form one bar", () => {
   ]);
 });
 
-test("an experiment's stretches have equal widths, and steps at the same time share a place", () => {
+test("an experiment's steps are evenly spaced, and simultaneous steps share a position", () => {
   const { fractionOf, coordinateAt } = steppedAxis([500, 580, 1_300, 1_400, 1_400]);
   expect([0, 500, 540, 580, 1_400].map(fractionOf)).toEqual([0, 0.2, 0.3, 0.4, 0.8]);
   expect([0, 0.3, 0.8].map(coordinateAt)).toEqual([0, 540, 1_400]);

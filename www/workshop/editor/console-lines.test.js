@@ -16,7 +16,7 @@ test("a filter ignores case, takes its text literally and also applies to later 
   expect(texts(lines.matches)).toEqual(["log[1] too", "LOG[1]"]);
 });
 
-test("a slice replaces the lines of the future that the run has left", () => {
+test("new output replaces the lines from an abandoned branch", () => {
   const lines = new ConsoleLines();
   lines.add({ after: 0, lines: [line(1, "a"), line(5, "b\nc"), line(9, "old")] });
   lines.add({ after: 5, lines: [line(7, "new")] });

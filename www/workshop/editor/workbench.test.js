@@ -141,7 +141,7 @@ async function goOnEarly() {
   return { workbench, attack, type, finish };
 }
 
-test("after a first result, the search goes on behind the next stage and earns the tick", async () => {
+test("after a first result, the search continues in the background and marks its stage as passed", async () => {
   const { workbench, finish } = await goOnEarly();
   expect([...workbench.background.keys()]).toEqual(["elect"]);
   await finish(PASSED);

@@ -91,7 +91,7 @@ test.each([
   ["the failure comes early", { 9: "fails" }, 2000, []],
   ["the final result is ready", {}, 1000, []],
 ])(
-  "a first result needs 1,000 clean schedules, and more to come: %s",
+  "a first result is only reported if 1,000 schedules have passed and more remain: %s",
   async (_, outcomes, schedules, calls) => {
     const onFirstResult = vi.fn();
     await attacked(fakePool(3, outcomes), { schedules, onFirstResult });

@@ -80,13 +80,16 @@ test.each([
     "role",
     "disk.term",
   ],
-])("a correct election is recognised and not accused with %s", async (_, source, role, term) => {
-  const interpreter = await load(source, "elect");
-  expect(interpreter.variables()).toMatchObject({ role, term, problems: [] });
-  const script = "until leader within 2s\ncrash leader\nuntil leader within 2s";
-  const { nodes, checks } = play(script).frame();
-  expect([nodes.filter(({ kind }) => kind === "leading").length, checks.broken]).toEqual([1, []]);
-});
+])(
+  "a correct election's variables are found, and no violation is reported, with %s",
+  async (_, source, role, term) => {
+    const interpreter = await load(source, "elect");
+    expect(interpreter.variables()).toMatchObject({ role, term, problems: [] });
+    const script = "until leader within 2s\ncrash leader\nuntil leader within 2s";
+    const { nodes, checks } = play(script).frame();
+    expect([nodes.filter(({ kind }) => kind === "leading").length, checks.broken]).toEqual([1, []]);
+  },
+);
 
 const TEXT_TERM = withTerm("t").replace("let t = 0", 'let t = ""').replace("t += 1", 't += "|"');
 const NEVER_WINS = NUMBERED.replace("votes.length < majority", "true");
@@ -101,7 +104,7 @@ test.each([
   ["`role` is 1, which isn't the name of a role", NEVER_WINS],
   ["Can't find the server's role. Keep it", NEVER_WINS.replace(/\brole\b/g, "r")],
   ["`role` is never assigned", `let role = "follower";\n${NEVER_WINS.replace(/\brole\b/g, "r")}`],
-])("a variable in doubt is reported instead of a violation: %s", async (words, source) => {
+])("a variable that can't be identified is reported instead of a violation: %s", async (words, source) => {
   const interpreter = await load(source, "elect");
   expect(interpreter.variables().problems).toMatchObject([{ message: expect.stringContaining(words) }]);
   const { checks } = play("run 1s").frame();

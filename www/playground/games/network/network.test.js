@@ -121,7 +121,7 @@ describe.each(PUZZLES)("%s, the puzzle after round %i", (name, after, subject, p
     expect(new Set((await endings(network)).map(({ status }) => status))).toEqual(new Set(["lost"]));
   });
 
-  test("lacks the rule of the next round, unless it ends the game", async () => {
+  test("is played without the next round's rule, unless it ends the game", async () => {
     const { isFound } = await begin();
     expect(isFound).toBe(after === subject.rounds.length);
     if (!isFound) expect(puzzle.round).toBe(after + 1);

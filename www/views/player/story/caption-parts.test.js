@@ -7,9 +7,12 @@ test.each([
   ["n1 is down.", "Who leads?", "n1 is down.", "Who leads?"],
   ["", "n1 is down. Who leads?", "n1 is down.", "Who leads?"],
   ["", "Who leads?", "Who leads?", ""],
-])("a steady question follows what leads up to it: %s %s", (text, headline, title, question) => {
-  expect(steadyParts({ ...ASKING, text, headline })).toMatchObject({ above: "", title, question });
-});
+])(
+  "in a bar with a fixed title, a question goes below its introduction: %s %s",
+  (text, headline, title, question) => {
+    expect(steadyParts({ ...ASKING, text, headline })).toMatchObject({ above: "", title, question });
+  },
+);
 
 test("a puzzle's goal stays the title, above the result of the last move", () => {
   const parts = steadyParts({ ...ASKING, answers: [], text: "n1 is down.", headline: "Make n3 lead." });

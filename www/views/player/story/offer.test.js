@@ -28,7 +28,7 @@ test("the button continues at a pause, and the answers do at a question", () => 
   expect(at("goal"), "an act would solve it").toEqual({ kind: "play", words: "Let time run", lit: false });
 });
 
-test("there is always something to do", () => {
+test("the button offers an action in every state", () => {
   expect(offerWith({})).toEqual({ kind: "play", words: "Next", lit: true }); // after a step back
   expect(offerWith({}, { moving: true }).words).toBe("Skip");
   expect(offerWith({ isFree: true }, { moving: true }).kind).toBe("halt");
