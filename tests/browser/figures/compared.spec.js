@@ -23,6 +23,9 @@ run 1s
 caption "That was all."
 `;
 
+/** The numbers of some of the story's lines. They start at 0 after the header, and answers don't count. */
+const LINES = { firstCaption: 3, firstStop: 4, lastRun: 9 };
+
 /** Records the figures' events from page load onwards. */
 const EVENT_RECORDER = `<script>
   heard = [];
@@ -41,7 +44,7 @@ test("it opens at the first caption and emits one set of events for all protocol
   expect(await currentTime(page)).toBeGreaterThan(3_000_000);
   expect(await takeEvents(page)).toEqual([
     ["open", undefined],
-    ["pause", 4],
+    ["pause", LINES.firstStop],
   ]);
   await expect(callFigure(page, "seekLine", 99)).rejects.toThrow(
     "the script has 11 lines, numbered from 0, got 99",
@@ -55,6 +58,7 @@ test("it prints as a picture, or unchanged if the picture isn't ready", async ({
   const height = async () => (await figure.boundingBox()).height;
   await page.emulateMedia({ media: "print" });
   expect(await height()).toBe(420);
+
   const picture = figure.locator(".print svg").first();
   await expect
     .poll(async () => {
@@ -80,6 +84,7 @@ for (const [name, text] of [
     await playUntil(page, caption(page), "Both have a leader again.");
     const at = async () => [await callFigure(page, "frame")].flat()[0].at;
     const start = await at();
+
     await expect(callFigure(page, "proceed", 0)).rejects.toThrow("there is no question here");
     await callFigure(page, "proceed");
     await expect(caption(page)).toHaveText("Who leads?");
@@ -88,10 +93,12 @@ for (const [name, text] of [
     await callFigure(page, "proceed", 0);
     await playFor(page, 1_000);
     expect(await at()).toBe(start);
+
     await callFigure(page, "play");
     await playUntil(page, page.getByText("✓ You were right."));
-    await callFigure(page, "seekLine", 3);
+
+    await callFigure(page, "seekLine", LINES.firstCaption);
     expect(await at()).toBe(start);
-    await callFigure(page, "seekLine", 9);
+    await callFigure(page, "seekLine", LINES.lastRun);
     expect(await at()).toBe(start + 2_000_000);
   });

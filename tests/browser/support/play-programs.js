@@ -5,8 +5,11 @@ import { changedLinks } from "../../javascript/workshop/frozen.js";
 /** True once the page's own program is running. Runs in the page. */
 export const isProgramRunning = () => Boolean(document.querySelector("write-page")?.workbench?.running);
 
-/** Runs in the page. The run's ID only has to differ from that of the run on the stage. */
-const callInPage = (calls) => document.querySelector("write-page").cluster.connection.host.call(0, calls);
+/** Makes calls on a run of its own in the page's worker. Runs in the page. */
+function callInPage(calls) {
+  const unusedRunId = 0; // any ID other than that of the run on screen
+  return document.querySelector("write-page").cluster.connection.host.call(unusedRunId, calls);
+}
 
 /**
  * Returns the names of the links that play differently in the browser.

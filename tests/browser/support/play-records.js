@@ -9,8 +9,8 @@ const OF_SEVERAL = /^beside .*\n|\b(multi-paxos|paxos|raft|zab)(?=\()/gm;
 async function playInPage(source, events) {
   const { host } = document.querySelector("consensus-app").engine;
   const asked = [source, ["differs"], ["seek", [events]], ["lines", [0, events]], ["fingerprint"], ["free"]];
-  // Any ID other than that of the run on the stage.
-  const [, differs, , lines, fingerprint] = await host.call(77, asked);
+  const unusedRunId = 77; // any ID other than that of the run on screen
+  const [, differs, , lines, fingerprint] = await host.call(unusedRunId, asked);
   return { differs: differs ?? "", lines: lines.map((line) => line.trimEnd()), fingerprint };
 }
 

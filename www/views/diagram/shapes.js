@@ -26,7 +26,7 @@ const VERDICTS = { yes: "m-3 0l2.1 2.4l3.9 -4.7", no: "m-2.4 -2.4l4.8 4.8m0 -4.8
 const paint = (name) => (name?.includes("(") ? name : name ? `var(--${name})` : "none");
 
 /**
- * Mixes a colour with the ground. With opacity instead, the arrows of a broadcast would darken each other.
+ * Mixes a colour with the background. With opacity instead, the arrows of a broadcast would darken each other.
  * @param {string} colour
  * @param {number} share
  */

@@ -24,7 +24,7 @@ import { captionOf } from "./story-moments.js";
  * @property {import("../log-grid/survey.js").Survey | null} survey the frames of its story's steps
  * @property {import("../stage/stage.js").Stage | null} stage
  * @property {import("./story.js").Appearance} [appearance] the parts that it shows, if it has a choice
- * @property {unknown} [printsScreen] if this hides the run, the element is printed as it appears on screen
+ * @property {unknown} [printsScreen] true to print the element as it appears, instead of a picture of its run
  */
 
 /** @type {Set<PrintableElement>} */

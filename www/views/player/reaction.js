@@ -24,9 +24,12 @@ const MAX_MOMENTS = 120;
 const NOTHING = { text: "", about: "" };
 
 /**
- * The phase is `waiting` until the action has a result, `reporting` while the result is being read, `running`
- * afterwards, `idle` once the user has been idle for a while, and `solved` when a puzzle's goal is reached.
- * It is empty before the first action.
+ * The phase is empty before the first action, and otherwise:
+ * - `waiting` until the action has a result;
+ * - `reporting` while the user reads that result;
+ * - `running` afterwards;
+ * - `idle` once the user has done nothing for a while;
+ * - `solved` once a puzzle's goal is reached.
  * @typedef {"" | "waiting" | "reporting" | "running" | "idle" | "solved"} Phase
  */
 
@@ -132,7 +135,7 @@ export class Reaction {
   }
 
   /**
-   * @param {{ text: string, about: string }} said
+   * @param {{ text: string, about: string }} caption
    * @param {Phase} phase
    */
   enterPhase({ text, about }, phase) {
@@ -155,7 +158,7 @@ export class Reaction {
 
     // The engine may not have had this caption ready earlier.
     if (this.phase === "waiting") this.text ||= frame.outcome?.watch ?? "";
-    // There is no next event.
+    // Playback has stopped by itself because there is no next event, so there will be no other result.
     const isStuck = player.state === "idle" && !isManual(frame) && !awaitsPuzzleMove(frame);
     if (this.phase === "waiting" && isStuck) this.reportResult(frame, true);
 

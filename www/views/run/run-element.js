@@ -293,7 +293,7 @@ export class RunElement extends BaseElement {
     });
   }
 
-  /** True if the ground should be red. */
+  /** True while a violation is on screen, which turns the background red. */
   get showsFailure() {
     const { info, frame } = this.player;
     return this.presenter.impact !== null && !(info && frame && isBeforeFailure(info, frame));

@@ -176,7 +176,7 @@ function thumbnailOf(moment) {
     pastMessages: frame.pastMessages?.filter(isShown),
     clients: [],
     majority: null,
-    // The marks on the servers stay, but a card keeps its own ground.
+    // The marks on the servers stay, but a card keeps its own background.
     harm: undefined,
     isHarmed: false,
   };

@@ -1,4 +1,4 @@
-// Where a rule's story leads.
+// The buttons and links that a rule's story adds to the story bar.
 
 import { FIRST } from "../../../content/protocols.js";
 import { RULE_CARDS, seenCards } from "../../../content/rule-cards.js";

@@ -25,7 +25,7 @@ export function renderReference(folded) {
 }
 
 /**
- * Explains the signs that a sheet uses.
+ * Renders the legend for a sheet's symbols.
  * @param {SheetLineView[]} lines
  */
 export function renderLegend(lines) {

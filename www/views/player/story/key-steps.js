@@ -155,7 +155,7 @@ function repairOf(act, acts) {
 
 /**
  * Returns the results and reactions, without repeats. Between two actions or results, only the last event of each
- * kind counts for each command or new leader, and a campaign only counts if it succeeds or nobody's does.
+ * kind is kept for each command or new leader. Failed elections are left out if another one in that period succeeds.
  * @param {StoryEvent[]} events
  * @param {StoryEvent[]} acts
  */

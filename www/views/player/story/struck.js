@@ -15,7 +15,7 @@ export function isRestored({ struck }, { onStory, off, extra }) {
 
 /**
  * True if a story has yet to reach the failure that it's about. A missing rule may violate a lesser invariant much
- * earlier, and a red ground from then on would drown out the failure itself.
+ * earlier, and a red background from then on would drown out the failure itself.
  * @param {Pick<Info, "struck">} info
  * @param {Frame} frame
  */

@@ -33,13 +33,13 @@ export function chooseTerm(fields, samples, hasElection) {
   const [field, ...equals] = highestRanked(
     counts.filter((one) => observed.has(one) || isNamed(one)),
     (one) => [
-      observed.has(one),
-      one.changes,
-      one.isInitial,
-      isNamed(one),
-      USUAL_TERM_NAME.test(one.word),
-      observed.has(one) && totalOf(one),
-      -one.path.length,
+      observed.has(one), // it behaves like a term
+      one.changes, // it isn't an unused variable
+      one.isInitial, // it exists when the server starts
+      isNamed(one), // its name suggests a term
+      USUAL_TERM_NAME.test(one.word), // its name is one of the usual ones
+      observed.has(one) && totalOf(one), // a copy of the term would lag behind it
+      -one.path.length, // it's the least deeply nested
     ],
   );
   if (!field) return { problem: problemAt(0, `Can't find the term. ${TERM_ADVICE}`) };
