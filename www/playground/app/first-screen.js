@@ -75,9 +75,9 @@ export class FirstScreen {
   async begin(cursor, skips = false) {
     const { player, story, reportErrors } = this.page;
     if (skips || prefersReducedMotion()) {
-await cursor.runTo(LATER);
-return;
-}
+      await cursor.runTo(LATER);
+      return;
+    }
 
     this.round += 1;
     await cursor.seekLine(story.steps[0].line);
