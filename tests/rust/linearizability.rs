@@ -2,7 +2,7 @@
 //! feature, with that crate's tester. All must agree on small random histories, both valid ones and ones with
 //! a corrupted response. A run must also report the same verdict everywhere it is shown.
 
-use check::history::{Call, Response, Verdict, judge};
+use check::history::{Call, Response, Verdict, check_linearizable};
 use protocol::{Op, Reply};
 use std::sync::Arc;
 use todc_utils::linearizability::WGLChecker;
@@ -194,7 +194,7 @@ fn all_checkers_agree() {
     let mut counts = [0, 0];
     for number in 0..HISTORIES {
         let calls = some_history(number);
-        let verdict = judge(None, &calls, BUDGET);
+        let verdict = check_linearizable(None, &calls, BUDGET);
         let is_linearizable = match &verdict {
             Verdict::Linearizable(order) => {
                 assert!(is_explanation(&calls, order), "history {number}: {order:?}\n{calls:#?}");
@@ -225,8 +225,8 @@ fn all_checkers_agree() {
 #[test]
 fn too_small_a_budget_gives_no_verdict() {
     let calls = some_history(3);
-    assert_eq!(judge(None, &calls, 1), Verdict::Unknown);
-    assert_eq!(judge(None, &[], 1), Verdict::Linearizable(Vec::new()));
+    assert_eq!(check_linearizable(None, &calls, 1), Verdict::Unknown);
+    assert_eq!(check_linearizable(None, &[], 1), Verdict::Linearizable(Vec::new()));
 }
 
 /// Ten operations, several of them open at once, which is too many for the short search after each reply.

@@ -6,7 +6,9 @@
 
 use crate::checker::Checker;
 use crate::clients::{CommandId, Invocation, Request};
-use crate::history::{Call, Partial, Response, Verdict, is_witness, judge, judge_within};
+use crate::history::{
+    Call, Partial, Response, Verdict, check_linearizable, check_linearizable_within, is_witness,
+};
 use crate::invariant::Invariant;
 use crate::violation::Witness;
 use protocol::{Digest, Index, Op, Reply};
@@ -18,7 +20,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 const BUDGET: u64 = 20_000;
 
 /// The longest history for which the log order is tried after each reply. Rechecking longer ones every time
-/// would be quadratic, so they wait for [`Checker::search_on`].
+/// would be quadratic, so they wait for [`Checker::resume_searches`].
 const MAX_RECHECKED: usize = 1_000;
 
 /// A key with a result that the log doesn't explain.
@@ -44,7 +46,7 @@ impl Suspect {
 pub(crate) struct Searches(Arc<Mutex<BTreeMap<u64, (Verdict, u64)>>>);
 
 impl Searches {
-    fn judge(&self, first: Option<Arc<str>>, calls: &[Call], budget: &mut u64) -> Verdict {
+    fn verdict(&self, first: Option<Arc<str>>, calls: &[Call], budget: &mut u64) -> Verdict {
         let history = Digest::of((&first, calls, *budget));
         let cache = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((verdict, remaining)) = cache().get(&history) {
@@ -52,7 +54,7 @@ impl Searches {
             return verdict.clone();
         }
 
-        let verdict = judge_within(first, calls, budget);
+        let verdict = check_linearizable_within(first, calls, budget);
         cache().insert(history, (verdict.clone(), *budget));
 
         verdict
@@ -99,7 +101,9 @@ impl Checker {
 
         calls.push(Call { op: op.clone(), from: 0, response: Some((1, Response::Reply(reply.clone()))) });
         let mut budget = BUDGET;
-        values.into_iter().any(|value| !matches!(judge_within(value, &calls, &mut budget), Verdict::Not(_)))
+        values
+            .into_iter()
+            .any(|value| !matches!(check_linearizable_within(value, &calls, &mut budget), Verdict::Not(_)))
     }
 
     fn report_stale_read(&mut self, request: &Request, invocation: Invocation, index: Index, by: CommandId) {
@@ -150,12 +154,12 @@ impl Checker {
         }
 
         let (operations, calls) = self.history(&suspect);
-        match judge(suspect.value.clone(), &calls, BUDGET) {
-            Verdict::Linearizable(_) => self.settle(slot, request, &operations),
+        match check_linearizable(suspect.value.clone(), &calls, BUDGET) {
+            Verdict::Linearizable(_) => self.discard_checked_history(slot, request, &operations),
             Verdict::Unknown
                 if calls.len() <= MAX_RECHECKED && self.log_order_fits(&suspect, &operations, &calls) =>
             {
-                self.settle(slot, request, &operations);
+                self.discard_checked_history(slot, request, &operations);
             }
             Verdict::Unknown => Arc::make_mut(&mut self.clients.suspects)[slot].given_up = true,
             Verdict::Not(partial) => self.report_not_linearizable(request, &partial, &operations),
@@ -195,9 +199,9 @@ impl Checker {
     }
 
     /// Runs a longer search, of at most `budget` steps, for each key on which the short search gave up. Keys
-    /// that are still undecided are reported by [`Checker::doubt`]. Call this at the end of a run, and
+    /// that are still undecided are reported by [`Checker::undecided_reason`]. Call this at the end of a run, and
     /// whenever something depends on the verdict.
-    pub fn search_on(&mut self, budget: &mut u64) {
+    pub fn resume_searches(&mut self, budget: &mut u64) {
         for slot in 0..self.clients.suspects.len() {
             let suspect = self.clients.suspects[slot].clone();
             if !suspect.given_up || self.is_violated(Invariant::Linearizability) {
@@ -210,7 +214,7 @@ impl Checker {
                 continue;
             }
 
-            match self.clients.searches.judge(suspect.value, &calls, budget) {
+            match self.clients.searches.verdict(suspect.value, &calls, budget) {
                 Verdict::Linearizable(_) => {
                     Arc::make_mut(&mut self.clients.suspects)[slot].given_up = false;
                 }
@@ -225,7 +229,12 @@ impl Checker {
 
     /// Discards the history before `request` if it didn't overlap any other operation and its result reveals
     /// the key's value.
-    fn settle(&mut self, slot: usize, request: &Request, operations: &[(Request, Invocation)]) {
+    fn discard_checked_history(
+        &mut self,
+        slot: usize,
+        request: &Request,
+        operations: &[(Request, Invocation)],
+    ) {
         let (Some(invocation), Some((until, _))) = (request.invocation, request.completion) else { return };
 
         let is_finished = |other: &Request| {

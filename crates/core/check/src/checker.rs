@@ -4,12 +4,12 @@
 //! updates that model and triggers the checks in the other modules.
 
 use crate::clients::{Clients, registration};
+use crate::first_tested::FirstTests;
 use crate::invariant::{Invariant, InvariantKeys};
 use crate::log::Entry;
 use crate::members::Configurations;
-use crate::orders::Orders;
+use crate::primary_order::Orders;
 use crate::program::ProgramState;
-use crate::since::FirstTests;
 use crate::slots::{Acceptance, Proposal};
 use crate::term::{Leadership, Vote};
 use crate::values_by_index::{NONE, ValuesByIndex};
@@ -153,7 +153,7 @@ impl Checker {
     pub fn new(spec: &'static ProtocolSpec, servers: u8) -> Checker {
         Checker {
             spec,
-            invariant_keys: InvariantKeys::by(spec),
+            invariant_keys: InvariantKeys::guaranteed_by(spec),
             now: EventTime::default(),
             records: vec![ServerRecord::new(); usize::from(servers)],
             booted: Vec::new(),
@@ -308,7 +308,7 @@ impl Checker {
     }
 
     /// Looks up the content with this hash.
-    pub(crate) fn named(&self, content: u64) -> Subject {
+    pub(crate) fn content_with_hash(&self, content: u64) -> Subject {
         match (content, self.submitted.iter().rev().find(|command| command.hash() == content)) {
             (1, _) => Subject::NoOp, // the hash of `Content::Noop`
             (_, Some(command)) => Subject::Command(command.op().clone()),
@@ -347,7 +347,7 @@ impl Checker {
 
     pub(crate) fn on_invoked(&mut self, command: &Command) {
         self.submitted.push(command.clone());
-        self.note_asked(command);
+        self.note_submitted(command);
         if command.client() == ClientId::EARLIER {
             // This command was sent before the run began and never got a reply.
             self.on_request(command);
@@ -371,7 +371,7 @@ impl Checker {
                     hash,
                     content,
                     before: NONE,
-                    far_before: NONE,
+                    skip_pointer: NONE,
                     held_by: 0,
                     configuration: 0,
                     node,
@@ -387,7 +387,7 @@ impl Checker {
             }
             Fact::Committed { index, leading } => self.on_committed(node, index, leading),
             Fact::Applied { index, content } => self.on_applied(node, index, content),
-            Fact::Ran { index, client, seq } => self.on_ran(node, index, client, seq),
+            Fact::Ran { index, client, seq } => self.on_executed(node, index, client, seq),
             Fact::Holds { index, data } => self.on_holds(node, index, data),
             Fact::Skipped { index } => self.clients.skipped = index,
             Fact::Compacted { index } => self.record(node).snapshot = index,
@@ -563,7 +563,7 @@ impl<P: Protocol> Watch<P> for Checker {
 
     fn end(&mut self, event: &Event, sim: &Sim<P>) {
         if event.what == What::Boot {
-            self.begin_with(sim.config());
+            self.set_initial_members(sim.config());
         }
 
         while let Some(node) = self.booted.pop() {

@@ -7,7 +7,7 @@
 //!
 //! **The slow path searches.** A reply that the log doesn't explain marks its key as suspect. From then on,
 //! every reply for that key triggers a short search of its history (see [`crate::history`]), until a
-//! violation is found. [`Checker::search_on`] runs a longer search if the short one gives up.
+//! violation is found. [`Checker::resume_searches`] runs a longer search if the short one gives up.
 //!
 //! An operation begins when its client first sends it, and retries are part of the same operation. If the
 //! client gives up, the operation stays open.
@@ -258,7 +258,7 @@ impl Checker {
     }
 
     /// Returns the reason why the invariant with this key is undecided, if it is.
-    pub fn doubt(&self, key: &str) -> Option<String> {
+    pub fn undecided_reason(&self, key: &str) -> Option<String> {
         let undecided = &self.clients.suspects.iter().find(|suspect| suspect.given_up)?.key;
         let in_doubt = self.invariant_keys.named(key) == Some(Invariant::Linearizability) && self.holds(key);
         let why =
@@ -267,12 +267,12 @@ impl Checker {
     }
 
     /// Returns the keys of the undecided invariants.
-    pub fn unjudged(&self) -> Vec<&'static str> {
-        self.invariants().filter(|key| self.doubt(key).is_some()).collect()
+    pub fn undecided_invariants(&self) -> Vec<&'static str> {
+        self.invariants().filter(|key| self.undecided_reason(key).is_some()).collect()
     }
 
     /// Records an operation that was submitted to a client.
-    pub(crate) fn note_asked(&mut self, command: &Command) {
+    pub(crate) fn note_submitted(&mut self, command: &Command) {
         if !self.watches_clients() {
             return;
         }
@@ -333,7 +333,7 @@ impl Checker {
     }
 
     /// Checks that a command that was just executed hasn't also been executed at another index.
-    pub(crate) fn on_ran(&mut self, node: NodeId, index: Index, client: ClientId, seq: u32) {
+    pub(crate) fn on_executed(&mut self, node: NodeId, index: Index, client: ClientId, seq: u32) {
         let moment = self.now;
         let id = CommandId { client, seq };
         let Some(request) = self.clients.get(id) else { return };
@@ -357,7 +357,7 @@ impl Checker {
 
         let evidence = Evidence::RanTwice(client);
         self.violate_with(evidence, Invariant::ExactlyOnce, node, who, |checker| {
-            let op = checker.named(content);
+            let op = checker.content_with_hash(content);
             let ran = |who: NodeId, index: Index, moment: EventTime| {
                 let text = format!("{who} ran it at {} {moment}", checker.index_text(index));
                 Witness::of(text).by(who).on(moment).about(&op)

@@ -135,7 +135,7 @@ pub struct Severity(u8);
 impl Severity {
     /// Returns the severity of a protocol's invariant, or `None` if the checker doesn't implement it.
     pub fn of(spec: &'static ProtocolSpec, invariant: &str) -> Option<Severity> {
-        InvariantKeys::by(spec).named(invariant).map(Severity::from)
+        InvariantKeys::guaranteed_by(spec).named(invariant).map(Severity::from)
     }
 
     /// Whether the violation is only visible inside the servers. Clients may see its consequences later, or
@@ -161,7 +161,7 @@ pub(crate) const COUNT: usize = INVARIANTS.len();
 pub(crate) struct InvariantKeys([Option<&'static str>; INVARIANTS.len()]);
 
 impl InvariantKeys {
-    pub(crate) fn by(spec: &'static ProtocolSpec) -> InvariantKeys {
+    pub(crate) fn guaranteed_by(spec: &'static ProtocolSpec) -> InvariantKeys {
         InvariantKeys::with_hints(spec, &[])
     }
 

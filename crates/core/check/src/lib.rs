@@ -78,24 +78,24 @@
 //! This crate doesn't search for schedules that violate an invariant. A wiped server is treated as a new
 //! server with the same id: its old votes no longer bind it, but its lost entries no longer count towards a
 //! majority. Linearizability is left undecided for a key with too many overlapping operations, unless
-//! [`Checker::search_on`] reaches a verdict; see [`Checker::doubt`].
+//! [`Checker::resume_searches`] reaches a verdict; see [`Checker::undecided_reason`].
 
 mod answers;
 mod checker;
 mod clients;
+mod events;
+mod first_tested;
 pub mod history;
 mod invariant;
 mod log;
 mod members;
 mod meter;
-mod news;
-mod orders;
+mod primary_order;
 mod program;
 mod quorum;
 mod reach;
-mod safe;
+mod safe_to_propose;
 mod sessions;
-mod since;
 mod slots;
 mod state_hash;
 mod term;
@@ -105,9 +105,9 @@ mod values_by_index;
 mod violation;
 
 pub use checker::Checker;
+pub use events::CheckerEvent;
 pub use invariant::Severity;
 pub use meter::{LONG, Meter, Stall};
-pub use news::CheckerEvent;
 pub use program::MAX_IN_FLIGHT;
 pub use reach::Group;
 pub use sim::AppendOnlyList;

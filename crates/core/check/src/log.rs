@@ -23,7 +23,7 @@ pub(crate) struct Entry {
     /// The id of the previous entry.
     pub(crate) before: u32,
     /// A skip pointer to an earlier ancestor, which makes any ancestor reachable in logarithmic time.
-    pub(crate) far_before: u32,
+    pub(crate) skip_pointer: u32,
     /// The number of leaders already checked to have this entry. See [`Checker::check_leaders`].
     pub(crate) held_by: u32,
     /// The id of the configuration in effect after this entry.
@@ -40,29 +40,29 @@ impl Checker {
     }
 
     /// Returns the last entry at or before `index` in the log that ends with `tip`.
-    pub(crate) fn cut(&self, mut tip: u32, index: Index) -> u32 {
+    pub(crate) fn ancestor_at(&self, mut tip: u32, index: Index) -> u32 {
         while let Some(entry) = self.entries.value(tip)
             && entry.index > index
         {
-            let is_far = self.index_of(entry.far_before) >= index;
-            tip = if is_far { entry.far_before } else { entry.before };
+            let is_far = self.index_of(entry.skip_pointer) >= index;
+            tip = if is_far { entry.skip_pointer } else { entry.before };
         }
         tip
     }
 
     /// Returns the skip pointer for a child of `before`. If the two previous jumps have equal length, the new
     /// one spans both (Myers 1983).
-    fn far_before(&self, before: u32) -> u32 {
+    fn skip_pointer(&self, before: u32) -> u32 {
         let Some(entry) = self.entries.value(before) else { return before };
-        let near = entry.far_before;
-        let far = self.entries.value(near).map_or(NONE, |ancestor| ancestor.far_before);
+        let near = entry.skip_pointer;
+        let far = self.entries.value(near).map_or(NONE, |ancestor| ancestor.skip_pointer);
         let [top, middle, bottom] = [entry.index, self.index_of(near), self.index_of(far)];
         if top - middle == middle - bottom { far } else { before }
     }
 
     /// Whether the log that ends with `tip` contains `entry`.
     pub(crate) fn has(&self, tip: u32, entry: u32) -> bool {
-        self.cut(tip, self.index_of(entry)) == entry
+        self.ancestor_at(tip, self.index_of(entry)) == entry
     }
 
     /// Returns the first index at which the log ending with `other` differs from the log ending with `tip`.
@@ -89,8 +89,8 @@ impl Checker {
             self.check_append_only(node, entry.index, "overwrote");
         }
 
-        entry.before = self.cut(tip, entry.index.saturating_sub(1));
-        entry.far_before = self.far_before(entry.before);
+        entry.before = self.ancestor_at(tip, entry.index.saturating_sub(1));
+        entry.skip_pointer = self.skip_pointer(entry.before);
         entry.configuration = self.configuration_after(entry.before, entry.content);
         self.check_terms_never_decrease(node, &entry);
 
@@ -124,12 +124,12 @@ impl Checker {
                 let truncated = format!("{node} truncated its log from {index_text}");
                 (
                     format!("{node} removed {index_text}, which it knew to be {committed}"),
-                    [checker.knew(node, knew), checker.did(node, truncated)],
+                    [checker.knowledge_witness(node, knew), checker.action_witness(node, truncated)],
                 )
             });
         }
 
-        self.record(node).tip = self.cut(tip, from.saturating_sub(1));
+        self.record(node).tip = self.ancestor_at(tip, from.saturating_sub(1));
     }
 
     /// Records where the log on a server's disk ends. If the protocol doesn't say, the whole log is assumed
@@ -163,8 +163,8 @@ impl Checker {
             (
                 format!("{node} {how} {index_text} of its own log while it led {term_text}"),
                 [
-                    checker.led(node, term),
-                    checker.did(node, format!("{node} {how} {index_text}")).in_term(term),
+                    checker.leader_witness(node, term),
+                    checker.action_witness(node, format!("{node} {how} {index_text}")).in_term(term),
                 ],
             )
         });
@@ -181,8 +181,11 @@ impl Checker {
                 (
                     format!("{node} appended an entry from {low} after one from {high}"),
                     [
-                        checker.stored(&before, earlier),
-                        checker.did(node, later).in_term(entry.term).about(&checker.named(entry.content)),
+                        checker.entry_witness(&before, earlier),
+                        checker
+                            .action_witness(node, later)
+                            .in_term(entry.term)
+                            .about(&checker.content_with_hash(entry.content)),
                     ],
                 )
             });
@@ -198,7 +201,7 @@ impl Checker {
             let index_text = checker.index_text(entry.index);
             let term_text = checker.term_text(entry.term);
             let stored = |who: NodeId, content: u64, moment: EventTime| {
-                let what = checker.named(content);
+                let what = checker.content_with_hash(content);
                 let text = format!("{who} put {what} at {index_text} in {term_text} {moment}");
                 Witness::of(text).by(who).on(moment).in_term(entry.term).about(&what)
             };
@@ -230,7 +233,7 @@ impl Checker {
                 let went_back = format!("{node} went back to {}", checker.index_text(index));
                 (
                     format!("{node} lowered its {committed} {} from {before} to {index}", checker.spec.index),
-                    [checker.knew(node, knew), checker.did(node, went_back)],
+                    [checker.knowledge_witness(node, knew), checker.action_witness(node, went_back)],
                 )
             });
         } else if index > last && !self.spec.slots {
@@ -241,7 +244,7 @@ impl Checker {
                     format!("{node} treated {index_text} as {committed}, but its log ends at {last}"),
                     [
                         Witness::of(format!("{node}'s log ends at {}", checker.index_text(last))).by(node),
-                        checker.did(node, format!("{node} treated {index_text} as {committed}")),
+                        checker.action_witness(node, format!("{node} treated {index_text} as {committed}")),
                     ],
                 )
             });
@@ -268,7 +271,7 @@ impl Checker {
 
         let last_chosen = self.chosen.len() as Index;
         for index in last_chosen + 1..=index {
-            let id = self.cut(tip, index);
+            let id = self.ancestor_at(tip, index);
             let Some(entry) = self.entries.value(id).copied() else { return };
             let by = self.holders(id);
             let EventTime { position, at } = self.now;
@@ -312,10 +315,10 @@ impl Checker {
         self.violate(Invariant::LeaderCompleteness, node, commit.node, |checker| {
             let index_text = checker.index_text(missed.index);
             let committed = checker.spec.committed;
-            let there = checker.entries.value(checker.cut(tip, missed.index)).copied();
+            let there = checker.entries.value(checker.ancestor_at(tip, missed.index)).copied();
             let instead = match there {
                 Some(entry) if entry.index == missed.index => {
-                    let what = checker.named(entry.content);
+                    let what = checker.content_with_hash(entry.content);
                     let term_text = checker.term_text(entry.term);
                     let differs = checker.first_difference(tip, commit.entry);
                     let before = if differs < entry.index {
@@ -328,7 +331,7 @@ impl Checker {
                 _ => format!("{node}'s log ends at {}", checker.index_text(checker.index_of(tip))),
             };
 
-            let what = checker.named(missed.content);
+            let what = checker.content_with_hash(missed.content);
             let since = checker.term_text(commit.term);
             (
                 format!(
@@ -362,7 +365,10 @@ impl Checker {
                 );
                 (
                     format!("{node} applied {index_text} before it knew that it was {committed}"),
-                    [checker.knew(node, knew), checker.did(node, format!("{node} applied {index_text}"))],
+                    [
+                        checker.knowledge_witness(node, knew),
+                        checker.action_witness(node, format!("{node} applied {index_text}")),
+                    ],
                 )
             });
         }
@@ -408,7 +414,7 @@ impl Checker {
     pub(crate) fn knows_applied(&mut self, node: NodeId, index: Index) -> bool {
         let ServerRecord { tip, commit, ref had_applied, .. } = self.records[node.slot()];
         let Some(&(highest, log)) = had_applied.get() else { return false };
-        let last = self.cut(tip, index);
+        let last = self.ancestor_at(tip, index);
 
         let is_same_log = || {
             index <= commit
@@ -449,7 +455,7 @@ impl Checker {
                     ),
                     [
                         Witness::of(ran).by(first.node).on(first.moment),
-                        checker.did(node, format!("{node} had different data after {index_text}")),
+                        checker.action_witness(node, format!("{node} had different data after {index_text}")),
                     ],
                 )
             });
@@ -503,7 +509,7 @@ impl Checker {
                     format!("{node} applied {index_text} but skipped {missing}"),
                     [
                         Witness::of(had_applied).by(node),
-                        checker.did(node, format!("{node} applied {index_text}")),
+                        checker.action_witness(node, format!("{node} applied {index_text}")),
                     ],
                 )
             });
@@ -516,15 +522,17 @@ impl Checker {
         for invariant in [Invariant::StateMachineSafety, Invariant::Agreement] {
             self.violate(invariant, node, first.node, |checker| {
                 let index_text = checker.index_text(index);
-                let mine = checker.named(content);
-                let other = checker.named(first.content);
+                let mine = checker.content_with_hash(content);
+                let other = checker.content_with_hash(first.content);
                 let who = if first.node == node { "it had".into() } else { first.node.to_string() };
                 let earlier = format!("{} applied {other} at {index_text} {}", first.node, first.moment);
                 (
                     format!("{node} applied {mine} at {index_text}, but {who} applied {other} there"),
                     [
                         Witness::of(earlier).by(first.node).on(first.moment).about(&other),
-                        checker.did(node, format!("{node} applied {mine} at {index_text}")).about(&mine),
+                        checker
+                            .action_witness(node, format!("{node} applied {mine} at {index_text}"))
+                            .about(&mine),
                     ],
                 )
             });
@@ -545,7 +553,7 @@ impl Checker {
                 (
                     format!("{node} applied something at {index_text} that no client asked for"),
                     [
-                        checker.did(node, format!("{node} applied {index_text}")),
+                        checker.action_witness(node, format!("{node} applied {index_text}")),
                         Witness::of(format!(
                             "it isn't among the {submitted} commands that clients submitted"
                         )),
@@ -556,21 +564,21 @@ impl Checker {
     }
 
     /// Creates a witness for something that a server did in the current event.
-    pub(crate) fn did(&self, node: NodeId, text: String) -> Witness {
+    pub(crate) fn action_witness(&self, node: NodeId, text: String) -> Witness {
         Witness::of(format!("{text} {}", self.now)).by(node).on(self.now)
     }
 
     /// Creates a witness for what a server has known since it last updated its commit index.
-    fn knew(&self, node: NodeId, text: String) -> Witness {
+    fn knowledge_witness(&self, node: NodeId, text: String) -> Witness {
         Witness::of(text).by(node).on(self.records[node.slot()].committed_in)
     }
 
     /// Creates a witness about an entry, located where and when the entry first appeared.
-    fn stored(&self, entry: &Entry, text: String) -> Witness {
+    fn entry_witness(&self, entry: &Entry, text: String) -> Witness {
         Witness::of(text)
             .by(entry.node)
             .on(entry.moment)
             .in_term(entry.term)
-            .about(&self.named(entry.content))
+            .about(&self.content_with_hash(entry.content))
     }
 }

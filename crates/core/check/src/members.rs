@@ -21,7 +21,7 @@ impl Configurations {
 
 impl Checker {
     /// Sets the initial members of the cluster and the sizes of its quorums.
-    pub fn begin_with(&mut self, config: &Config) {
+    pub fn set_initial_members(&mut self, config: &Config) {
         self.quorums = config.quorums(self.spec);
         let initial = (0, Members::of(config.first_members()));
         if self.configurations.0[0] != initial {

@@ -57,7 +57,7 @@ impl Meter {
     }
 
     /// The position and time at which the current stall began, if there is one.
-    pub fn stalls_since(&self) -> Option<(u32, Time)> {
+    pub fn stalled_since(&self) -> Option<(u32, Time)> {
         self.since.map(|since| (since.position, since.at))
     }
 
@@ -87,7 +87,7 @@ impl Meter {
 
         // Connectivity only changes through actions, their expiry, a membership change or a change of leader.
         let is_action = matches!(event.what, What::Boot | What::Action(_) | What::Ended(_));
-        let may_differ = is_action || !self.reach.knows(sim, members);
+        let may_differ = is_action || !self.reach.is_computed_for(sim, members);
         if may_differ && self.reach.observe(sim, members, checker.quorums()) {
             self.free_since = sim.now();
         }

@@ -37,11 +37,11 @@ use sim::{Addr, AppendOnlyList, Body, Client, Event, Flight, Link, Operation, Ou
 use std::sync::Arc;
 
 /// The shortest time that a program gets to make progress during a calm.
-const MIN_PATIENCE: Span = Span::ms(10_000);
+const MIN_PROGRESS_TIMEOUT: Span = Span::ms(10_000);
 /// The longest time that any program gets to make progress.
-const MAX_PATIENCE: Span = Span::ms(25_000);
+const MAX_PROGRESS_TIMEOUT: Span = Span::ms(25_000);
 /// Within those limits, a program gets this many of its longest timeouts.
-const PATIENCE_TIMEOUTS: u64 = 15;
+const PROGRESS_TIMEOUT_FACTOR: u64 = 15;
 
 /// A leader has to last for this many of the program's longest timeouts, and for at least `MIN_TENURE`. By
 /// then, any follower that doesn't hear from it has timed out.
@@ -114,7 +114,7 @@ impl Checker {
 
         let record = &self.records[node.slot()];
         let (term, _) = record.entered;
-        let removed = self.cut(record.tip, from);
+        let removed = self.ancestor_at(record.tip, from);
         let mut servers = (1u8..).map(NodeId).zip(&self.records);
         let leader = servers.find(|(other, theirs)| {
             *other != node
@@ -130,7 +130,10 @@ impl Checker {
                 format!("{node} removed {what} from {index}, although its leader {leader} has that entry");
             (
                 text,
-                [checker.led(leader, term), checker.did(node, format!("{node} removed {what}")).about(&what)],
+                [
+                    checker.leader_witness(leader, term),
+                    checker.action_witness(node, format!("{node} removed {what}")).about(&what),
+                ],
             )
         });
     }
@@ -151,7 +154,7 @@ impl Checker {
     /// Returns the longest calm that any program needs to either make progress or stall.
     pub fn longest_wait(&self) -> Span {
         // A leader that is elected at the last moment still has to last.
-        if self.serves_clients() { MAX_PATIENCE } else { Span(2 * MAX_PATIENCE.0) }
+        if self.serves_clients() { MAX_PROGRESS_TIMEOUT } else { Span(2 * MAX_PROGRESS_TIMEOUT.0) }
     }
 
     fn serves_clients(&self) -> bool {
@@ -173,7 +176,7 @@ impl Checker {
             // The hints and these invariants assume that every server can be believed.
             let unfair = [Invariant::ElectedByMajority, Invariant::Progress];
             self.invariant_keys =
-                unfair.into_iter().fold(InvariantKeys::by(self.spec), InvariantKeys::without);
+                unfair.into_iter().fold(InvariantKeys::guaranteed_by(self.spec), InvariantKeys::without);
         }
 
         // A verdict on elections would rest on a guess if the role or the term can't be read.
@@ -189,7 +192,7 @@ impl Checker {
         if let Fact::Applied { index, content } = fact
             && content != Content::Noop.hash()
         {
-            let logged = self.entries.value(self.cut(self.records[node.slot()].tip, index));
+            let logged = self.entries.value(self.ancestor_at(self.records[node.slot()].tip, index));
             self.program.has_own_numbering |=
                 logged.is_none_or(|entry| (entry.index, entry.content) != (index, content));
         }
@@ -246,7 +249,7 @@ impl Checker {
         self.note_tested(&[Invariant::NoErrors, Invariant::Progress]);
         self.program.refusals.end_event();
         self.check_errors(sim);
-        self.state_lies();
+        self.prefix_violations_with_lies();
 
         if self.invariant_keys.has(Invariant::Progress) {
             self.note_timeouts(sim);
@@ -298,7 +301,7 @@ impl Checker {
 
         // If nothing is left to happen, no later event could report the stall.
         let is_idle = is_waiting && sim.in_flight() == 0 && sim.coming().is_none();
-        let deadline = self.program.waits_since.at + self.patience();
+        let deadline = self.program.waits_since.at + self.progress_timeout();
         let may_yet_last = self.program.elections.tenure.is_some_and(|tenure| tenure.since.at < deadline);
         if !may_yet_last && (is_idle || sim.now() >= deadline) {
             self.check_stall(sim, is_idle);
@@ -306,8 +309,8 @@ impl Checker {
     }
 
     /// Returns the time allowed for progress.
-    fn patience(&self) -> Span {
-        self.timeouts(PATIENCE_TIMEOUTS).clamp(MIN_PATIENCE, MAX_PATIENCE)
+    fn progress_timeout(&self) -> Span {
+        self.timeouts(PROGRESS_TIMEOUT_FACTOR).clamp(MIN_PROGRESS_TIMEOUT, MAX_PROGRESS_TIMEOUT)
     }
 
     /// Returns the time for which a leader has to last.

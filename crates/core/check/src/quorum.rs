@@ -45,7 +45,7 @@ impl Checker {
         let record = &self.records[node.slot()];
         let (entered, _) = record.entered;
         let term = record.leads.unwrap_or(entered);
-        let id = self.cut(record.tip, index);
+        let id = self.ancestor_at(record.tip, index);
         let Some(entry) = self.entries.value(id).copied() else { return };
 
         let by = self.holders(id);
@@ -56,7 +56,7 @@ impl Checker {
         }
 
         self.violate(invariant, node, node, |checker| {
-            let what = checker.named(entry.content);
+            let what = checker.content_with_hash(entry.content);
             let index_text = checker.index_text(index);
             let term_text = checker.term_text(term);
             let committed = checker.spec.committed;
@@ -111,7 +111,7 @@ impl Checker {
             let committed = checker.spec.committed;
             let (what, index_text) = checker.entry_text(id);
             let claim = checker
-                .did(node, format!("{node} treated {what} at {index_text} as {committed}"))
+                .action_witness(node, format!("{node} treated {what} at {index_text} as {committed}"))
                 .about(&what);
             let text = format!(
                 "{node} treated {what} at {index_text} as {committed}, but a damaged disk had lost it"
@@ -184,7 +184,7 @@ impl Checker {
     /// Returns an entry's content and its formatted index.
     pub(crate) fn entry_text(&self, entry: u32) -> (Subject, String) {
         self.entries.value(entry).map_or((Subject::Unknown, String::new()), |entry| {
-            (self.named(entry.content), self.index_text(entry.index))
+            (self.content_with_hash(entry.content), self.index_text(entry.index))
         })
     }
 
@@ -211,7 +211,7 @@ impl Checker {
         }
 
         self.violate(Invariant::QuorumDurability, node, commit.node, |checker| {
-            let what = checker.named(entry.content);
+            let what = checker.content_with_hash(entry.content);
             let index_text = checker.index_text(entry.index);
             let committed = checker.spec.committed;
             let first =

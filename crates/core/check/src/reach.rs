@@ -48,7 +48,7 @@ impl Reach {
             (self.quorums, self.leaders) = (quorums, leaders);
             self.group = group(&self.servers, members, quorums);
             if self.group.servers.is_empty() {
-                self.group = self.led_group().unwrap_or_default();
+                self.group = self.group_with_leader().unwrap_or_default();
             }
         }
 
@@ -61,7 +61,7 @@ impl Reach {
     }
 
     /// Whether connectivity was last computed for this configuration and the current leaders.
-    pub(crate) fn knows<P: Protocol>(&self, sim: &Sim<P>, members: Members) -> bool {
+    pub(crate) fn is_computed_for<P: Protocol>(&self, sim: &Sim<P>, members: Members) -> bool {
         self.members == members && self.leaders == leaders(sim, self.quorums)
     }
 
@@ -74,7 +74,7 @@ impl Reach {
     }
 
     /// Returns a group that is too small to elect a leader, but already has one and can commit.
-    fn led_group(&self) -> Option<Group> {
+    fn group_with_leader(&self) -> Option<Group> {
         let leader = self.leaders.iter().find(|leader| self.can_commit(*leader))?;
         let reached = self.servers[leader.slot()];
         let hub = (!is_fully_connected(&self.servers, reached)).then_some(leader);

@@ -61,8 +61,8 @@ impl Checker {
         self.violate(Invariant::OneValueATerm, node, first.node, |checker| {
             let index_text = checker.index_text(index);
             let term_text = checker.term_text(term);
-            let one = checker.named(first.content);
-            let two = checker.named(content);
+            let one = checker.content_with_hash(first.content);
+            let two = checker.content_with_hash(content);
             let proposed = |who: NodeId, what: &Subject, moment: EventTime| {
                 let text = format!("{who} proposed {what} for {index_text} {moment}");
                 Witness::of(text).by(who).on(moment).in_term(term).about(what)
@@ -145,13 +145,13 @@ impl Checker {
         if let Some(other) = other {
             let holder = other.by.iter().next().unwrap_or(node);
             self.violate_with(Evidence::TwoChosen, Invariant::Agreement, node, holder, |checker| {
-                let one = checker.named(other.content);
-                let two = checker.named(chosen.content);
+                let one = checker.content_with_hash(other.content);
+                let two = checker.content_with_hash(chosen.content);
                 let index_text = checker.index_text(index);
                 let committed = checker.spec.committed;
                 (
                     format!("{one} and {two} are both {committed} for {index_text}"),
-                    [checker.was_chosen(&other), checker.was_chosen(chosen)],
+                    [checker.choice_witness(&other), checker.choice_witness(chosen)],
                 )
             });
         }
@@ -179,7 +179,7 @@ impl Checker {
                 (
                     format!("a value that no client asked for is {committed} for {index_text}"),
                     [
-                        checker.was_chosen(chosen),
+                        checker.choice_witness(chosen),
                         Witness::of(format!("it isn't among the {count} commands that clients submitted")),
                     ],
                 )
@@ -217,7 +217,7 @@ impl Checker {
         most: Option<Acceptance>,
     ) {
         self.violate(Invariant::LearnedIsChosen, node, node, |checker| {
-            let what = checker.named(content);
+            let what = checker.content_with_hash(content);
             let index_text = checker.index_text(index);
             let committed = checker.spec.committed;
             let of = checker.records.len();
@@ -236,7 +236,7 @@ impl Checker {
             (
                 format!("{node} took {what} for {committed} for {index_text}, and it is not"),
                 [
-                    checker.did(node, format!("{node} applied {what}")).about(&what),
+                    checker.action_witness(node, format!("{node} applied {what}")).about(&what),
                     Witness::of(format!("{evidence} {}", checker.now)).on(checker.now),
                 ],
             )
@@ -246,8 +246,8 @@ impl Checker {
     fn report_applied_not_chosen(&mut self, index: Index, applied: &Applied, chosen: &Acceptance) {
         let node = applied.node;
         self.violate_with(Evidence::TwoChosen, Invariant::Agreement, node, node, |checker| {
-            let mine = checker.named(applied.content);
-            let right = checker.named(chosen.content);
+            let mine = checker.content_with_hash(applied.content);
+            let right = checker.content_with_hash(chosen.content);
             let index_text = checker.index_text(index);
             let committed = checker.spec.committed;
             (
@@ -257,15 +257,15 @@ impl Checker {
                         .by(node)
                         .on(applied.moment)
                         .about(&mine),
-                    checker.was_chosen(chosen),
+                    checker.choice_witness(chosen),
                 ],
             )
         });
     }
 
     /// Creates a witness for a value being chosen.
-    fn was_chosen(&self, chosen: &Acceptance) -> Witness {
-        let what = self.named(chosen.content);
+    fn choice_witness(&self, chosen: &Acceptance) -> Witness {
+        let what = self.content_with_hash(chosen.content);
         let term_text = self.term_text(chosen.term);
         let moment = chosen.chosen.unwrap_or(self.now);
         let text = format!("{what} was accepted in {term_text} by {} {moment}", with_commas(chosen.by));

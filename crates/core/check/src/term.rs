@@ -64,7 +64,7 @@ impl Checker {
                         .by(node)
                         .on(entered_in)
                         .in_term(old_term),
-                    checker.did(node, format!("{node} entered {low}")).in_term(term),
+                    checker.action_witness(node, format!("{node} entered {low}")).in_term(term),
                 ],
             )
         });
@@ -149,7 +149,10 @@ impl Checker {
                 self.violate(Invariant::ElectionSafety, node, first.node, |checker| {
                     (
                         format!("{} and {node} both lead {}", first.node, checker.term_text(term)),
-                        [checker.led(first.node, term), checker.became_leader(node, term, checker.now)],
+                        [
+                            checker.leader_witness(first.node, term),
+                            checker.became_leader(node, term, checker.now),
+                        ],
                     )
                 })
             }
@@ -179,7 +182,7 @@ impl Checker {
     }
 
     /// Creates a witness for a server becoming leader of a term.
-    pub(crate) fn led(&self, node: NodeId, term: Term) -> Witness {
+    pub(crate) fn leader_witness(&self, node: NodeId, term: Term) -> Witness {
         match self.leadership(term) {
             Some(known) if known.node == node => self.became_leader(node, term, known.moment),
             _ => Witness::of(format!("{node} leads {}", self.term_text(term))).by(node).in_term(term),

@@ -258,7 +258,7 @@ impl<P: Protocol> Sim<P> {
 
         // A cut also loses the messages that are already in flight.
         for (from, to) in self.network.cuts().collect::<Vec<_>>() {
-            self.doom(from, to, Loss::Cut);
+            self.mark_in_flight_lost(from, to, Loss::Cut);
         }
         Ok(())
     }
@@ -312,7 +312,7 @@ impl<P: Protocol> Sim<P> {
             Action::Duplicate(message) => {
                 let slot = self.find(message)?;
                 let link = self.network.link(self.flights[slot].from, self.flights[slot].to);
-                let latency = self.random.copy(link.least, link.most);
+                let latency = self.random.duplicate_latency(link.least, link.most);
                 self.launch_copy(slot, latency, true, watch);
             }
             Action::Delay(message, by) => {

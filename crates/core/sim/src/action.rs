@@ -121,7 +121,7 @@ impl Filter {
     }
 
     /// Whether some message could match both filters.
-    pub(crate) fn meets(&self, other: &Filter) -> bool {
+    pub(crate) fn overlaps(&self, other: &Filter) -> bool {
         (self.kind.is_none() || other.kind.is_none() || self.kind == other.kind)
             && (self.from.is_none() || other.from.is_none() || self.from == other.from)
             && (self.to.is_none() || other.to.is_none() || self.to == other.to)

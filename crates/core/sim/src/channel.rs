@@ -123,8 +123,8 @@ impl<P: Protocol> Sim<P> {
                     } else {
                         Loss::Closed
                     };
-                    self.doom(a, b, loss);
-                    self.doom(b, a, loss);
+                    self.mark_in_flight_lost(a, b, loss);
+                    self.mark_in_flight_lost(b, a, loss);
                 }
                 self.schedule_notice(a, b);
             }

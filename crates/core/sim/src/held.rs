@@ -147,7 +147,7 @@ impl<P: Protocol> Sim<P> {
         let mut remaining = Vec::new();
         for held in &self.held_messages {
             // If the release belongs to one hold, other holds that merely overlap it are unaffected.
-            let is_affected = if is_part { held.covers(released) } else { held.meets(released) };
+            let is_affected = if is_part { held.covers(released) } else { held.overlaps(released) };
             let is_released = held == released || (is_affected && !self.earlier.releases_whole_holds);
             let rest = if is_released { self.subtract(*held, released) } else { vec![*held] };
             remaining.extend(rest.into_iter().map(|part| (*held, part)));

@@ -96,7 +96,7 @@ impl Random {
     }
 
     /// Draws the latency of a manually duplicated message.
-    pub(crate) fn copy(&mut self, least: Span, most: Span) -> Span {
+    pub(crate) fn duplicate_latency(&mut self, least: Span, most: Span) -> Span {
         span(self.manual.next_u32(), least, most)
     }
 
@@ -148,7 +148,7 @@ mod tests {
         assert_eq!(random.timer(NodeId(2), Span(0), Span(999_999)).0, 852_191);
         let least = Span(0);
         let most = Span(999_999);
-        let manual = (random.write(NodeId(2), least, most).0, random.copy(least, most).0);
+        let manual = (random.write(NodeId(2), least, most).0, random.duplicate_latency(least, most).0);
         assert_eq!(manual, (451_603, 50_987));
     }
 

@@ -148,7 +148,7 @@ impl<P: Protocol> Sim<P> {
                 self.conclude(client, Outcome::Done(reply), watch);
             }
             Answer::Failed => self.conclude(client, Outcome::Failed, watch),
-            Answer::Unknown => self.on_doubt(client, watch),
+            Answer::Unknown => self.on_unknown_outcome(client, watch),
             // A late rejection from an earlier server says nothing about the one the client is now waiting
             // for.
             Answer::NotLeader { .. } | Answer::Behind if current.server != from => {}
@@ -173,12 +173,12 @@ impl<P: Protocol> Sim<P> {
         if current.backing_off {
             self.try_again(client, None, watch);
         } else {
-            self.on_doubt(client, watch);
+            self.on_unknown_outcome(client, watch);
         }
     }
 
     /// Handles an attempt that may or may not have taken effect.
-    fn on_doubt<W: Watch<P>>(&mut self, client: ClientId, watch: &mut W) {
+    fn on_unknown_outcome<W: Watch<P>>(&mut self, client: ClientId, watch: &mut W) {
         let is_registering = self.is_registering(client);
         let state = &mut self.clients[client.slot()];
         let Some(current) = state.current.as_mut() else { return };

@@ -32,7 +32,7 @@ impl<P: Protocol> Sim<P> {
         let fifo = self.is_fifo(from, to);
         let is_lost = !fifo && sent.is_lost;
         let slot = self.launch(from, to, sent.latency, path.is_cut, is_lost);
-        self.load(slot, body, covered, watch);
+        self.store_body(slot, body, covered, watch);
 
         if let Some(latency) = sent.copy.filter(|_| !fifo && !is_lost) {
             self.launch_copy(slot, latency, covered, watch);
@@ -50,12 +50,12 @@ impl<P: Protocol> Sim<P> {
     ) {
         let Flight { from, to, body, .. } = self.flights[slot].clone();
         let slot = self.launch(from, to, latency, self.network.is_cut(from, to), false);
-        self.load(slot, body, covered, watch);
+        self.store_body(slot, body, covered, watch);
     }
 
     /// Stores the body of a message created by `launch`.
     #[inline(always)]
-    fn load<W: Watch<P>>(&mut self, slot: u32, body: Body<P::Message>, covered: bool, watch: &mut W) {
+    fn store_body<W: Watch<P>>(&mut self, slot: u32, body: Body<P::Message>, covered: bool, watch: &mut W) {
         let flight = &mut self.flights[slot];
         // A free slot's body owns nothing. A plain assignment would copy the new body while dropping the old
         // one.
@@ -99,7 +99,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Marks all messages in flight on a link as lost, after the link is cut or its channel closes.
-    pub(crate) fn doom(&mut self, from: Addr, to: Addr, loss: Loss) {
+    pub(crate) fn mark_in_flight_lost(&mut self, from: Addr, to: Addr, loss: Loss) {
         let now = self.now;
         let on_link =
             |flight: &Flight<P::Message>| flight.from == from && flight.to == to && flight.doomed.is_none();

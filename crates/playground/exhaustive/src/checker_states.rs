@@ -62,7 +62,7 @@ impl CheckerStates {
         booted: &[(NodeId, Vec<CheckerEvent<P>>)],
     ) -> u32 {
         let mut checker = Checker::new(P::SPEC, config.servers);
-        checker.begin_with(config);
+        checker.set_initial_members(config);
         for (node, events) in booted {
             events.iter().for_each(|event| checker.observe(*node, event));
         }

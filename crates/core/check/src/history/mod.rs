@@ -4,7 +4,7 @@
 //! with each operation taking effect between its invocation and its response.
 //!
 //! Each operation accesses one key, and a history is linearizable if and only if the history of every key is
-//! (Herlihy and Wing 1990), so [`judge`] checks one key at a time. It uses the search of Wing and Gong (1993)
+//! (Herlihy and Wing 1990), so [`check_linearizable`] checks one key at a time. It uses the search of Wing and Gong (1993)
 //! with the memoization of Lowe (2017), which visits each combination of linearized operations and current
 //! value only once. The search can still take exponential time, so it has a step budget and may return
 //! [`Verdict::Unknown`].
@@ -21,7 +21,7 @@ mod values;
 mod wanted;
 mod witness;
 
-pub use search::{judge, judge_within};
+pub use search::{check_linearizable, check_linearizable_within};
 pub(crate) use witness::is_witness;
 
 use protocol::{Op, Reply};

@@ -26,12 +26,12 @@ struct Search<'a> {
 }
 
 /// Checks the operations on one key whose initial value is `first`, using at most `budget` steps.
-pub fn judge(first: Option<Arc<str>>, calls: &[Call], mut budget: u64) -> Verdict {
-    judge_within(first, calls, &mut budget)
+pub fn check_linearizable(first: Option<Arc<str>>, calls: &[Call], mut budget: u64) -> Verdict {
+    check_linearizable_within(first, calls, &mut budget)
 }
 
-/// Like [`judge`], but deducts the steps from a budget that several searches can share.
-pub fn judge_within(first: Option<Arc<str>>, calls: &[Call], budget: &mut u64) -> Verdict {
+/// Like [`check_linearizable`], but deducts the steps from a budget that several searches can share.
+pub fn check_linearizable_within(first: Option<Arc<str>>, calls: &[Call], budget: &mut u64) -> Verdict {
     let mut second_budget = *budget;
     let mut guided = Search::of(first.as_ref(), Values::of(calls), calls);
     let verdict = guided.run(budget);

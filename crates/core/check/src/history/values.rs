@@ -84,7 +84,7 @@ impl Values {
         let first = &self.values[before as usize];
         let length = first.length + tail.len();
         let digest = digest(first.digest, tail);
-        let candidates = self.wanted.on(first.candidates, first.length, tail);
+        let candidates = self.wanted.narrow(first.candidates, first.length, tail);
         let value = Value { before, tail: tail.clone(), length, digest, candidates };
 
         let alike = self.alike.get(&(length, digest)).into_iter().flatten();

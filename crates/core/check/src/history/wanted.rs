@@ -62,7 +62,7 @@ impl Wanted {
     }
 
     /// Narrows the candidates for a value of `length` bytes after `tail` is appended to it.
-    pub(super) fn on(&self, candidates: Candidates, length: usize, tail: &str) -> Candidates {
+    pub(super) fn narrow(&self, candidates: Candidates, length: usize, tail: &str) -> Candidates {
         let texts = &self.texts[candidates.from..candidates.to];
         let before = texts.partition_point(|text| &text.as_bytes()[length..] < tail.as_bytes());
         let with =

@@ -66,7 +66,7 @@ pub(crate) fn is_witness(first: Option<Arc<str>>, calls: &[Call], writes: &[usiz
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::{Response, Verdict, judge};
+    use crate::history::{Response, Verdict, check_linearizable};
     use protocol::Op;
 
     /// Every interval on a small grid, and the open ones.
@@ -100,7 +100,8 @@ mod tests {
             let [a, b, c, d] = [(); 4].map(|()| times[pick(times.len())]);
             let [first, second] = [(); 2].map(|()| values[pick(values.len())]);
             let calls = [set("a", a), set("b", b), get(first, c), get(second, d)];
-            let is_linearizable = matches!(judge(None, &calls, 10_000), Verdict::Linearizable(_));
+            let is_linearizable =
+                matches!(check_linearizable(None, &calls, 10_000), Verdict::Linearizable(_));
             let has_witness = orders.iter().any(|order| is_witness(None, &calls, order));
             assert_eq!(has_witness, is_linearizable, "{calls:#?}");
             counts[usize::from(is_linearizable)] += 1;

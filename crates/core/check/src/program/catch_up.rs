@@ -88,7 +88,7 @@ impl Checker {
             return;
         }
 
-        if wait.later_writes >= LATER_WRITES && sim.now() >= wait.began_at + self.patience() {
+        if wait.later_writes >= LATER_WRITES && sim.now() >= wait.began_at + self.progress_timeout() {
             self.servers_stalled(sim, behind, &wait.write);
         } else {
             self.program.catch_up.wait = Some(wait);

@@ -31,7 +31,7 @@ impl Checker {
     }
 
     /// Starts the text of each violation in this event with the lie that came before it.
-    pub(super) fn state_lies(&mut self) {
+    pub(super) fn prefix_violations_with_lies(&mut self) {
         for index in 0..self.violations.len() {
             let violation = &self.violations[index];
             if violation.position == self.now.position

@@ -34,7 +34,7 @@ impl Checker {
     ) {
         let client = command.client();
         let op = command.op();
-        let seconds = seconds(self.patience());
+        let seconds = seconds(self.progress_timeout());
         let what = if self.program.gave_up_in > self.program.waits_since.position {
             format!("{client} got no reply to any command for {seconds} s")
         } else {
@@ -58,7 +58,7 @@ impl Checker {
         write: &Acknowledged,
     ) {
         let Acknowledged { ref command, node, moment, .. } = *write;
-        let (op, seconds) = (command.op(), seconds(self.patience()));
+        let (op, seconds) = (command.op(), seconds(self.progress_timeout()));
         let clues = self.clues(sim, behind);
 
         let what = format!(
@@ -75,7 +75,7 @@ impl Checker {
 
     /// Reports that `majority` hasn't elected a leader that lasts.
     pub(super) fn election_stalled<P: Protocol>(&mut self, sim: &Sim<P>, majority: NodeSet, is_idle: bool) {
-        let patience = seconds(self.patience());
+        let patience = seconds(self.progress_timeout());
         let lasting = seconds(self.required_tenure());
         let tenure = self.program.elections.first_tenure_since(self.program.waits_since);
         if let Some(Tenure { leader, term, since }) = tenure {

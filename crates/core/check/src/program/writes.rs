@@ -38,7 +38,7 @@ impl Checker {
     /// Whether servers may apply these different contents at one index. A program may skip reads on some
     /// servers, since they don't change the data.
     pub(crate) fn may_differ(&self, one: u64, other: u64) -> bool {
-        let is_harmless = |content: u64| match self.named(content) {
+        let is_harmless = |content: u64| match self.content_with_hash(content) {
             Subject::Command(op) => !op.writes(),
             subject => subject == Subject::NoOp,
         };
@@ -52,7 +52,7 @@ impl Checker {
         let evidence = Evidence::LeftOut(index);
         self.violate_with(evidence, Invariant::StateMachineSafety, second.node, first.node, |checker| {
             let index = checker.index_text(index);
-            let command = checker.named(apply.content);
+            let command = checker.content_with_hash(apply.content);
             let skipped = format!("{} skipped {index}", skip.node);
             let applied = format!("{} applied {command} at {index}", apply.node);
 

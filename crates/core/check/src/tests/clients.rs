@@ -46,7 +46,7 @@ impl Clients {
         self.run.checker.on_answer(NodeId(node));
     }
 
-    fn asks(&mut self, client: u8, text: &str) -> Command {
+    fn submits(&mut self, client: u8, text: &str) -> Command {
         self.counts[usize::from(client)] += 1;
         let command = Command::new(ClientId(client), self.counts[usize::from(client)], op(text));
         self.run.event().on_invoked(&command);
@@ -65,8 +65,8 @@ impl Clients {
 
     /// Makes a client read the stale value 1 after `x=2` has been acknowledged.
     fn read_old(&mut self) {
-        let read = self.asks(2, "get x");
-        self.hears(&read, value("1"));
+        let read = self.submits(2, "get x");
+        self.receives(&read, value("1"));
     }
 
     fn applies(&mut self, command: &Command) {
@@ -82,7 +82,7 @@ impl Clients {
         self.run.fact(1, Fact::Ran { index, client, seq });
     }
 
-    fn hears(&mut self, command: &Command, outcome: Outcome) {
+    fn receives(&mut self, command: &Command, outcome: Outcome) {
         let operation = Operation {
             command: command.clone(),
             invoked_at: Time(0),
@@ -96,31 +96,31 @@ impl Clients {
     }
 
     /// Submits, applies and acknowledges an operation.
-    fn does(&mut self, client: u8, text: &str, outcome: Outcome) {
-        let command = self.asks(client, text);
+    fn completes(&mut self, client: u8, text: &str, outcome: Outcome) {
+        let command = self.submits(client, text);
         self.applies(&command);
-        self.hears(&command, outcome);
+        self.receives(&command, outcome);
     }
 }
 
 #[test]
 fn results_in_log_order_are_linearizable() {
     let mut clients = Clients::new();
-    clients.does(1, "set x=1", STORED);
-    clients.does(2, "get x", value("1"));
-    clients.does(1, "incr n", Outcome::Done(Reply::Number(1)));
-    clients.does(2, "get n", value("1"));
-    clients.run.keeps_all();
-    assert!(clients.run.checker.since("linearizability").is_some());
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(2, "get x", value("1"));
+    clients.completes(1, "incr n", Outcome::Done(Reply::Number(1)));
+    clients.completes(2, "get n", value("1"));
+    clients.run.assert_no_violation();
+    assert!(clients.run.checker.first_tested("linearizability").is_some());
 }
 
 #[test]
 fn reading_a_value_overwritten_before_the_read_began_is_stale() {
     let mut clients = Clients::new();
-    clients.does(1, "set x=1", STORED);
-    clients.does(1, "set x=2", STORED);
-    let read = clients.asks(2, "get x");
-    clients.hears(&read, value("1"));
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(1, "set x=2", STORED);
+    let read = clients.submits(2, "get x");
+    clients.receives(&read, value("1"));
     assert_eq!(
         clients.run.sentences(),
         [
@@ -140,51 +140,51 @@ fn reading_a_value_overwritten_before_the_read_began_is_stale() {
 #[test]
 fn an_old_value_may_be_read_until_a_client_knows_it_is_overwritten() {
     let mut clients = Clients::new();
-    clients.does(1, "set x=1", STORED);
-    let write = clients.asks(1, "set x=2");
+    clients.completes(1, "set x=1", STORED);
+    let write = clients.submits(1, "set x=2");
     clients.applies(&write);
-    let read = clients.asks(2, "get x");
-    clients.hears(&read, value("1"));
-    clients.hears(&write, STORED);
-    clients.run.keeps_all();
+    let read = clients.submits(2, "get x");
+    clients.receives(&read, value("1"));
+    clients.receives(&write, STORED);
+    clients.run.assert_no_violation();
 }
 
 #[test]
 fn a_value_seen_by_one_client_must_be_seen_by_later_reads() {
     let mut clients = Clients::new();
-    clients.does(1, "set x=1", STORED);
-    let write = clients.asks(1, "set x=2");
+    clients.completes(1, "set x=1", STORED);
+    let write = clients.submits(1, "set x=2");
     clients.applies(&write);
-    clients.does(2, "get x", value("2"));
-    let read = clients.asks(3, "get x");
-    clients.hears(&read, value("1"));
+    clients.completes(2, "get x", value("2"));
+    let read = clients.submits(3, "get x");
+    clients.receives(&read, value("1"));
     assert!(!clients.run.checker.holds("no-stale-reads") && !clients.run.checker.holds("linearizability"));
 }
 
 #[test]
 fn a_value_that_nobody_wrote_is_not_linearizable_and_not_stale() {
     let mut clients = Clients::new();
-    clients.does(1, "set x=1", STORED);
-    clients.does(2, "get x", value("7"));
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(2, "get x", value("7"));
     assert!(clients.run.checker.holds("no-stale-reads") && !clients.run.checker.holds("linearizability"));
 }
 
 #[test]
 fn a_write_that_is_answered_before_it_is_applied_may_be_linearizable() {
     let mut clients = Clients::new();
-    let write = clients.asks(1, "set x=1");
-    clients.hears(&write, STORED);
+    let write = clients.submits(1, "set x=1");
+    clients.receives(&write, STORED);
     clients.applies(&write);
-    clients.does(2, "get x", value("1"));
-    clients.run.keeps_all();
+    clients.completes(2, "get x", value("1"));
+    clients.run.assert_no_violation();
 }
 
 #[test]
 fn a_lost_acknowledged_write_is_detected_by_the_next_read() {
     let mut clients = Clients::new();
-    let write = clients.asks(1, "set x=1");
-    clients.hears(&write, STORED);
-    clients.does(2, "get x", value(""));
+    let write = clients.submits(1, "set x=1");
+    clients.receives(&write, STORED);
+    clients.completes(2, "get x", value(""));
     assert!(!clients.run.checker.holds("linearizability"));
 }
 
@@ -192,11 +192,11 @@ fn a_lost_acknowledged_write_is_detected_by_the_next_read() {
 fn a_failed_write_must_not_be_visible_but_an_unknown_one_may_be() {
     for (outcome, holds) in [(Outcome::Failed, false), (Outcome::Unknown, true)] {
         let mut clients = Clients::new();
-        let write = clients.asks(1, "set x=1");
-        clients.hears(&write, outcome);
+        let write = clients.submits(1, "set x=1");
+        clients.receives(&write, outcome);
         clients.applies(&write);
-        clients.run.keeps_all();
-        clients.does(2, "get x", value("1"));
+        clients.run.assert_no_violation();
+        clients.completes(2, "get x", value("1"));
         assert_eq!(clients.run.checker.holds("linearizability"), holds);
         if let Some(violation) = clients.run.checker.first() {
             assert!(violation.witnesses[0].text.ends_with("and was told that it failed at 20ms (event 3)"));
@@ -207,19 +207,19 @@ fn a_failed_write_must_not_be_visible_but_an_unknown_one_may_be() {
 #[test]
 fn a_retry_is_the_same_operation_and_executing_it_twice_is_reported() {
     let mut clients = Clients::new();
-    let incr = clients.asks(1, "incr n");
+    let incr = clients.submits(1, "incr n");
     clients.applies(&incr);
     clients.runs(&incr, 1);
     clients.applies(&incr);
-    clients.run.keeps_all();
+    clients.run.assert_no_violation();
     clients.runs(&incr, 1);
-    clients.run.keeps_all();
+    clients.run.assert_no_violation();
     clients.runs(&incr, 2);
-    clients.run.breaks(
+    clients.run.assert_violation(
         "exactly-once at 6: incr n, which c1 asked for once, takes effect at index 1 and again at index 2. \
          n1 ran it at index 1 at 30ms (event 4); n1 ran it at index 2 at 60ms (event 7).",
     );
-    clients.hears(&incr, Outcome::Done(Reply::Number(2)));
+    clients.receives(&incr, Outcome::Done(Reply::Number(2)));
     assert!(!clients.run.checker.holds("linearizability"));
 }
 
@@ -235,8 +235,8 @@ fn an_open_write_excuses_an_old_value_only_if_it_may_have_put_it_there() {
     ];
     for (open, excuses) in cases {
         let mut clients = Clients::new();
-        clients.does(1, "set x=1", STORED);
-        clients.does(1, "set x=2", STORED);
+        clients.completes(1, "set x=1", STORED);
+        clients.completes(1, "set x=2", STORED);
         clients.leave_open([open.to_owned()]);
         clients.read_old();
         let holds = ["no-stale-reads", "linearizability"].map(|key| clients.run.checker.holds(key));
@@ -247,8 +247,8 @@ fn an_open_write_excuses_an_old_value_only_if_it_may_have_put_it_there() {
 #[test]
 fn irrelevant_open_writes_do_not_slow_down_the_search() {
     let mut clients = Clients::new();
-    clients.does(1, "set x=1", STORED);
-    clients.does(1, "set x=2", STORED);
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(1, "set x=2", STORED);
     clients.leave_open((3..43).map(|number| format!("append x {number}")));
     clients.read_old();
     assert!(!clients.run.checker.holds("no-stale-reads") && !clients.run.checker.holds("linearizability"));
@@ -258,8 +258,8 @@ fn irrelevant_open_writes_do_not_slow_down_the_search() {
 /// number.
 fn undecided(appends: usize) -> Clients {
     let mut clients = Clients::new();
-    clients.does(1, "set x=1", STORED);
-    clients.does(1, "set x=2", STORED);
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(1, "set x=2", STORED);
     let appends = (0..appends).map(|number| format!("append x {}", 3 + number));
     clients.leave_open(["incr x".to_owned()].into_iter().chain(appends));
     clients.read_old();
@@ -269,26 +269,26 @@ fn undecided(appends: usize) -> Clients {
 #[test]
 fn a_history_with_too_much_concurrency_is_undecided_rather_than_violated() {
     let mut clients = undecided(12);
-    clients.run.checker.search_on(&mut 50_000);
-    let doubt = clients.run.checker.doubt("linearizability");
+    clients.run.checker.resume_searches(&mut 50_000);
+    let doubt = clients.run.checker.undecided_reason("linearizability");
     assert!(doubt.is_some_and(|doubt| doubt.contains("operations on x overlap")));
-    assert_eq!(clients.run.checker.doubt("exactly-once"), None);
-    assert_eq!(clients.run.checker.unjudged(), ["linearizability"]);
-    clients.run.keeps_all();
+    assert_eq!(clients.run.checker.undecided_reason("exactly-once"), None);
+    assert_eq!(clients.run.checker.undecided_invariants(), ["linearizability"]);
+    clients.run.assert_no_violation();
 }
 
 #[test]
 fn a_longer_search_decides_a_history_that_the_short_one_could_not() {
     let mut clients = undecided(6);
-    assert_eq!(clients.run.checker.unjudged(), ["linearizability"]);
+    assert_eq!(clients.run.checker.undecided_invariants(), ["linearizability"]);
     let mut again = clients.run.checker.clone();
     let mut left = [1_000_000; 2];
-    clients.run.checker.search_on(&mut left[0]);
-    assert_eq!(clients.run.checker.unjudged(), [""; 0]);
+    clients.run.checker.resume_searches(&mut left[0]);
+    assert_eq!(clients.run.checker.undecided_invariants(), [""; 0]);
     let [broken] = clients.run.checker.violations() else { panic!("exactly one violation") };
     assert!(broken.text.starts_with("c2 was told \"1\" for get x, and no order"), "{}", broken.text);
     assert!(left[0] < 1_000_000 - 20_000);
-    again.search_on(&mut left[1]);
+    again.resume_searches(&mut left[1]);
     assert_eq!((again.violations(), left[1]), (clients.run.checker.violations(), left[0]));
 }
 
@@ -296,26 +296,26 @@ fn a_longer_search_decides_a_history_that_the_short_one_could_not() {
 fn a_long_history_that_the_log_never_explains_is_checked_incrementally() {
     let mut clients = Clients::new();
     for number in 0..3_000 {
-        let write = clients.asks(1, &format!("set x={number}"));
-        clients.hears(&write, STORED);
-        clients.does(2, "get x", value(&number.to_string()));
+        let write = clients.submits(1, &format!("set x={number}"));
+        clients.receives(&write, STORED);
+        clients.completes(2, "get x", value(&number.to_string()));
     }
-    clients.run.keeps_all();
-    assert_eq!(clients.run.checker.doubt("linearizability"), None);
-    clients.does(2, "get x", value("2998"));
+    clients.run.assert_no_violation();
+    assert_eq!(clients.run.checker.undecided_reason("linearizability"), None);
+    clients.completes(2, "get x", value("2998"));
     assert!(!clients.run.checker.holds("linearizability"));
 }
 
 #[test]
 fn at_one_server_a_client_reads_nothing_older_than_it_read_there() {
     let mut clients = Clients::of(&LOCAL_READS);
-    clients.does(1, "set x=1", STORED);
-    clients.does(1, "set x=2", STORED);
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(1, "set x=2", STORED);
     clients.answered_by(2);
-    let first = clients.asks(2, "get x");
-    clients.hears(&first, value("2"));
-    let second = clients.asks(2, "get x");
-    clients.hears(&second, value("1"));
+    let first = clients.submits(2, "get x");
+    clients.receives(&first, value("2"));
+    let second = clients.submits(2, "get x");
+    clients.receives(&second, value("1"));
     assert_eq!(
         clients.run.sentences(),
         [
@@ -329,17 +329,17 @@ fn at_one_server_a_client_reads_nothing_older_than_it_read_there() {
 #[test]
 fn at_one_server_a_client_reads_what_it_wrote_there() {
     let mut clients = Clients::of(&LOCAL_READS);
-    clients.does(1, "set x=1", STORED);
-    clients.does(1, "set y=1", STORED);
-    let read = clients.asks(1, "get x");
-    clients.hears(&read, value(""));
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(1, "set y=1", STORED);
+    let read = clients.submits(1, "get x");
+    clients.receives(&read, value(""));
     assert!(!clients.run.checker.holds("session-consistency"));
 }
 
 /// Creates two servers. n1 leads term 1 and has committed `x=1`, and n2 is in the given term.
-fn led(term_of_n2: u32) -> Clients {
+fn with_leader(term_of_n2: u32) -> Clients {
     let mut clients = Clients::of(&LOCAL_READS);
-    let write = clients.asks(1, "set x=1");
+    let write = clients.submits(1, "set x=1");
     clients.run.enters(1, term(1));
     clients.run.leads(1, 1);
     clients.run.enters(2, term(term_of_n2));
@@ -347,19 +347,19 @@ fn led(term_of_n2: u32) -> Clients {
     clients.run.fact(1, Fact::Appended { index: 1, term: term(1), hash, content: hash });
     clients.run.commits(1, 1, true);
     clients.applies(&write);
-    clients.hears(&write, STORED);
+    clients.receives(&write, STORED);
     clients
 }
 
 #[test]
 fn after_a_sync_a_client_reads_what_its_servers_leader_had_committed() {
-    let mut clients = led(1);
+    let mut clients = with_leader(1);
     clients.run.syncs(2);
     clients.answered_by(2);
-    let sync = clients.asks(2, "sync x");
-    clients.hears(&sync, SYNCED);
-    let read = clients.asks(2, "get x");
-    clients.hears(&read, value(""));
+    let sync = clients.submits(2, "sync x");
+    clients.receives(&sync, SYNCED);
+    let read = clients.submits(2, "get x");
+    clients.receives(&read, value(""));
     let sentences = clients.run.sentences();
     let [sentences] = &sentences[..] else { panic!("exactly one violation: {sentences:?}") };
     assert!(
@@ -373,54 +373,54 @@ fn after_a_sync_a_client_reads_what_its_servers_leader_had_committed() {
 #[test]
 fn a_sync_guarantees_nothing_about_other_clients_servers_or_later_leaders() {
     for (term_of_n2, who, at) in [(1, 3, 2), (1, 2, 1), (0, 2, 2)] {
-        let mut clients = led(term_of_n2);
+        let mut clients = with_leader(term_of_n2);
         clients.run.syncs(2);
         clients.answered_by(2);
-        let sync = clients.asks(2, "sync x");
-        clients.hears(&sync, SYNCED);
+        let sync = clients.submits(2, "sync x");
+        clients.receives(&sync, SYNCED);
         clients.answered_by(at);
-        let read = clients.asks(who, "get x");
-        clients.hears(&read, value(""));
-        clients.run.keeps_all();
+        let read = clients.submits(who, "get x");
+        clients.receives(&read, value(""));
+        clients.run.assert_no_violation();
     }
 }
 
 #[test]
 fn a_sync_is_always_valid_and_writes_nothing() {
     let mut clients = Clients::new();
-    clients.does(1, "set x=1", STORED);
-    let sync = clients.asks(2, "sync x");
-    clients.hears(&sync, SYNCED);
-    clients.does(2, "get x", value("1"));
-    clients.run.keeps_all();
+    clients.completes(1, "set x=1", STORED);
+    let sync = clients.submits(2, "sync x");
+    clients.receives(&sync, SYNCED);
+    clients.completes(2, "get x", value("1"));
+    clients.run.assert_no_violation();
 }
 
 #[test]
 fn session_consistency_allows_another_server_or_client_to_lag() {
     let mut clients = Clients::of(&LOCAL_READS);
-    clients.does(1, "set x=1", STORED);
-    clients.does(1, "set x=2", STORED);
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(1, "set x=2", STORED);
     clients.answered_by(2);
     for client in [1, 2] {
-        let read = clients.asks(client, "get x");
-        clients.hears(&read, value("1"));
-        let read = clients.asks(client, "get x");
-        clients.hears(&read, value("2"));
+        let read = clients.submits(client, "get x");
+        clients.receives(&read, value("1"));
+        let read = clients.submits(client, "get x");
+        clients.receives(&read, value("2"));
     }
-    clients.run.keeps_all();
+    clients.run.assert_no_violation();
 }
 
 /// The first of two concurrent reads may see the older state, even if its reply arrives last.
 #[test]
 fn a_read_sent_before_a_newer_reply_arrived_may_be_older() {
     let mut clients = Clients::of(&LOCAL_READS);
-    clients.does(1, "set x=1", STORED);
-    clients.does(1, "set x=2", STORED);
-    let first = clients.asks(2, "get x");
-    let second = clients.asks(2, "get x");
-    clients.hears(&second, value("2"));
-    clients.hears(&first, value("1"));
-    clients.run.keeps_all();
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(1, "set x=2", STORED);
+    let first = clients.submits(2, "get x");
+    let second = clients.submits(2, "get x");
+    clients.receives(&second, value("2"));
+    clients.receives(&first, value("1"));
+    clients.run.assert_no_violation();
 }
 
 #[test]
@@ -428,10 +428,10 @@ fn a_client_that_misses_its_own_write_on_another_server_violates_single_system_i
     for (engine, client, holds) in [(5, 1, false), (5, 2, true), (4, 1, true)] {
         let mut clients = Clients::of(&ONE_IMAGE);
         clients.run.checker = clients.run.checker.of_engine(engine);
-        clients.does(1, "set x=1", STORED);
+        clients.completes(1, "set x=1", STORED);
         clients.answered_by(2);
-        let read = clients.asks(client, "get x");
-        clients.hears(&read, value(""));
+        let read = clients.submits(client, "get x");
+        clients.receives(&read, value(""));
         assert_eq!(clients.run.checker.holds("single-system-image"), holds, "engine {engine}, c{client}");
         assert!(clients.run.checker.holds("session-consistency"));
     }
@@ -440,10 +440,10 @@ fn a_client_that_misses_its_own_write_on_another_server_violates_single_system_i
 #[test]
 fn a_read_that_goes_backwards_on_another_server_violates_single_system_image() {
     let mut clients = Clients::of(&ONE_IMAGE);
-    clients.does(1, "set x=1", STORED);
-    clients.does(1, "set x=2", STORED);
-    let read = clients.asks(2, "get x");
-    clients.hears(&read, value("2"));
+    clients.completes(1, "set x=1", STORED);
+    clients.completes(1, "set x=2", STORED);
+    let read = clients.submits(2, "get x");
+    clients.receives(&read, value("2"));
     clients.answered_by(2);
     clients.read_old();
     let [violation] = clients.run.checker.violations() else { panic!("exactly one violation") };

@@ -18,7 +18,7 @@ fn committing_a_current_term_entry_on_two_of_three_disks_is_valid() {
     run.syncs(1);
     run.syncs(2);
     run.commits(1, 1, true);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -26,7 +26,7 @@ fn committing_an_entry_on_one_disk_violates_the_commit_rule() {
     let mut run = one_entry();
     run.syncs(1);
     run.commits(1, 1, true);
-    run.breaks(
+    run.assert_violation(
         "commit-on-majority at 6: n1 took set x=1 at index 1 for committed without a majority of disks. \
          n1 treated set x=1 at index 1 as committed at 60ms (event 7); of 3 servers, only n1 had it on disk at 60ms (event 7).",
     );
@@ -40,7 +40,7 @@ fn committing_an_entry_from_an_older_term_violates_the_commit_rule() {
     run.enters(2, term(2));
     run.leads(2, 2);
     run.commits(2, 1, true);
-    run.breaks(
+    run.assert_violation(
         "commit-on-majority at 9: n2 treated set x=1 from term 1 as committed in term 2 just by counting copies. \
          n2 treated set x=1 at index 1 as committed at 90ms (event 10); \
          set x=1 at index 1 is from term 1, appended by n1 at 30ms (event 4).",
@@ -62,7 +62,7 @@ fn an_adopted_history_may_be_committed_with_entries_from_older_terms() {
     run.enters(2, term(2));
     run.leads(2, 2);
     run.commits(2, 1, true);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -83,9 +83,9 @@ fn a_committed_entry_that_leaves_a_majority_of_disks_breaks_quorum_durability() 
     run.syncs(2);
     run.commits(1, 1, true);
     run.truncates(2, 1);
-    run.keeps_all();
+    run.assert_no_violation();
     run.syncs(2);
-    run.breaks(
+    run.assert_violation(
         "quorum-durability at 9: set x=1 at index 1 is committed, but is no longer on a majority of disks. \
          n1 treated set x=1 at index 1 as committed at 70ms (event 8); n2's disk lost it at 90ms (event 10), leaving it on n1 (out of 3 servers).",
     );
@@ -98,7 +98,7 @@ fn wiping_a_disk_is_only_a_violation_once_no_majority_has_the_entry() {
     (1..=3).for_each(|node| run.syncs(node));
     run.commits(1, 1, true);
     run.event().on_wiped(NodeId(3));
-    run.keeps_all();
+    run.assert_no_violation();
     run.event().on_wiped(NodeId(2));
     assert!(!run.checker.holds("quorum-durability"));
 }
@@ -106,15 +106,15 @@ fn wiping_a_disk_is_only_a_violation_once_no_majority_has_the_entry() {
 #[test]
 fn the_checker_records_when_an_invariant_was_first_exercised() {
     let mut run = one_entry();
-    assert_eq!(run.checker.since("election-safety").map(|(position, _)| position), Some(2));
-    assert_eq!(run.checker.since("commit-on-majority"), None);
+    assert_eq!(run.checker.first_tested("election-safety").map(|(position, _)| position), Some(2));
+    assert_eq!(run.checker.first_tested("commit-on-majority"), None);
     run.syncs(1);
     run.syncs(2);
     run.commits(1, 1, true);
     run.leads(1, 1);
-    assert_eq!(run.checker.since("commit-on-majority").map(|(position, _)| position), Some(7));
-    assert_eq!(run.checker.since("election-safety").map(|(position, _)| position), Some(2));
-    assert_eq!(run.checker.since("no such invariant"), None);
+    assert_eq!(run.checker.first_tested("commit-on-majority").map(|(position, _)| position), Some(7));
+    assert_eq!(run.checker.first_tested("election-safety").map(|(position, _)| position), Some(2));
+    assert_eq!(run.checker.first_tested("no such invariant"), None);
 }
 
 /// Like `one_entry`, but the entry is committed and the checker accounts for damaged disks.
@@ -132,7 +132,7 @@ fn a_damaged_copy_that_the_majority_needs_breaks_quorum_durability_and_is_named(
     let mut run = committed(4);
     run.event().on_lost(NodeId(2), Some(1));
     run.event().on_lost(NodeId(2), Some(1));
-    run.breaks(
+    run.assert_violation(
         "quorum-durability at 8: set x=1 at index 1 is committed, but not on a majority of disks: a damaged one has lost it. \
          n1 treated set x=1 at index 1 as committed at 70ms (event 8); \
          n2's copy was damaged at 80ms (event 9), leaving it on n1 (out of 3 servers).",
@@ -146,7 +146,7 @@ fn a_commit_that_counts_a_damaged_copy_breaks_the_commit_rule_too() {
     run.syncs(1);
     run.syncs(2);
     run.event().on_lost(NodeId(2), Some(1));
-    run.keeps_all();
+    run.assert_no_violation();
     run.commits(1, 1, true);
     assert!(!run.checker.holds("commit-on-majority") && !run.checker.holds("quorum-durability"));
 }
@@ -159,8 +159,8 @@ fn damage_is_no_violation_if_a_majority_remains_or_the_engine_is_older() {
     run.event().on_lost(NodeId(2), Some(1));
     run.event().on_lost(NodeId(2), None);
     run.event().on_lost(NodeId(3), Some(2));
-    run.keeps_all();
+    run.assert_no_violation();
     let mut run = committed(3);
     run.event().on_lost(NodeId(2), Some(1));
-    run.keeps_all();
+    run.assert_no_violation();
 }

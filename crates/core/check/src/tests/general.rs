@@ -19,7 +19,7 @@ fn the_same_content_at_an_index_keeps_state_machine_safety_and_a_restart_applies
     run.applies(1, 1, 1);
     run.applies(2, 1, 1);
     run.applies(1, 1, 1);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn two_contents_at_an_index_break_state_machine_safety() {
     let mut run = committed();
     run.applies(1, 1, 1);
     run.applies(3, 1, 2);
-    run.breaks(
+    run.assert_violation(
         "state-machine-safety at 11: n3 applied set x=2 at index 1, but n1 applied set x=1 there. \
          n1 applied set x=1 at index 1 at 100ms (event 11); n3 applied set x=2 at index 1 at 110ms (event 12).",
     );
@@ -38,7 +38,7 @@ fn a_server_that_applies_another_content_after_a_crash_breaks_state_machine_safe
     let mut run = committed();
     run.applies(1, 1, 1);
     run.applies(1, 1, 2);
-    run.breaks(
+    run.assert_violation(
         "state-machine-safety at 11: n1 applied set x=2 at index 1, but it had applied set x=1 there. \
          n1 applied set x=1 at index 1 at 100ms (event 11); n1 applied set x=2 at index 1 at 110ms (event 12).",
     );
@@ -48,7 +48,7 @@ fn a_server_that_applies_another_content_after_a_crash_breaks_state_machine_safe
 fn skipping_an_entry_violates_state_machine_safety() {
     let mut run = committed();
     run.applies(2, 2, 2);
-    run.breaks(
+    run.assert_violation(
         "state-machine-safety at 10: n2 applied index 2 but skipped index 1. \
          n2 had applied everything up to index 0; n2 applied index 2 at 100ms (event 11).",
     );
@@ -61,10 +61,10 @@ fn different_data_after_the_same_entries_violates_same_state() {
     run.holds(1, 1, 7);
     run.applies(2, 1, 1);
     run.holds(2, 1, 7);
-    run.keeps_all();
+    run.assert_no_violation();
     run.applies(3, 1, 1);
     run.holds(3, 1, 8);
-    run.breaks(
+    run.assert_violation(
         "same-state at 15: n3 has applied the same entries as n1 up to index 1, but has different data. \
          n1 had applied index 1 at 100ms (event 11); n3 had different data after index 1 at 150ms (event 16).",
     );
@@ -87,14 +87,14 @@ fn no_ops_and_client_commands_are_valid() {
     let mut run = committed();
     run.fact(1, Fact::Applied { index: 1, content: 1 });
     run.applies(1, 2, 3);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
 fn a_command_that_no_client_submitted_violates_validity() {
     let mut run = committed();
     run.applies(2, 1, 9);
-    run.breaks(
+    run.assert_violation(
         "validity at 10: n2 applied something at index 1 that no client asked for. \
          n2 applied index 1 at 100ms (event 11); it isn't among the 3 commands that clients submitted.",
     );
@@ -104,7 +104,7 @@ fn a_command_that_no_client_submitted_violates_validity() {
 fn a_message_may_be_sent_once_its_state_is_on_disk() {
     let mut run = Run::of(&LOGS, 3);
     run.sends(1, Requirement { term: term(2), ..Requirement::default() }, true);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn a_message_sent_too_early_violates_persist_before_send() {
     let mut run = Run::of(&LOGS, 3);
     let need = Requirement { term: term(2), supported: Some(NodeId(2)), index: 3, hash: 7 };
     run.sends(1, need, false);
-    run.breaks(
+    run.assert_violation(
         "persist-before-send at 1: n1 sent Hello to n2 before its disk held what that tells. \
          Hello depends on term 2, the vote for n2, the log up to index 3; that wasn't on n1's disk at 10ms (event 2).",
     );
@@ -125,7 +125,7 @@ fn only_the_invariants_in_the_spec_are_checked() {
     run.leads(2, 1);
     run.applies(1, 1, 9);
     run.sends(1, Requirement::default(), false);
-    run.keeps_all();
+    run.assert_no_violation();
     assert_eq!(run.checker.invariants().count(), 0);
     assert_eq!(Run::of(&SLOTS, 3).checker.invariants().last(), Some("promise-never-goes-back"));
 }

@@ -21,14 +21,14 @@ fn a_follower_may_replace_entries_and_a_leader_may_append() {
     let mut run = two_entries();
     run.truncates(2, 2);
     run.appends(1, 1, 3);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
 fn a_leader_that_removes_its_own_entry_breaks_leader_append_only() {
     let mut run = two_entries();
     run.truncates(1, 2);
-    run.breaks(
+    run.assert_violation(
         "leader-append-only at 11: n1 removed index 2 of its own log while it led term 1. \
          n1 became leader of term 1 at 20ms (event 3); n1 removed index 2 at 110ms (event 12).",
     );
@@ -53,21 +53,21 @@ fn a_former_leader_may_remove_entries() {
     run.truncates(1, 2);
     run.crashes(2, 2);
     run.truncates(2, 2);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
 fn the_same_entries_in_two_logs_match() {
     let mut run = two_entries();
     run.appends(3, 2, 3);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
 fn one_index_and_term_with_two_contents_break_log_matching() {
     let mut run = two_entries();
     run.appends(3, 1, 3);
-    run.breaks(
+    run.assert_violation(
         "log-matching at 11: n1 and n3 held different logs up to index 2, though both had term 1 there. \
          n1 put set x=2 at index 2 in term 1 at 40ms (event 5); n3 put set x=3 at index 2 in term 1 at 110ms (event 12).",
     );
@@ -88,7 +88,7 @@ fn entries_with_the_same_end_but_another_beginning_break_log_matching() {
     run.appends(1, 1, 1);
     run.appends(1, 2, 2);
     run.appends(2, 2, 3);
-    run.keeps_all();
+    run.assert_no_violation();
     run.appends(2, 2, 2);
     assert!(!run.checker.holds("log-matching"));
 }
@@ -98,9 +98,9 @@ fn an_older_term_after_a_newer_one_is_reported() {
     let mut run = Run::of(&LOGS, 3);
     run.appends(2, 1, 1);
     run.appends(2, 3, 2);
-    run.keeps_all();
+    run.assert_no_violation();
     run.appends(2, 2, 3);
-    run.breaks(
+    run.assert_violation(
         "log-terms-never-decrease at 3: n2 appended an entry from term 2 after one from term 3. \
          n2's log has term 3 at index 2; n2 put term 2 at index 3 at 30ms (event 4).",
     );
@@ -111,7 +111,7 @@ fn a_leader_with_every_committed_entry_satisfies_leader_completeness() {
     let mut run = two_entries();
     run.commits(1, 2, true);
     run.leads(2, 2);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn a_leader_missing_a_committed_entry_violates_leader_completeness() {
     let mut run = two_entries();
     run.commits(1, 2, true);
     run.leads(3, 2);
-    run.breaks(
+    run.assert_violation(
         "leader-completeness at 12: n3 leads term 2, but lacks set x=2, which was committed at index 2 in term 1. \
          n1 committed set x=2 at index 2 at 110ms (event 12); n3's log ends at index 1.",
     );
@@ -132,7 +132,7 @@ fn a_leader_with_a_conflicting_entry_violates_leader_completeness() {
     run.appends(3, 2, 1);
     run.commits(1, 2, true);
     run.leads(3, 3);
-    run.breaks(
+    run.assert_violation(
         "leader-completeness at 14: n3 leads term 3, but lacks set x=2, which was committed at index 2 in term 1. \
          n1 committed set x=2 at index 2 at 130ms (event 14); n3 has set x=3 of term 2 at index 2.",
     );
@@ -166,7 +166,7 @@ fn a_leader_of_an_earlier_term_need_not_have_what_a_later_one_committed() {
     run.leads(1, 5);
     run.commits(1, 2, true);
     run.leads(3, 4);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -174,9 +174,9 @@ fn a_commit_that_a_later_leader_lacks_breaks_leader_completeness_when_it_is_coun
     let mut run = two_entries();
     run.enters(3, term(2));
     run.leads(3, 2);
-    run.keeps_all();
+    run.assert_no_violation();
     run.commits(1, 2, true);
-    run.breaks(
+    run.assert_violation(
         "leader-completeness at 13: n3 leads term 2, but lacks set x=2, which was committed at index 2 in term 1. \
          n1 committed set x=2 at index 2 at 130ms (event 14); n3's log ends at index 1.",
     );
@@ -191,7 +191,7 @@ fn the_commit_index_may_grow_within_the_log_and_restart_after_a_crash() {
     run.crashes(1, 2);
     run.commits(1, 1, false);
     run.applies(1, 1, 1);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -199,7 +199,7 @@ fn a_commit_that_falls_breaks_commit_never_goes_back() {
     let mut run = two_entries();
     run.commits(2, 2, false);
     run.commits(2, 1, false);
-    run.breaks(
+    run.assert_violation(
         "commit-never-goes-back at 12: n2 lowered its committed index from 2 to 1. \
          n2 knew that everything up to index 2 was committed; n2 went back to index 1 at 120ms (event 13).",
     );
@@ -209,7 +209,7 @@ fn a_commit_that_falls_breaks_commit_never_goes_back() {
 fn a_commit_past_the_log_breaks_commit_never_goes_back() {
     let mut run = two_entries();
     run.commits(3, 2, false);
-    run.breaks(
+    run.assert_violation(
         "commit-never-goes-back at 11: n3 treated index 2 as committed, but its log ends at 1. \
          n3's log ends at index 1; n3 treated index 2 as committed at 110ms (event 12).",
     );
@@ -221,7 +221,7 @@ fn an_entry_applied_before_it_is_committed_breaks_commit_never_goes_back() {
     run.commits(2, 1, false);
     run.applies(2, 1, 1);
     run.applies(2, 2, 2);
-    run.breaks(
+    run.assert_violation(
         "commit-never-goes-back at 13: n2 applied index 2 before it knew that it was committed. \
          n2 knew that everything up to index 1 was committed; n2 applied index 2 at 130ms (event 14).",
     );
@@ -232,7 +232,7 @@ fn a_committed_entry_that_is_removed_breaks_commit_never_goes_back() {
     let mut run = two_entries();
     run.commits(2, 2, false);
     run.truncates(2, 2);
-    run.breaks(
+    run.assert_violation(
         "commit-never-goes-back at 12: n2 removed index 2, which it knew to be committed. \
          n2 knew that everything up to index 2 was committed; n2 truncated its log from index 2 at 120ms (event 13).",
     );
@@ -255,7 +255,7 @@ fn each_chosen_index_records_the_servers_that_have_it_on_disk() {
         seals.collect::<Vec<_>>(),
         ["1 by n1 n2 n3 at 130ms (13)", "2 by n1 n2 at 130ms (13)", "3 by  at 160ms (16)"]
     );
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -266,7 +266,7 @@ fn a_crash_removes_entries_that_are_not_on_disk() {
     run.leads(1, 2);
     run.appends(1, 2, 3);
     run.commits(1, 3, true);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -279,7 +279,7 @@ fn a_crash_undoes_a_truncation_that_is_not_on_disk() {
     run.commits(1, 2, true);
     assert!(run.checker.chosen()[1].by.has(NodeId(2)));
     run.leads(2, 2);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 /// n1 has applied two entries, and n2 has the same log.
@@ -308,7 +308,7 @@ fn a_snapshot_counts_as_the_entries_that_it_covers() {
     run.appends(3, 1, 3);
     run.syncs(3);
     run.leads(3, 2);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]

@@ -4,8 +4,8 @@ mod clients;
 mod disks;
 mod general;
 mod logs;
-mod orders;
-mod safe;
+mod primary_order;
+mod safe_to_propose;
 mod slots;
 mod terms;
 
@@ -222,13 +222,13 @@ impl Run {
     }
 
     #[track_caller]
-    fn keeps_all(&self) {
+    fn assert_no_violation(&self) {
         assert_eq!(self.sentences(), [""; 0]);
     }
 
     /// Asserts that there is exactly one violation, with this text.
     #[track_caller]
-    fn breaks(&self, words: &str) {
+    fn assert_violation(&self, words: &str) {
         assert_eq!(self.sentences(), [words]);
     }
 }

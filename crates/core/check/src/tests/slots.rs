@@ -22,7 +22,7 @@ fn a_majority_in_one_ballot_chooses() {
     let seal = run.checker.chosen()[0];
     assert_eq!((seal.index, seal.position, seal.by.to_string()), (1, 4, "n1 n3".to_owned()));
     assert_eq!(run.checker.chosen().len(), 1);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn two_acceptances_in_two_ballots_choose_nothing() {
     run.accepts_durably(2, ballot(2, 2), 1);
     run.accepts_durably(3, ballot(3, 3), 2);
     assert!(run.checker.chosen().is_empty());
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn the_same_content_may_be_chosen_again_in_a_later_ballot() {
         (1..=2).for_each(|node| run.accepts_durably(node, ballot(round, 1), 1));
     }
     assert_eq!(run.checker.chosen().len(), 1);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn two_contents_chosen_for_one_slot_break_agreement() {
     let mut run = Run::of(&SLOTS, 3);
     (1..=2).for_each(|node| run.accepts_durably(node, ballot(1, 1), 1));
     (2..=3).for_each(|node| run.accepts_durably(node, ballot(2, 2), 2));
-    run.breaks(
+    run.assert_violation(
         "agreement at 8: set x=1 and set x=2 are both chosen for slot 1. \
          set x=1 was accepted in ballot 1.1 by n1, n2 at 40ms (event 5); \
          set x=2 was accepted in ballot 2.2 by n2, n3 at 80ms (event 9).",
@@ -64,7 +64,7 @@ fn an_acceptance_that_is_not_on_disk_does_not_count_after_a_crash() {
     run.accepts(2, ballot(1, 1), 1);
     run.crashes(2, 0);
     (2..=3).for_each(|node| run.accepts_durably(node, ballot(2, 2), 2));
-    run.keeps_all();
+    run.assert_no_violation();
     assert_eq!(run.checker.chosen()[0].content, set(2).hash());
 }
 
@@ -73,7 +73,7 @@ fn applying_a_value_other_than_the_chosen_one_violates_agreement() {
     let mut run = Run::of(&SLOTS, 3);
     (1..=2).for_each(|node| run.accepts_durably(node, ballot(1, 1), 1));
     run.applies(3, 1, 2);
-    run.breaks(
+    run.assert_violation(
         "agreement at 5: n3 took set x=2 for chosen for slot 1, but set x=1 is. n3 applied set x=2 at 50ms (event 6); \
          set x=1 was accepted in ballot 1.1 by n1, n2 at 40ms (event 5).",
     );
@@ -83,7 +83,7 @@ fn applying_a_value_other_than_the_chosen_one_violates_agreement() {
 fn applying_an_unchosen_value_violates_agreement_once_another_is_chosen() {
     let mut run = Run::of(&SLOTS, 3);
     run.applies(3, 1, 2);
-    run.keeps_all();
+    run.assert_no_violation();
     (1..=2).for_each(|node| run.accepts_durably(node, ballot(1, 1), 1));
     assert!(!run.checker.holds("agreement"));
 }
@@ -93,7 +93,7 @@ fn what_a_majority_has_accepted_may_be_learned() {
     let mut run = Run::of(&LEARNERS, 3);
     (1..=2).for_each(|node| run.accepts_durably(node, ballot(1, 1), 1));
     run.applies(3, 1, 1);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn applying_a_value_on_only_one_disk_violates_learned_is_chosen() {
     let mut run = Run::of(&LEARNERS, 3);
     run.accepts_durably(1, ballot(1, 1), 1);
     run.applies(1, 1, 1);
-    run.breaks(
+    run.assert_violation(
         "learned-is-chosen at 3: n1 took set x=1 for chosen for slot 1, and it is not. \
          n1 applied set x=1 at 30ms (event 4); \
          of 3 servers, only n1 had accepted it on disk in ballot 1.1 at 30ms (event 4).",
@@ -113,7 +113,7 @@ fn two_servers_that_apply_different_contents_break_agreement() {
     let mut run = Run::of(&SLOTS, 3);
     run.applies(1, 1, 1);
     run.applies(2, 1, 2);
-    run.breaks(
+    run.assert_violation(
         "agreement at 2: n2 applied set x=2 at slot 1, but n1 applied set x=1 there. \
          n1 applied set x=1 at slot 1 at 10ms (event 2); n2 applied set x=2 at slot 1 at 20ms (event 3).",
     );
@@ -125,7 +125,7 @@ fn a_ballot_may_propose_its_value_again_and_another_ballot_another_value() {
     run.proposes(1, ballot(1, 1), 1);
     run.proposes(1, ballot(1, 1), 1);
     run.proposes(2, ballot(1, 2), 2);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn two_values_in_one_ballot_are_reported() {
     run.proposes(1, ballot(1, 1), 1);
     run.proposes(2, ballot(1, 2), 2);
     run.proposes(1, ballot(1, 1), 3);
-    run.breaks(
+    run.assert_violation(
         "one-value-a-ballot at 3: set x=1 and set x=3 are both proposed for slot 1 in ballot 1.1. \
          n1 proposed set x=1 for slot 1 at 10ms (event 2); n1 proposed set x=3 for slot 1 at 30ms (event 4).",
     );
@@ -144,7 +144,7 @@ fn two_values_in_one_ballot_are_reported() {
 fn a_chosen_value_that_nobody_asked_for_breaks_validity() {
     let mut run = Run::of(&SLOTS, 3);
     (1..=2).for_each(|node| run.accepts_durably(node, ballot(1, 1), 9));
-    run.breaks(
+    run.assert_violation(
         "validity at 4: a value that no client asked for is chosen for slot 1. \
          something unknown was accepted in ballot 1.1 by n1, n2 at 40ms (event 5); \
          it isn't among the 3 commands that clients submitted.",

@@ -9,7 +9,7 @@ fn one_leader_per_term_is_valid_even_if_reported_twice() {
     run.leads(1, 1);
     run.leads(3, 2);
     run.leads(2, 3);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -18,7 +18,7 @@ fn two_leaders_of_a_term_break_election_safety() {
     run.leads(1, 1);
     run.leads(2, 2);
     run.leads(3, 1);
-    run.breaks(
+    run.assert_violation(
         "election-safety at 3: n1 and n3 both lead term 1. n1 became leader of term 1 at 10ms (event 2); \
          n3 became leader of term 1 at 30ms (event 4).",
     );
@@ -30,7 +30,7 @@ fn terms_with_different_owners_are_distinct() {
     let mut run = Run::of(&LOGS, 3);
     run.fact(1, Fact::Led { term: ballot(1, 1) });
     run.fact(2, Fact::Led { term: ballot(1, 2) });
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn a_vote_may_be_repeated_and_another_term_has_another_vote() {
     run.syncs(2);
     run.votes(2, term(1), 1);
     run.votes(2, term(2), 3);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn a_second_vote_in_a_term_breaks_vote_once() {
     let mut run = Run::of(&LOGS, 3);
     run.votes(2, term(1), 1);
     run.votes(2, term(1), 3);
-    run.breaks(
+    run.assert_violation(
         "vote-once-a-term at 2: n2 gave its vote for term 1 to both n1 and n3. \
          n2 gave its vote for term 1 to n1 at 10ms (event 2); n2 gave its vote for term 1 to n3 at 20ms (event 3).",
     );
@@ -84,7 +84,7 @@ fn a_vote_that_was_neither_sent_nor_written_is_forgotten_in_a_crash() {
     run.sends(3, Requirement { term: term(1), ..Requirement::default() }, true);
     run.crashes(3, 0);
     run.votes(3, term(1), 2);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn a_wiped_server_is_not_bound_by_its_old_votes() {
     run.syncs(3);
     run.event().on_wiped(NodeId(3));
     run.votes(3, term(1), 2);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn terms_that_rise_keep_a_promise() {
     run.enters(1, ballot(1, 2));
     run.enters(1, ballot(1, 2));
     run.votes(1, ballot(3, 1), 1);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn a_term_that_falls_breaks_a_promise() {
     let mut run = Run::of(&SLOTS, 3);
     run.enters(2, ballot(3, 1));
     run.enters(2, ballot(2, 3));
-    run.breaks(
+    run.assert_violation(
         "promise-never-goes-back at 2: n2 went back from ballot 3.1 to ballot 2.3. \
          n2 entered ballot 3.1 at 10ms (event 2); n2 entered ballot 2.3 at 20ms (event 3).",
     );
@@ -135,10 +135,10 @@ fn a_promise_on_disk_binds_after_a_crash_and_one_in_memory_does_not() {
     run.enters(2, ballot(5, 1));
     run.crashes(2, 0);
     run.enters(2, ballot(3, 1));
-    run.keeps_all();
+    run.assert_no_violation();
     run.crashes(2, 0);
     run.enters(2, ballot(1, 3));
-    run.breaks(
+    run.assert_violation(
         "promise-never-goes-back at 7: n2 went back from ballot 2.1 to ballot 1.3. \
          n2 entered ballot 2.1 at 10ms (event 2); n2 entered ballot 1.3 at 70ms (event 8).",
     );

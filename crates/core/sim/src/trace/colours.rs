@@ -60,14 +60,14 @@ impl TermColours {
     }
 
     /// Records that a log contains an entry from this term.
-    pub(super) fn log(&mut self, term: Term, position: u32) {
+    pub(super) fn note_logged(&mut self, term: Term, position: u32) {
         if let Some(coloured) = self.terms.get_mut(&term) {
             coloured.logged.get_or_insert(position);
         }
     }
 
     /// Forgets everything from the event at `position` onwards.
-    pub(super) fn cut(&mut self, position: u32) {
+    pub(super) fn truncate(&mut self, position: u32) {
         self.terms.retain(|_, coloured| coloured.since < position);
 
         self.holders = [None; COLOURS as usize];
@@ -111,13 +111,13 @@ mod tests {
     #[test]
     fn a_ninth_term_reuses_the_colour_of_a_term_that_is_no_longer_visible() {
         let mut colours = coloured(&[1, 2, 3, 4, 5, 6, 7, 8].map(Term::new));
-        colours.log(Term::new(2), 8);
+        colours.note_logged(Term::new(2), 8);
         colours.add(Term::new(9), 9, [Term::new(1), Term::new(8)].into_iter());
         assert_eq!(colours.of(Term::new(9)), 3, "a server is in term 1, and term 2 has an entry");
         let now = colours.clone();
         colours.add(Term::new(10), 10, [Term::new(1), Term::new(9)].into_iter());
         assert_eq!(colours.of(Term::new(10)), 4);
-        colours.cut(10);
+        colours.truncate(10);
         assert_eq!((&colours.holders, colours.terms.len()), (&now.holders, now.terms.len()));
     }
 }

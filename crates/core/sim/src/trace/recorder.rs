@@ -159,7 +159,7 @@ impl Trace {
         self.unwritten.truncate(self.unwritten.partition_point(|event| *event < position));
         self.quorums.truncate(self.quorums.partition_point(|quorum| quorum.position < position));
         self.moments.truncate(self.moments.partition_point(|moment| *moment < position));
-        self.colours.cut(position);
+        self.colours.truncate(position);
 
         for (slot, state) in self.lane_states.iter_mut().enumerate() {
             *state = lane_state(sim, slot);
@@ -320,7 +320,7 @@ impl Observer for Trace {
             Fact::TermAdopted { term } => self.colour_term(term),
             Fact::Appended { term, .. } => {
                 self.colour_term(term);
-                self.colours.log(term, self.position);
+                self.colours.note_logged(term, self.position);
             }
             Fact::Truncated { from } => self.mark(node.0 - 1, MarkKind::Truncated, from),
             Fact::Compacted { index } => self.mark(node.0 - 1, MarkKind::Compacted, index),

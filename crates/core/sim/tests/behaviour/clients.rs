@@ -1,19 +1,19 @@
 //! Client redirects, timeouts and outcomes.
 
-use crate::bench::{Loose, at, client, cut, n, server, submit};
+use crate::harness::{DatagramHarness, at, client, cut, n, server, submit};
 use crate::toy::{ANSWER_FAILED, ANSWER_UNKNOWN, CLIENT_MODE, NO_ANSWER, NO_LEADER};
 use protocol::ClientId;
 use sim::{Action, Outcome};
 
 /// Returns the first operation's outcome, end time in milliseconds and number of attempts.
-fn first(run: &Loose) -> (&'static str, Option<u64>, u32) {
+fn first(run: &DatagramHarness) -> (&'static str, Option<u64>, u32) {
     let operation = &run.sim.clients()[0].operations[0];
     (operation.outcome.name(), operation.ended_at.map(|at| at.0 / 1_000), operation.tries)
 }
 
 #[test]
 fn a_client_without_a_hint_asks_the_first_server() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(submit(1, None));
     assert_eq!(first(&run), ("pending", None, 1));
     assert!(run.sim.clients()[0].busy_with().is_some());
@@ -23,7 +23,7 @@ fn a_client_without_a_hint_asks_the_first_server() {
 
 #[test]
 fn a_client_follows_a_hint_and_remembers_who_answered() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(submit(1, Some(n(3))));
     run.run(40);
     assert_eq!(first(&run), ("ok", Some(40), 2));
@@ -35,7 +35,7 @@ fn a_client_follows_a_hint_and_remembers_who_answered() {
 
 #[test]
 fn a_client_sends_one_operation_at_a_time() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     (0..3).for_each(|_| run.act(submit(1, None)));
     assert_eq!(run.sim.flights().len(), 1);
     run.run(60);
@@ -44,7 +44,7 @@ fn a_client_sends_one_operation_at_a_time() {
 
 #[test]
 fn a_client_that_times_out_tries_the_next_server() {
-    let mut run = Loose::new(|config| config.client_retries = 3);
+    let mut run = DatagramHarness::new(|config| config.client_retries = 3);
     run.act(Action::Crash(n(1)));
     run.act(submit(1, None));
     run.run(509);
@@ -55,7 +55,7 @@ fn a_client_that_times_out_tries_the_next_server() {
 
 #[test]
 fn a_client_that_never_gets_a_reply_reports_unknown() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.client_retries = 2;
         config.options[CLIENT_MODE] = NO_ANSWER;
     });
@@ -71,7 +71,7 @@ fn a_client_that_never_gets_a_reply_reports_unknown() {
 
 #[test]
 fn a_client_rejected_by_every_server_reports_failure() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.client_retries = 2;
         config.options[CLIENT_MODE] = NO_LEADER;
     });
@@ -82,7 +82,7 @@ fn a_client_rejected_by_every_server_reports_failure() {
 
 #[test]
 fn a_rejection_after_a_timeout_leaves_the_outcome_unknown() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.client_retries = 1;
         config.options[CLIENT_MODE] = NO_LEADER;
     });
@@ -94,7 +94,7 @@ fn a_rejection_after_a_timeout_leaves_the_outcome_unknown() {
 
 #[test]
 fn an_unknown_response_makes_the_client_retry() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.client_retries = 1;
         config.options[CLIENT_MODE] = ANSWER_UNKNOWN;
     });
@@ -105,7 +105,7 @@ fn an_unknown_response_makes_the_client_retry() {
 
 #[test]
 fn a_definite_failure_ends_the_operation() {
-    let mut run = Loose::new(|config| config.options[CLIENT_MODE] = ANSWER_FAILED);
+    let mut run = DatagramHarness::new(|config| config.options[CLIENT_MODE] = ANSWER_FAILED);
     run.act(submit(1, None));
     run.run(100);
     assert_eq!(first(&run), ("failed", Some(20), 1));
@@ -113,7 +113,7 @@ fn a_definite_failure_ends_the_operation() {
 
 #[test]
 fn a_late_reply_to_a_finished_operation_is_ignored() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.client_timeout = protocol::Span::ms(15);
         config.client_retries = 0;
     });
@@ -126,7 +126,7 @@ fn a_late_reply_to_a_finished_operation_is_ignored() {
 
 #[test]
 fn a_retry_keeps_its_sequence_number() {
-    let mut run = Loose::new(|config| config.options[CLIENT_MODE] = NO_ANSWER);
+    let mut run = DatagramHarness::new(|config| config.options[CLIENT_MODE] = NO_ANSWER);
     run.act(submit(1, None));
     run.run(1_200);
     let operations = &run.sim.clients()[0].operations;
@@ -135,10 +135,10 @@ fn a_retry_keeps_its_sequence_number() {
 
 #[test]
 fn without_automatic_retries_a_timeout_leaves_the_outcome_unknown_until_a_manual_retry() {
-    let mut run = Loose::new(|config| config.auto_retry = false);
+    let mut run = DatagramHarness::new(|config| config.auto_retry = false);
     run.act(Action::Crash(n(1)));
     run.act(submit(1, None));
-    run.refuses(Action::Retry(ClientId(1)), "c1 has no request to retry");
+    run.assert_refused(Action::Retry(ClientId(1)), "c1 has no request to retry");
     run.run(2_000);
     assert_eq!((first(&run), run.diary(2).len()), (("unknown", Some(500), 1), 0));
 
@@ -148,12 +148,12 @@ fn without_automatic_retries_a_timeout_leaves_the_outcome_unknown_until_a_manual
     run.run(40);
     assert_eq!(first(&run), ("ok", Some(2_040), 3), "n2 redirects the retry to n1");
     assert_eq!(run.sim.clients()[0].operations.len(), 1, "a retry isn't a new operation");
-    run.refuses(Action::Retry(ClientId(1)), "c1 has no request to retry");
+    run.assert_refused(Action::Retry(ClientId(1)), "c1 has no request to retry");
 }
 
 #[test]
 fn a_manual_retry_that_every_server_rejects_leaves_the_outcome_unknown() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.auto_retry = false;
         config.client_retries = 1;
         config.options[CLIENT_MODE] = NO_LEADER;
@@ -168,17 +168,17 @@ fn a_manual_retry_that_every_server_rejects_leaves_the_outcome_unknown() {
 
 #[test]
 fn an_operation_cannot_be_retried_once_the_next_has_started() {
-    let mut run = Loose::new(|config| config.auto_retry = false);
+    let mut run = DatagramHarness::new(|config| config.auto_retry = false);
     run.act(Action::Crash(n(1)));
     run.act(submit(1, None));
     run.run(500);
     run.act(submit(1, None));
-    run.refuses(Action::Retry(ClientId(1)), "c1 has no request to retry");
+    run.assert_refused(Action::Retry(ClientId(1)), "c1 has no request to retry");
 }
 
 #[test]
 fn automatic_retries_can_be_switched_during_a_run() {
-    let mut run = Loose::new(|config| config.options[CLIENT_MODE] = NO_ANSWER);
+    let mut run = DatagramHarness::new(|config| config.options[CLIENT_MODE] = NO_ANSWER);
     run.act(submit(1, None));
     run.run(600);
     run.act(Action::AutoRetry(false));

@@ -1,6 +1,6 @@
 //! Cutting, partitioning and healing the network.
 
-use crate::bench::{Loose, N1, N2, client, cut, fire, n, server, submit};
+use crate::harness::{DatagramHarness, N1, N2, client, cut, fire, n, server, submit};
 use crate::toy::TICK;
 use protocol::{ClientId, NodeId};
 use sim::{Action, Addr};
@@ -10,7 +10,7 @@ const C1: Addr = Addr::Client(ClientId(1));
 
 #[test]
 fn a_one_way_cut_stops_one_direction_only() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(cut(server(1), server(2), false));
     run.act(fire(1, TICK));
     run.act(fire(2, TICK));
@@ -22,7 +22,7 @@ fn a_one_way_cut_stops_one_direction_only() {
 
 #[test]
 fn a_two_way_cut_stops_both() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(cut(server(1), server(2), true));
     run.act(fire(1, TICK));
     run.act(fire(2, TICK));
@@ -32,7 +32,7 @@ fn a_two_way_cut_stops_both() {
 
 #[test]
 fn a_cut_loses_messages_in_flight_even_if_the_link_is_restored() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(fire(1, TICK));
     run.run(4);
     run.act(cut(server(1), server(2), true));
@@ -47,7 +47,7 @@ fn a_cut_loses_messages_in_flight_even_if_the_link_is_restored() {
 
 #[test]
 fn a_message_sent_into_a_cut_gets_half_way() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(cut(server(1), server(2), false));
     run.act(fire(1, TICK));
     run.act(Action::Heal);
@@ -57,7 +57,7 @@ fn a_message_sent_into_a_cut_gets_half_way() {
 
 #[test]
 fn a_held_message_is_lost_when_its_link_is_cut() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(Action::HoldMessages(sim::Filter::default()));
     run.act(fire(1, TICK));
     run.run(30);
@@ -71,7 +71,7 @@ fn a_held_message_is_lost_when_its_link_is_cut() {
 
 #[test]
 fn a_partition_cuts_links_between_groups_and_restores_those_within() {
-    let mut run = Loose::new(|config| config.servers = 5);
+    let mut run = DatagramHarness::new(|config| config.servers = 5);
     run.act(cut(server(1), server(2), true));
     run.act(Action::Partition(vec![vec![server(1), server(2)], vec![server(3)]]));
     (1..=5).for_each(|node| run.act(fire(node, TICK)));
@@ -85,7 +85,7 @@ fn a_partition_cuts_links_between_groups_and_restores_those_within() {
 
 #[test]
 fn a_listed_client_reaches_only_its_group_and_an_unlisted_one_reaches_all() {
-    let mut run = Loose::new(|config| config.clients = 3);
+    let mut run = DatagramHarness::new(|config| config.clients = 3);
     run.act(Action::Partition(vec![vec![server(1), client(1)], vec![server(2), server(3), client(3)]]));
     let is_cut = |from, to| run.sim.cuts().any(|cut| cut == (from, to));
     assert!(!is_cut(C1, N1) && is_cut(C1, N2) && is_cut(N3, C1));
@@ -96,7 +96,7 @@ fn a_listed_client_reaches_only_its_group_and_an_unlisted_one_reaches_all() {
 
 #[test]
 fn a_cut_between_a_client_and_a_server_loses_requests() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(cut(client(1), server(1), false));
     run.act(submit(1, Some(n(1))));
     run.run(30);
@@ -107,7 +107,7 @@ fn a_cut_between_a_client_and_a_server_loses_requests() {
 
 #[test]
 fn restoring_one_link_leaves_other_cuts_in_place() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(cut(server(1), server(2), true));
     run.act(cut(server(1), server(3), false));
     run.act(Action::Mend { a: server(1), b: server(2) });

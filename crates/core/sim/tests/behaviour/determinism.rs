@@ -1,6 +1,6 @@
 //! Determinism, random streams and random link faults.
 
-use crate::bench::{InOrder, Loose, N1, N2, exactly, fire, n, ping, submit};
+use crate::harness::{DatagramHarness, FifoHarness, N1, N2, fire, fixed_latency, n, ping, submit};
 use crate::toy::{MAX_TICK, MIN_TICK, TICK};
 use protocol::{ClientId, NodeId, Span};
 use sim::{Action, Addr, Config, Link};
@@ -15,17 +15,17 @@ fn busy(config: &mut Config) {
 
 #[test]
 fn the_same_seed_gives_the_same_run_event_by_event() {
-    let [mut one, mut two] = [Loose::new(busy), Loose::new(busy)];
+    let [mut one, mut two] = [DatagramHarness::new(busy), DatagramHarness::new(busy)];
     one.run(3_000);
     (0..30).for_each(|_| two.run(100));
     assert!(one.lines.0.len() > 300);
     assert_eq!(one.lines.0, two.lines.0, "regardless of the step size");
-    assert_eq!(one.picture(), two.picture());
+    assert_eq!(one.observable_state(), two.observable_state());
 }
 
 #[test]
 fn the_same_seed_gives_the_same_run_over_fifo_channels() {
-    let [mut one, mut two] = [InOrder::new(busy), InOrder::new(busy)];
+    let [mut one, mut two] = [FifoHarness::new(busy), FifoHarness::new(busy)];
     one.run(2_000);
     two.run(2_000);
     assert_eq!(one.lines.0, two.lines.0);
@@ -34,7 +34,7 @@ fn the_same_seed_gives_the_same_run_over_fifo_channels() {
 #[test]
 fn another_seed_gives_another_run() {
     let mut runs = [1, 2].map(|seed| {
-        Loose::new(|config| {
+        DatagramHarness::new(|config| {
             busy(config);
             config.seed = seed;
         })
@@ -45,7 +45,7 @@ fn another_seed_gives_another_run() {
 
 #[test]
 fn a_clone_continues_exactly_like_the_original() {
-    let mut run = Loose::new(busy);
+    let mut run = DatagramHarness::new(busy);
     run.run(777);
     let mut copy = run.clone();
     run.run(1_000);
@@ -54,13 +54,13 @@ fn a_clone_continues_exactly_like_the_original() {
 }
 
 /// Returns the times at which a server's timer fired, which depend only on its own stream.
-fn ticks(run: &Loose, node: u8) -> Vec<&str> {
+fn ticks(run: &DatagramHarness, node: u8) -> Vec<&str> {
     run.diary(node).into_iter().filter(|line| line.ends_with("tick")).collect()
 }
 
 #[test]
 fn an_extra_action_does_not_reshuffle_other_streams() {
-    let mut plain = Loose::new(busy);
+    let mut plain = DatagramHarness::new(busy);
     let mut other = plain.clone();
     plain.run(300);
     other.run(300);
@@ -70,7 +70,7 @@ fn an_extra_action_does_not_reshuffle_other_streams() {
     plain.run(1_000);
     other.run(1_000);
     assert_eq!(ticks(&plain, 1), ticks(&other, 1), "n1's timers");
-    let to_n2 = |run: &mut Loose| -> Vec<String> {
+    let to_n2 = |run: &mut DatagramHarness| -> Vec<String> {
         run.take("sent").into_iter().filter(|line| line.contains("n1->n3")).collect()
     };
     let latency = |lines: Vec<String>| -> Vec<String> {
@@ -84,7 +84,7 @@ fn an_extra_action_does_not_reshuffle_other_streams() {
 
 #[test]
 fn a_manual_duplicate_does_not_reshuffle_its_own_link() {
-    let mut plain = Loose::new(|config| config.network = Link::default());
+    let mut plain = DatagramHarness::new(|config| config.network = Link::default());
     plain.act(fire(1, TICK));
     let mut other = plain.clone();
     other.act(Action::Duplicate(ping(1, 2, 1)));
@@ -98,15 +98,15 @@ fn a_manual_duplicate_does_not_reshuffle_its_own_link() {
 }
 
 /// The latencies of 200 pings.
-fn two_hundred(link: Link) -> Vec<Span> {
-    let mut run = Loose::new(|config| config.network = link);
+fn ping_latencies(link: Link) -> Vec<Span> {
+    let mut run = DatagramHarness::new(|config| config.network = link);
     (0..200).for_each(|_| run.act(fire(1, TICK)));
     run.latencies(N1, N2)
 }
 
 #[test]
 fn latencies_cover_exactly_the_configured_range() {
-    let drawn = two_hundred(Link { least: Span(10), most: Span(14), ..Link::default() });
+    let drawn = ping_latencies(Link { least: Span(10), most: Span(14), ..Link::default() });
     let mut seen = drawn.clone();
     seen.sort();
     seen.dedup();
@@ -115,7 +115,7 @@ fn latencies_cover_exactly_the_configured_range() {
 
 #[test]
 fn jitter_adds_between_zero_and_its_maximum() {
-    let mut drawn = two_hundred(Link { jitter: Span(3), ..exactly(10) });
+    let mut drawn = ping_latencies(Link { jitter: Span(3), ..fixed_latency(10) });
     drawn.sort();
     drawn.dedup();
     assert_eq!(drawn, (10_000..=10_003).map(Span).collect::<Vec<_>>());
@@ -123,7 +123,7 @@ fn jitter_adds_between_zero_and_its_maximum() {
 
 #[test]
 fn a_reordered_message_is_delayed_by_one_maximum_latency() {
-    let drawn = two_hundred(Link { reorder: 300_000, ..exactly(10) });
+    let drawn = ping_latencies(Link { reorder: 300_000, ..fixed_latency(10) });
     let late = drawn.iter().filter(|latency| **latency == Span::ms(20)).count();
     let timely = drawn.iter().filter(|latency| **latency == Span::ms(10)).count();
     assert_eq!(late + timely, 200);
@@ -132,7 +132,7 @@ fn a_reordered_message_is_delayed_by_one_maximum_latency() {
 
 #[test]
 fn messages_are_lost_at_about_the_configured_rate() {
-    let mut run = Loose::new(|config| config.network.loss = 250_000);
+    let mut run = DatagramHarness::new(|config| config.network.loss = 250_000);
     (0..200).for_each(|_| run.act(fire(1, TICK)));
     let doomed = run.sim.flights().iter().filter(|flight| flight.to == N2 && flight.doomed.is_some()).count();
     assert!((30..=70).contains(&doomed), "about one in four: {doomed}");
@@ -146,9 +146,9 @@ fn messages_are_lost_at_about_the_configured_rate() {
 
 #[test]
 fn a_duplicated_message_arrives_twice_with_separate_latencies() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.network =
-            Link { duplicate: 1_000_000, least: Span::ms(10), most: Span::ms(90), ..exactly(10) };
+            Link { duplicate: 1_000_000, least: Span::ms(10), most: Span::ms(90), ..fixed_latency(10) };
     });
     run.act(fire(1, TICK));
     let drawn = run.latencies(N1, N2);
@@ -160,7 +160,7 @@ fn a_duplicated_message_arrives_twice_with_separate_latencies() {
 
 #[test]
 fn a_link_override_applies_in_one_direction_only() {
-    let mut run = Loose::new(|config| config.links = vec![((N1, N2), exactly(90))]);
+    let mut run = DatagramHarness::new(|config| config.links = vec![((N1, N2), fixed_latency(90))]);
     run.act(fire(1, TICK));
     run.act(fire(2, TICK));
     assert_eq!((run.latencies(N1, N2), run.latencies(N2, N1)), (vec![Span::ms(90)], vec![Span::ms(10)]));
@@ -168,15 +168,15 @@ fn a_link_override_applies_in_one_direction_only() {
 
 #[test]
 fn new_network_settings_only_affect_later_messages() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(fire(1, TICK));
     run.act(Action::Network {
-        ends: Some((crate::bench::server(1), crate::bench::server(2))),
-        link: exactly(3),
+        ends: Some((crate::harness::server(1), crate::harness::server(2))),
+        link: fixed_latency(3),
     });
     run.act(fire(1, TICK));
     assert_eq!(run.latencies(N1, N2), [Span::ms(10), Span::ms(3)]);
-    run.act(Action::Network { ends: None, link: exactly(5) });
+    run.act(Action::Network { ends: None, link: fixed_latency(5) });
     run.act(fire(1, TICK));
     assert_eq!(run.latencies(N1, Addr::Server(NodeId(3))), [Span::ms(10), Span::ms(10), Span::ms(5)]);
     run.act(submit(1, None));

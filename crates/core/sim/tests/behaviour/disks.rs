@@ -1,6 +1,6 @@
 //! Disk writes, and the messages that wait for them.
 
-use crate::bench::{Loose, fire, n};
+use crate::harness::{DatagramHarness, fire, n};
 use crate::toy::{REPLY_BEFORE_WRITE, TICK};
 use protocol::Span;
 use sim::{Action, Disk};
@@ -11,7 +11,7 @@ fn slow() -> Disk {
 
 #[test]
 fn a_synchronous_disk_completes_a_write_before_its_message_is_sent() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(fire(1, TICK));
     run.run(20);
     assert_eq!((run.count(2), run.diary(2)), (1, vec!["10ms ping 1 from n1", "10ms write 1 on disk"]));
@@ -20,7 +20,7 @@ fn a_synchronous_disk_completes_a_write_before_its_message_is_sent() {
 
 #[test]
 fn a_waiting_message_is_sent_when_its_write_completes() {
-    let mut run = Loose::new(|config| config.disk = slow());
+    let mut run = DatagramHarness::new(|config| config.disk = slow());
     run.act(fire(1, TICK));
     run.run(14);
     assert_eq!((run.count(2), run.sim.machines()[1].unsynced()), (0, 1));
@@ -31,7 +31,7 @@ fn a_waiting_message_is_sent_when_its_write_completes() {
 
 #[test]
 fn writes_reach_a_slow_disk_one_after_the_other() {
-    let mut run = Loose::new(|config| config.disk = slow());
+    let mut run = DatagramHarness::new(|config| config.disk = slow());
     run.act(fire(1, TICK));
     run.act(fire(1, TICK));
     run.run(30);
@@ -41,7 +41,7 @@ fn writes_reach_a_slow_disk_one_after_the_other() {
 
 #[test]
 fn the_duration_of_a_write_is_drawn_from_its_range() {
-    let mut run = Loose::new(|config| config.disk = Disk::Takes { least: Span(1), most: Span(3) });
+    let mut run = DatagramHarness::new(|config| config.disk = Disk::Takes { least: Span(1), most: Span(3) });
     (0..60).for_each(|_| run.act(fire(1, TICK)));
     run.run(30);
     let at: Vec<u64> = run
@@ -58,7 +58,7 @@ fn the_duration_of_a_write_is_drawn_from_its_range() {
 
 #[test]
 fn a_crash_loses_pending_writes_and_the_messages_waiting_for_them() {
-    let mut run = Loose::new(|config| config.disk = slow());
+    let mut run = DatagramHarness::new(|config| config.disk = slow());
     run.act(fire(1, TICK));
     run.run(12);
     run.act(Action::Crash(n(2)));
@@ -70,7 +70,7 @@ fn a_crash_loses_pending_writes_and_the_messages_waiting_for_them() {
 
 #[test]
 fn an_explicit_disk_only_writes_on_sync_and_a_crash_loses_the_rest() {
-    let mut run = Loose::new(|config| config.disk = Disk::Explicit);
+    let mut run = DatagramHarness::new(|config| config.disk = Disk::Explicit);
     run.act(fire(1, TICK));
     run.act(fire(1, TICK));
     run.run(50);
@@ -87,7 +87,7 @@ fn an_explicit_disk_only_writes_on_sync_and_a_crash_loses_the_rest() {
 
 #[test]
 fn a_crash_tears_the_last_write_and_completes_earlier_ones() {
-    let mut run = Loose::new(|config| config.disk = Disk::Torn);
+    let mut run = DatagramHarness::new(|config| config.disk = Disk::Torn);
     (0..3).for_each(|_| run.act(fire(1, TICK)));
     run.run(50);
     assert_eq!((run.count(2), run.sim.machines()[1].unsynced()), (0, 3));
@@ -100,7 +100,7 @@ fn a_crash_tears_the_last_write_and_completes_earlier_ones() {
 
 #[test]
 fn a_synced_write_does_not_complete_twice() {
-    let mut run = Loose::new(|config| config.disk = slow());
+    let mut run = DatagramHarness::new(|config| config.disk = slow());
     run.act(fire(1, TICK));
     run.run(10);
     run.act(Action::Sync(n(2)));
@@ -111,7 +111,7 @@ fn a_synced_write_does_not_complete_twice() {
 
 #[test]
 fn a_write_after_a_sync_takes_its_full_time() {
-    let mut run = Loose::new(|config| config.disk = slow());
+    let mut run = DatagramHarness::new(|config| config.disk = slow());
     run.act(fire(1, TICK));
     run.run(2);
     run.act(fire(1, TICK));
@@ -124,7 +124,7 @@ fn a_write_after_a_sync_takes_its_full_time() {
 
 #[test]
 fn a_message_sent_before_its_write_completes_is_flagged() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.disk = slow();
         config.options[REPLY_BEFORE_WRITE] = 1;
     });
@@ -145,7 +145,7 @@ fn disk(node: u8, takes: Disk) -> Action {
 
 #[test]
 fn one_server_has_a_slow_disk_and_the_others_do_not() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(disk(2, slow()));
     run.act(fire(1, TICK));
     run.run(14);
@@ -157,7 +157,7 @@ fn one_server_has_a_slow_disk_and_the_others_do_not() {
 #[test]
 fn waiting_messages_are_sent_when_a_hung_disk_recovers() {
     for (again, at) in [(Disk::Sync, "50ms"), (slow(), "55ms")] {
-        let mut run = Loose::new(|_| {});
+        let mut run = DatagramHarness::new(|_| {});
         run.act(disk(2, Disk::Explicit));
         run.act(fire(1, TICK));
         run.run(50);
@@ -173,7 +173,7 @@ fn waiting_messages_are_sent_when_a_hung_disk_recovers() {
 
 #[test]
 fn a_hung_disk_does_not_finish_the_write_in_progress() {
-    let mut run = Loose::new(|config| config.disk = slow());
+    let mut run = DatagramHarness::new(|config| config.disk = slow());
     run.act(fire(1, TICK));
     run.run(12);
     run.act(disk(2, Disk::Explicit));
@@ -183,7 +183,7 @@ fn a_hung_disk_does_not_finish_the_write_in_progress() {
 
 #[test]
 fn a_paused_servers_disk_catches_up_when_it_resumes() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(disk(2, Disk::Explicit));
     run.act(fire(1, TICK));
     run.act(fire(1, TICK));
@@ -199,7 +199,7 @@ fn a_paused_servers_disk_catches_up_when_it_resumes() {
 
 #[test]
 fn a_restart_does_not_fix_a_hung_disk() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(disk(2, Disk::Explicit));
     run.act(Action::Crash(n(2)));
     run.act(Action::Restart(n(2)));

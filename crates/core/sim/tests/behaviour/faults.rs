@@ -1,13 +1,13 @@
 //! Crashes, restarts, wiped disks, pauses and clock faults.
 
-use crate::bench::{Loose, at, fire, n, submit};
+use crate::harness::{DatagramHarness, at, fire, n, submit};
 use crate::toy::{ALARM, MAX_TICK, MIN_TICK, TICK, WITH_ALARM};
 use protocol::Span;
 use sim::{Action, Disk, Filter, Target};
 
 #[test]
 fn a_crash_loses_timers_and_memory_and_a_restart_boots_from_disk() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(fire(1, TICK));
     run.run(10);
     assert_eq!(run.count(2), 1);
@@ -21,7 +21,7 @@ fn a_crash_loses_timers_and_memory_and_a_restart_boots_from_disk() {
 
 #[test]
 fn a_timer_from_before_a_crash_does_not_fire_after_the_restart() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.options[MIN_TICK] = 100_000;
         config.options[MAX_TICK] = 100_000;
     });
@@ -36,7 +36,7 @@ fn a_timer_from_before_a_crash_does_not_fire_after_the_restart() {
 
 #[test]
 fn a_message_to_a_server_that_is_down_is_lost_on_arrival() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(fire(1, TICK));
     run.act(Action::Crash(n(2)));
     run.run(10);
@@ -45,7 +45,7 @@ fn a_message_to_a_server_that_is_down_is_lost_on_arrival() {
 
 #[test]
 fn a_message_in_flight_reaches_a_server_that_restarts_in_time() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(fire(1, TICK));
     run.act(Action::Crash(n(2)));
     run.act(Action::Restart(n(2)));
@@ -55,7 +55,7 @@ fn a_message_in_flight_reaches_a_server_that_restarts_in_time() {
 
 #[test]
 fn a_wipe_erases_the_disk_and_crashes_a_running_server() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(fire(1, TICK));
     run.run(10);
     run.act(Action::Wipe(n(2)));
@@ -66,7 +66,7 @@ fn a_wipe_erases_the_disk_and_crashes_a_running_server() {
 
 #[test]
 fn a_paused_server_receives_and_does_nothing_until_it_resumes() {
-    let mut run = Loose::new(|config| config.options[WITH_ALARM] = 1);
+    let mut run = DatagramHarness::new(|config| config.options[WITH_ALARM] = 1);
     run.act(fire(1, TICK));
     run.run(10);
     run.act(Action::Pause(n(2)));
@@ -86,10 +86,10 @@ fn a_paused_server_receives_and_does_nothing_until_it_resumes() {
 
 #[test]
 fn waiting_messages_arrive_in_the_order_they_were_due() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(Action::Pause(n(2)));
     run.act(fire(1, TICK));
-    run.act(Action::Delay(crate::bench::ping(1, 2, 1), Span::ms(15)));
+    run.act(Action::Delay(crate::harness::ping(1, 2, 1), Span::ms(15)));
     run.run(5);
     run.act(fire(3, TICK));
     run.run(50);
@@ -101,7 +101,7 @@ fn waiting_messages_arrive_in_the_order_they_were_due() {
 
 #[test]
 fn looking_ahead_while_a_server_is_paused_changes_nothing() {
-    let mut plain = Loose::new(|_| {});
+    let mut plain = DatagramHarness::new(|_| {});
     plain.act(Action::Pause(n(2)));
     plain.act(fire(1, TICK));
     plain.act(fire(3, TICK));
@@ -117,7 +117,7 @@ fn looking_ahead_while_a_server_is_paused_changes_nothing() {
 
 #[test]
 fn a_crash_ends_a_pause_and_loses_the_waiting_messages() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     run.act(fire(1, TICK));
     run.act(Action::Pause(n(2)));
     run.run(20);
@@ -132,7 +132,8 @@ fn a_crash_ends_a_pause_and_loses_the_waiting_messages() {
 
 #[test]
 fn a_paused_servers_write_is_not_reported_until_it_resumes() {
-    let mut run = Loose::new(|config| config.disk = Disk::Takes { least: Span::ms(5), most: Span::ms(5) });
+    let mut run =
+        DatagramHarness::new(|config| config.disk = Disk::Takes { least: Span::ms(5), most: Span::ms(5) });
     run.act(fire(1, TICK));
     run.run(10);
     run.act(Action::Pause(n(2)));
@@ -145,7 +146,7 @@ fn a_paused_servers_write_is_not_reported_until_it_resumes() {
 
 #[test]
 fn clock_drift_scales_both_new_and_running_timers() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.options[MIN_TICK] = 100_000;
         config.options[MAX_TICK] = 100_000;
     });
@@ -165,7 +166,7 @@ fn clock_drift_scales_both_new_and_running_timers() {
 #[test]
 fn a_clock_can_be_set_back_by_any_amount_except_in_old_engines() {
     for (engine, behind) in [(2, 300), (3, 10_000)] {
-        let mut run = Loose::new(|config| config.engine = engine);
+        let mut run = DatagramHarness::new(|config| config.engine = engine);
         run.run(300);
         run.act(Action::SetClock { node: n(1), by: Span::ms(10_000), back: true });
         let ahead = || [0, 1].map(|slot| run.sim.machines()[slot].ahead_at(run.sim.now()));
@@ -179,7 +180,7 @@ fn a_clock_can_be_set_back_by_any_amount_except_in_old_engines() {
 
 #[test]
 fn a_target_is_resolved_when_the_action_runs() {
-    let mut run = Loose::new(|config| config.servers = 4);
+    let mut run = DatagramHarness::new(|config| config.servers = 4);
     assert_eq!(run.sim.node(Target::Leader).map(|node| node.0), Ok(1));
     assert_eq!(run.sim.node(Target::Follower(2)).map(|node| node.0), Ok(3));
     run.act(Action::Crash(Target::Follower(1)));
@@ -195,7 +196,7 @@ fn a_target_is_resolved_when_the_action_runs() {
 
 #[test]
 fn simultaneous_events_happen_in_scheduling_order() {
-    let mut run = Loose::new(|config| config.clients = 2);
+    let mut run = DatagramHarness::new(|config| config.clients = 2);
     run.act(fire(3, TICK));
     run.act(submit(2, Some(n(2))));
     run.act(fire(1, TICK));
@@ -211,8 +212,8 @@ fn simultaneous_events_happen_in_scheduling_order() {
 
 #[test]
 fn a_hold_outlives_a_crash() {
-    let mut run = Loose::new(|_| {});
-    run.act(Action::HoldMessages(Filter { to: Some(crate::bench::server(2)), ..Filter::default() }));
+    let mut run = DatagramHarness::new(|_| {});
+    run.act(Action::HoldMessages(Filter { to: Some(crate::harness::server(2)), ..Filter::default() }));
     run.act(fire(1, TICK));
     run.act(Action::Crash(n(2)));
     run.act(Action::Restart(n(2)));

@@ -1,18 +1,18 @@
 //! FIFO channels, which deliver in order and close at both ends.
 
-use crate::bench::{InOrder, at, cut, fire, n, ping, server, submit};
+use crate::harness::{FifoHarness, at, cut, fire, n, ping, server, submit};
 use crate::toy::TICK;
 use protocol::{NodeId, Span};
 use sim::{Action, Addr, Filter, Kind, Link};
 
 /// Returns the channel changes that a server noticed.
-fn noticed(run: &InOrder, node: u8) -> Vec<&str> {
+fn noticed(run: &FifoHarness, node: u8) -> Vec<&str> {
     run.diary(node).into_iter().filter(|line| line.contains("channel")).collect()
 }
 
 #[test]
 fn channels_open_one_latency_after_the_boot_at_both_ends() {
-    let run = InOrder::new(|config| config.servers = 2);
+    let run = FifoHarness::new(|config| config.servers = 2);
     assert_eq!(
         (noticed(&run, 1), noticed(&run, 2)),
         (vec!["10ms channel to n2 opens"], vec!["10ms channel to n1 opens"])
@@ -21,7 +21,7 @@ fn channels_open_one_latency_after_the_boot_at_both_ends() {
 
 #[test]
 fn nothing_gets_through_before_a_channel_is_open() {
-    let mut run = InOrder::unbooted(|config| config.servers = 2);
+    let mut run = FifoHarness::unbooted(|config| config.servers = 2);
     run.run(5);
     run.act(fire(1, TICK));
     run.run(50);
@@ -30,7 +30,7 @@ fn nothing_gets_through_before_a_channel_is_open() {
 
 #[test]
 fn messages_arrive_in_send_order_whatever_their_latencies() {
-    let mut run = InOrder::new(|config| {
+    let mut run = FifoHarness::new(|config| {
         config.servers = 2;
         config.network = Link { jitter: Span::ms(50), reorder: 500_000, ..Link::default() };
     });
@@ -43,7 +43,7 @@ fn messages_arrive_in_send_order_whatever_their_latencies() {
 
 #[test]
 fn random_loss_and_duplication_affect_client_links_but_not_channels() {
-    let mut run = InOrder::new(|config| {
+    let mut run = FifoHarness::new(|config| {
         config.servers = 2;
         config.network.loss = 1_000_000;
         config.network.duplicate = 1_000_000;
@@ -57,7 +57,7 @@ fn random_loss_and_duplication_affect_client_links_but_not_channels() {
 
 #[test]
 fn a_cut_loses_messages_in_flight_and_both_ends_notice_once() {
-    let mut run = InOrder::new(|config| config.servers = 2);
+    let mut run = FifoHarness::new(|config| config.servers = 2);
     run.act(fire(1, TICK));
     run.run(5);
     run.act(fire(1, TICK));
@@ -76,7 +76,7 @@ fn a_cut_loses_messages_in_flight_and_both_ends_notice_once() {
 
 #[test]
 fn a_cut_only_loses_a_suffix_of_the_messages() {
-    let mut run = InOrder::new(|config| config.servers = 2);
+    let mut run = FifoHarness::new(|config| config.servers = 2);
     for _ in 0..4 {
         run.act(fire(1, TICK));
         run.run(4);
@@ -88,7 +88,7 @@ fn a_cut_only_loses_a_suffix_of_the_messages() {
 
 #[test]
 fn a_cut_that_is_healed_immediately_still_closes_and_reopens_the_channel() {
-    let mut run = InOrder::new(|config| config.servers = 2);
+    let mut run = FifoHarness::new(|config| config.servers = 2);
     run.act(cut(server(1), server(2), true));
     run.act(Action::Heal);
     run.act(fire(1, TICK));
@@ -103,7 +103,7 @@ fn a_cut_that_is_healed_immediately_still_closes_and_reopens_the_channel() {
 
 #[test]
 fn a_crash_closes_channels_at_the_other_end_and_a_restart_opens_them_at_both() {
-    let mut run = InOrder::new(|config| config.servers = 2);
+    let mut run = FifoHarness::new(|config| config.servers = 2);
     run.act(fire(2, TICK));
     run.act(Action::Crash(n(2)));
     run.run(50);
@@ -118,7 +118,7 @@ fn a_crash_closes_channels_at_the_other_end_and_a_restart_opens_them_at_both() {
 
 #[test]
 fn a_quick_restart_opens_a_new_channel_only_after_the_old_one_closed() {
-    let mut run = InOrder::new(|config| config.servers = 2);
+    let mut run = FifoHarness::new(|config| config.servers = 2);
     run.act(Action::Crash(n(2)));
     run.act(Action::Restart(n(2)));
     run.run(50);
@@ -128,7 +128,7 @@ fn a_quick_restart_opens_a_new_channel_only_after_the_old_one_closed() {
 
 #[test]
 fn a_paused_end_notices_on_resuming_and_no_channel_opens_until_then() {
-    let mut run = InOrder::new(|config| config.servers = 2);
+    let mut run = FifoHarness::new(|config| config.servers = 2);
     run.act(Action::Pause(n(2)));
     run.act(cut(server(1), server(2), true));
     run.act(Action::Heal);
@@ -145,7 +145,7 @@ fn a_paused_end_notices_on_resuming_and_no_channel_opens_until_then() {
 
 #[test]
 fn a_paused_server_keeps_its_channel_and_receives_everything_in_order() {
-    let mut run = InOrder::new(|config| config.servers = 2);
+    let mut run = FifoHarness::new(|config| config.servers = 2);
     run.act(Action::Pause(n(2)));
     (0..3).for_each(|_| run.act(fire(1, TICK)));
     run.run(50);
@@ -156,16 +156,16 @@ fn a_paused_server_keeps_its_channel_and_receives_everything_in_order() {
 
 #[test]
 fn only_the_oldest_message_can_be_delivered_and_none_dropped_duplicated_or_delayed() {
-    let mut run = InOrder::new(|config| config.servers = 2);
+    let mut run = FifoHarness::new(|config| config.servers = 2);
     (0..2).for_each(|_| run.act(fire(1, TICK)));
-    run.refuses(
+    run.assert_refused(
         Action::Deliver(ping(1, 2, 2)),
         "this channel keeps its order: an earlier message is still under way",
     );
     let touched = "this channel keeps its order: its messages can be neither doubled nor delayed";
-    run.refuses(Action::Duplicate(ping(1, 2, 1)), touched);
-    run.refuses(Action::Delay(ping(1, 2, 1), Span::ms(1)), touched);
-    run.refuses(
+    run.assert_refused(Action::Duplicate(ping(1, 2, 1)), touched);
+    run.assert_refused(Action::Delay(ping(1, 2, 1), Span::ms(1)), touched);
+    run.assert_refused(
         Action::Drop(ping(1, 2, 1)),
         "this channel keeps its order: it loses messages only when it is cut",
     );
@@ -176,7 +176,7 @@ fn only_the_oldest_message_can_be_delivered_and_none_dropped_duplicated_or_delay
 
 #[test]
 fn a_held_message_blocks_later_ones() {
-    let mut run = InOrder::new(|config| config.servers = 2);
+    let mut run = FifoHarness::new(|config| config.servers = 2);
     let pongs = Filter { kind: Some(Kind::Protocol(1)), ..Filter::default() };
     run.act(Action::HoldMessages(pongs));
     run.act(fire(1, TICK));

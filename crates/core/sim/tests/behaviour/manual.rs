@@ -1,14 +1,14 @@
 //! Manual control: holding, delivering, dropping, duplicating and delaying messages, and firing timers.
 
-use crate::bench::{Loose, at, fire, n, ping, server};
+use crate::harness::{DatagramHarness, at, fire, n, ping, server};
 use crate::toy::{ALARM, MAX_TICK, MIN_TICK, TICK, WITH_ALARM};
 use protocol::Span;
 use sim::{Action, Filter, Kind};
 
 const PINGS: Filter = Filter { kind: Some(Kind::Protocol(0)), from: None, to: None };
 
-fn pinged() -> Loose {
-    let mut run = Loose::new(|_| {});
+fn pinged() -> DatagramHarness {
+    let mut run = DatagramHarness::new(|_| {});
     run.act(fire(1, TICK));
     run.act(fire(1, TICK));
     run
@@ -55,7 +55,7 @@ fn a_delayed_message_arrives_that_much_later_and_only_then() {
 
 #[test]
 fn a_manually_fired_timer_does_not_also_fire_at_its_original_time() {
-    let mut run = Loose::new(|config| {
+    let mut run = DatagramHarness::new(|config| {
         config.options[MIN_TICK] = 100_000;
         config.options[MAX_TICK] = 100_000;
     });
@@ -82,7 +82,7 @@ fn held_messages_wait_and_arrive_in_order_when_released() {
 
 #[test]
 fn a_held_message_can_be_delivered_dropped_duplicated_and_delayed() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     (0..4).for_each(|_| run.act(fire(1, TICK)));
     run.act(Action::HoldMessages(PINGS));
     run.run(40);
@@ -102,7 +102,7 @@ fn a_held_message_can_be_delivered_dropped_duplicated_and_delayed() {
 
 #[test]
 fn a_hold_matches_on_kind_sender_and_recipient() {
-    let mut run = Loose::new(|_| {});
+    let mut run = DatagramHarness::new(|_| {});
     let from_n1 = Filter { kind: Some(Kind::Protocol(0)), from: Some(server(1)), to: Some(server(2)) };
     run.act(Action::HoldMessages(from_n1));
     (1..=3).for_each(|node| run.act(fire(node, TICK)));
@@ -138,7 +138,7 @@ fn releasing_part_of_a_hold_leaves_the_rest_held() {
             run.act(Action::ReleaseMessages(part));
             run.run(0);
             assert_eq!((run.heard(2).len(), run.heard(3).len()), (2, 0), "{part:?} of {whole:?}");
-            run.refuses(Action::ReleaseMessages(part), "no such hold on messages");
+            run.assert_refused(Action::ReleaseMessages(part), "no such hold on messages");
             run.act(Action::ReleaseMessages(Filter::default()));
             run.run(0);
             assert_eq!(run.heard(3).len(), 2, "{part:?} of {whole:?}");
@@ -148,15 +148,15 @@ fn releasing_part_of_a_hold_leaves_the_rest_held() {
 
 #[test]
 fn engines_1_and_2_only_release_whole_holds() {
-    let mut run = Loose::new(|config| config.engine = 2);
+    let mut run = DatagramHarness::new(|config| config.engine = 2);
     run.act(Action::HoldMessages(Filter::default()));
     run.act(Action::HoldTimers(None));
-    run.refuses(Action::ReleaseMessages(PINGS), "no such hold on messages");
-    run.refuses(Action::ReleaseTimers(Some(n(1))), "those timers are not held");
+    run.assert_refused(Action::ReleaseMessages(PINGS), "no such hold on messages");
+    run.assert_refused(Action::ReleaseTimers(Some(n(1))), "those timers are not held");
 }
 
-fn ticking() -> Loose {
-    Loose::new(|config| {
+fn ticking() -> DatagramHarness {
+    DatagramHarness::new(|config| {
         config.options[MIN_TICK] = 100_000;
         config.options[MAX_TICK] = 100_000;
     })
@@ -198,11 +198,11 @@ fn one_servers_timers_can_be_released_from_a_global_hold() {
     run.run(150);
     run.act(Action::ReleaseTimers(Some(n(2))));
     run.run(0);
-    let ticks = |run: &Loose| {
+    let ticks = |run: &DatagramHarness| {
         [1, 2, 3].map(|node| run.diary(node).iter().filter(|line| line.ends_with("tick")).count())
     };
     assert_eq!(ticks(&run), [0, 1, 0]);
-    run.refuses(Action::ReleaseTimers(Some(n(2))), "those timers are not held");
+    run.assert_refused(Action::ReleaseTimers(Some(n(2))), "those timers are not held");
     run.act(Action::ReleaseTimers(None));
     run.run(0);
     assert_eq!(ticks(&run), [1, 1, 1]);
@@ -210,7 +210,7 @@ fn one_servers_timers_can_be_released_from_a_global_hold() {
 
 #[test]
 fn a_timer_that_was_stopped_while_it_was_held_does_not_fire_when_it_is_released() {
-    let mut run = Loose::new(|config| config.options[WITH_ALARM] = 1);
+    let mut run = DatagramHarness::new(|config| config.options[WITH_ALARM] = 1);
     run.act(Action::HoldTimers(Some(n(2))));
     run.act(fire(1, TICK));
     run.run(70);
@@ -225,7 +225,7 @@ fn a_timer_that_was_stopped_while_it_was_held_does_not_fire_when_it_is_released(
 
 #[test]
 fn a_timer_restarted_while_held_only_fires_at_its_new_time() {
-    let mut run = Loose::new(|config| config.options[WITH_ALARM] = 1);
+    let mut run = DatagramHarness::new(|config| config.options[WITH_ALARM] = 1);
     run.act(Action::HoldTimers(Some(n(2))));
     run.act(fire(1, TICK));
     run.run(70);
@@ -239,7 +239,7 @@ fn a_timer_restarted_while_held_only_fires_at_its_new_time() {
 
 #[test]
 fn a_repeatedly_restarted_timer_fires_once() {
-    let mut run = Loose::new(|config| config.options[WITH_ALARM] = 1);
+    let mut run = DatagramHarness::new(|config| config.options[WITH_ALARM] = 1);
     for _ in 0..5 {
         run.act(fire(1, TICK));
         run.run(30);
@@ -261,7 +261,7 @@ fn a_message_is_found_by_its_reference() {
 fn the_clock_can_advance_to_an_instant_before_its_events_run() {
     // Engine 1 left the clock at the previous event, so an action ran too early.
     for (engine, stands) in [(1, at(0)), (2, at(10))] {
-        let mut run = Loose::new(|config| config.engine = engine);
+        let mut run = DatagramHarness::new(|config| config.engine = engine);
         run.act(fire(1, TICK));
         run.sim.advance(at(10));
         assert_eq!((run.sim.now(), run.heard(2)), (stands, vec![]));
@@ -272,7 +272,7 @@ fn the_clock_can_advance_to_an_instant_before_its_events_run() {
 
 /// Holds all pings once per length in milliseconds (`None` is indefinite). Returns the first arrival at n2.
 fn first_arrival(engine: u16, lengths: &[Option<u64>], released: Option<Filter>) -> Option<String> {
-    let mut run = Loose::new(|config| config.engine = engine);
+    let mut run = DatagramHarness::new(|config| config.engine = engine);
     run.act(fire(1, TICK));
     for length in lengths {
         run.act(

@@ -1,6 +1,6 @@
 //! Property tests: random actions never cause a panic, and the same actions always give the same run.
 
-use crate::bench::{Bench, exactly};
+use crate::harness::{Harness, fixed_latency};
 use crate::toy::{MAX_TICK, MIN_TICK, WITH_ALARM};
 use proptest::prelude::*;
 use protocol::{ClientId, NodeId, Op, Span, TimerId};
@@ -117,14 +117,14 @@ fn disk() -> impl Strategy<Value = Disk> {
     ]
 }
 
-fn bench<const F: bool>(seed: u64, disk: Disk) -> Bench<F> {
-    Bench::new(|config: &mut Config| {
+fn harness<const F: bool>(seed: u64, disk: Disk) -> Harness<F> {
+    Harness::new(|config: &mut Config| {
         config.seed = seed;
         config.disk = disk;
         config.clients = 2;
         config.client_timeout = Span::ms(60);
         config.client_retries = 2;
-        config.network = Link { most: Span::ms(25), ..exactly(10) };
+        config.network = Link { most: Span::ms(25), ..fixed_latency(10) };
         config.options[MIN_TICK] = 20_000;
         config.options[MAX_TICK] = 60_000;
         config.options[WITH_ALARM] = 1;
@@ -132,8 +132,8 @@ fn bench<const F: bool>(seed: u64, disk: Disk) -> Bench<F> {
 }
 
 /// Plays a script and then runs for another 200 ms.
-fn play<const F: bool>(seed: u64, disk: Disk, script: &[(u64, bool, Action)], looks: bool) -> Bench<F> {
-    let mut run = bench::<F>(seed, disk);
+fn play<const F: bool>(seed: u64, disk: Disk, script: &[(u64, bool, Action)], looks: bool) -> Harness<F> {
+    let mut run = harness::<F>(seed, disk);
     for (after, look, action) in script {
         if looks && *look {
             run.sim.next_at();
@@ -156,7 +156,7 @@ fn number(text: &str) -> usize {
 }
 
 /// Asserts that no message is delivered or lost twice.
-fn check_ends<const F: bool>(run: &Bench<F>) {
+fn check_ends<const F: bool>(run: &Harness<F>) {
     let ids = run.lines.0.iter().filter_map(|line| line.strip_prefix("ended ")?.split(' ').next());
     let mut ended: Vec<usize> = ids.map(number).collect();
     let count = ended.len();
@@ -198,7 +198,7 @@ proptest! {
         let one = play::<false>(seed, disk, &script, false);
         let two = play::<false>(seed, disk, &script, true);
         prop_assert_eq!(&one.lines.0, &two.lines.0);
-        prop_assert_eq!(one.picture(), two.picture());
+        prop_assert_eq!(one.observable_state(), two.observable_state());
         check_ends(&one);
     }
 
@@ -207,7 +207,7 @@ proptest! {
         let one = play::<true>(seed, disk, &script, false);
         let two = play::<true>(seed, disk, &script, true);
         prop_assert_eq!(&one.lines.0, &two.lines.0);
-        prop_assert_eq!(one.picture(), two.picture());
+        prop_assert_eq!(one.observable_state(), two.observable_state());
         check_ends(&one);
         (1..=3).for_each(|node| check_channels(&one.diary(node)));
     }

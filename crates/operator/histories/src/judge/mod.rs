@@ -8,7 +8,7 @@ mod unique;
 
 pub(crate) use unique::{Conflict, found};
 
-use check::history::{Call, Partial, Response, Verdict, judge_within};
+use check::history::{Call, Partial, Response, Verdict, check_linearizable_within};
 use protocol::{Op, Reply};
 use std::sync::Arc;
 
@@ -93,7 +93,7 @@ fn attempt(first: Option<&Arc<str>>, calls: &[Call], steps_left: &mut u64) -> At
     match unique::order(first.map(|first| &**first), calls) {
         Some(Ok(order)) => Attempt::Linearizable(order),
         Some(Err(conflict)) => Attempt::Not(Some(conflict), None),
-        None => match judge_within(first.cloned(), calls, steps_left) {
+        None => match check_linearizable_within(first.cloned(), calls, steps_left) {
             Verdict::Linearizable(order) => Attempt::Linearizable(order),
             Verdict::Unknown => Attempt::Unknown,
             Verdict::Not(partial) => Attempt::Not(None, Some(partial)),

@@ -1,7 +1,7 @@
 //! Compares the search-free check with the general search on small random histories.
 
 use super::{Conflict, KeyVerdict, judge, unique};
-use check::history::{Call, Response, Verdict, judge as search};
+use check::history::{Call, Response, Verdict, check_linearizable as search};
 use protocol::{Op, Reply};
 use std::sync::Arc;
 

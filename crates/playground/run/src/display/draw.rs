@@ -441,9 +441,9 @@ fn checks(session: &RunSession, violations: &[&Violation]) -> Checks {
             source: info.source,
             holds: checker.holds(info.key),
             since: checker
-                .since(info.key)
+                .first_tested(info.key)
                 .map(|(position, at)| SinceView { position: position + 1, at: at.0 }),
-            doubt: checker.doubt(info.key),
+            doubt: checker.undecided_reason(info.key),
         })
         .collect();
 

@@ -10,7 +10,7 @@ use protocol::Time;
 /// Returns the meter's reading at `now`.
 pub(crate) fn view(meter: &Meter, cluster: &dyn Cluster, now: Time) -> MeterView {
     let group = meter.group();
-    let since = meter.stalls_since().map(|(position, at)| SinceView { position, at: at.0 });
+    let since = meter.stalled_since().map(|(position, at)| SinceView { position, at: at.0 });
     MeterView {
         connected: !group.servers.is_empty(),
         who: connectivity(group, cluster.quorums().noun()),

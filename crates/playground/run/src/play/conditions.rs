@@ -153,7 +153,7 @@ impl World for ConditionContext<'_> {
     }
 
     fn unjudged(&self) -> Vec<&'static str> {
-        if self.is_lenient { Vec::new() } else { self.runner.checker.unjudged() }
+        if self.is_lenient { Vec::new() } else { self.runner.checker.undecided_invariants() }
     }
 
     fn invariants(&self) -> Vec<&'static str> {

@@ -216,7 +216,7 @@ impl ScriptRunner {
     /// Resumes the checks that were too expensive to finish after each event. At the end of the script, they
     /// get the same budget as a history file.
     fn resume_checks(&mut self, scenario: &Scenario) {
-        if self.checker.unjudged().is_empty() {
+        if self.checker.undecided_invariants().is_empty() {
             return;
         }
 
@@ -226,7 +226,7 @@ impl ScriptRunner {
         };
         let is_over = !scenario.lines.iter().skip(self.line + 1).any(continues_run);
 
-        self.checker.search_on(&mut self.check_budget[usize::from(is_over)]);
+        self.checker.resume_searches(&mut self.check_budget[usize::from(is_over)]);
         self.feed_monitor();
     }
 
@@ -555,7 +555,7 @@ impl ScriptRunner {
             }
             Line::ExpectViolation(name) => {
                 self.resume_checks(scenario);
-                if self.checker.unjudged().contains(&name.as_str()) {
+                if self.checker.undecided_invariants().contains(&name.as_str()) {
                     self.fail(format!("the check of {name} was inconclusive"));
                 } else if self.checker.holds(name) {
                     self.fail(format!("{name} is not violated"));

@@ -270,7 +270,7 @@ impl RunSession {
 
         if self.head.script_end == Some(position) {
             // Time may still have to pass before the script ends, but the history is complete, so show its verdict.
-            self.cursor.checker.search_on(&mut { check::history::BUDGET });
+            self.cursor.checker.resume_searches(&mut { check::history::BUDGET });
         }
     }
 

@@ -56,7 +56,7 @@ fn applying_proposals_in_order_satisfies_every_invariant() {
         run.appends(1, number, value);
         run.delivers(1, u64::from(value), value);
     }
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -64,7 +64,7 @@ fn applying_an_entry_that_was_never_proposed_violates_integrity() {
     let mut run = delivered();
     run.appends(2, 1, 3);
     run.delivers(2, 3, 3);
-    run.breaks(
+    run.assert_violation(
         "integrity at 18: n2 applied set x=3 of term 1, which was never proposed. \
          n2 applied set x=3 of term 1 at 180ms (event 19); no leader of term 1 had proposed that.",
     );
@@ -158,7 +158,7 @@ fn applying_an_old_entry_after_a_later_leader_proposed_violates_primary_integrit
     run.leads(2, 2);
     run.broadcasts(2, 2, 2);
     run.delivers(1, 1, 1);
-    run.breaks(
+    run.assert_violation(
         "primary-integrity at 8: n2 proposed in term 2 without having applied set x=1 of term 1, which n1 applied. \
          n2 first proposed in term 2 at 60ms (event 7), without set x=1; n1 applied set x=1 of term 1 at 80ms (event 9).",
     );
@@ -172,7 +172,7 @@ fn proposing_without_an_applied_entry_violates_primary_integrity() {
     run.delivers(1, 1, 1);
     run.leads(2, 2);
     run.broadcasts(2, 2, 2);
-    run.breaks(
+    run.assert_violation(
         "primary-integrity at 8: n2 proposed in term 2 without having applied set x=1 of term 1, which n1 applied. \
          n2 first proposed in term 2 at 80ms (event 9), without set x=1; n1 applied set x=1 of term 1 at 50ms (event 6).",
     );
@@ -196,5 +196,5 @@ fn primary_order_is_only_checked_for_protocols_that_guarantee_it() {
     let mut run = Run::of(&LOGS, 3);
     run.appends(1, 1, 1);
     run.delivers(1, 1, 1);
-    run.keeps_all();
+    run.assert_no_violation();
 }

@@ -58,16 +58,16 @@ impl<const F: bool> Watch<Toy<F>> for Lines {
 
 /// A cluster and its log. `F` selects FIFO channels.
 #[derive(Clone, Debug)]
-pub(crate) struct Bench<const F: bool> {
+pub(crate) struct Harness<const F: bool> {
     pub(crate) sim: Sim<Toy<F>>,
     pub(crate) lines: Lines,
 }
 
-pub(crate) type Loose = Bench<false>;
-pub(crate) type InOrder = Bench<true>;
+pub(crate) type DatagramHarness = Harness<false>;
+pub(crate) type FifoHarness = Harness<true>;
 
 /// A link with a fixed latency.
-pub(crate) fn exactly(milliseconds: u64) -> Link {
+pub(crate) fn fixed_latency(milliseconds: u64) -> Link {
     Link { least: Span::ms(milliseconds), most: Span::ms(milliseconds), ..Link::default() }
 }
 
@@ -103,22 +103,22 @@ pub(crate) fn submit(client: u8, to: Option<Target>) -> Action {
     Action::Submit { client: ClientId(client), to, op: Op::Get { key: "x".into() } }
 }
 
-impl<const F: bool> Bench<F> {
+impl<const F: bool> Harness<F> {
     /// Boots three servers and a client with 10 ms latency, and waits for any FIFO channels to open.
-    pub(crate) fn new(change: impl FnOnce(&mut Config)) -> Bench<F> {
-        let mut bench = Bench::unbooted(change);
-        bench.sim.step(&mut bench.lines);
+    pub(crate) fn new(change: impl FnOnce(&mut Config)) -> Harness<F> {
+        let mut harness = Harness::unbooted(change);
+        harness.sim.step(&mut harness.lines);
         if F {
-            bench.run(20);
+            harness.run(20);
         }
-        bench
+        harness
     }
 
-    pub(crate) fn unbooted(change: impl FnOnce(&mut Config)) -> Bench<F> {
+    pub(crate) fn unbooted(change: impl FnOnce(&mut Config)) -> Harness<F> {
         let mut config = Config::of(<Toy<F> as protocol::Protocol>::SPEC);
-        config.network = exactly(10);
+        config.network = fixed_latency(10);
         change(&mut config);
-        Bench { sim: Sim::new(config), lines: Lines::default() }
+        Harness { sim: Sim::new(config), lines: Lines::default() }
     }
 
     /// Performs an action and asserts that it succeeds.
@@ -130,11 +130,11 @@ impl<const F: bool> Bench<F> {
 
     /// Asserts that an action is refused and has no effect, either immediately or over the next 500 ms.
     #[track_caller]
-    pub(crate) fn refuses(&mut self, action: Action, why: &str) {
+    pub(crate) fn assert_refused(&mut self, action: Action, why: &str) {
         let mut untouched = self.clone();
         let refusal = self.sim.act(&action, &mut self.lines).expect_err("the action should be refused");
         assert_eq!(refusal.to_string(), why);
-        assert_eq!(self.picture(), untouched.picture());
+        assert_eq!(self.observable_state(), untouched.observable_state());
         let mut touched = self.clone();
         touched.run(500);
         untouched.run(500);
@@ -142,7 +142,7 @@ impl<const F: bool> Bench<F> {
     }
 
     /// Formats all observable state.
-    pub(crate) fn picture(&self) -> String {
+    pub(crate) fn observable_state(&self) -> String {
         let sim = &self.sim;
         let cuts: Vec<_> = sim.cuts().collect();
         let holds = (sim.held_messages(), sim.held_timers());

@@ -31,14 +31,14 @@ fn a_proposal_is_safe_once_a_majority_can_no_longer_accept_the_other() {
     run.promises(2, ballot(2, 3));
     run.promises(3, ballot(2, 3));
     run.proposes(3, ballot(2, 3), 2);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
 fn a_proposal_of_the_same_value_is_always_safe() {
     let mut run = proposed();
     run.proposes(3, ballot(2, 3), 1);
-    run.keeps_all();
+    run.assert_no_violation();
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn a_promise_that_is_not_on_disk_does_not_block_the_earlier_ballot() {
     run.enters(2, ballot(2, 3));
     run.promises(3, ballot(2, 3));
     run.proposes(3, ballot(2, 3), 2);
-    run.breaks(
+    run.assert_violation(
         "safe-to-propose at 11: n3 proposed set x=2 for slot 1 in ballot 2.3, while set x=1 could still be chosen in \
          ballot 1.1. n1 proposed set x=1 for slot 1 in ballot 1.1 at 50ms (event 6); accepted by n1, still open to n2; \
          n3 proposed set x=2 for slot 1 in ballot 2.3 at 110ms (event 12).",

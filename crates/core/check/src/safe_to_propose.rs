@@ -28,8 +28,8 @@ impl Checker {
         self.violate(Invariant::SafeToPropose, node, other.node, |checker| {
             let index_text = checker.index_text(index);
             let committed = checker.spec.committed;
-            let old = checker.named(other.content);
-            let new = checker.named(content);
+            let old = checker.content_with_hash(other.content);
+            let new = checker.content_with_hash(content);
             let low = checker.term_text(other.term);
             let high = checker.term_text(term);
 

@@ -104,7 +104,7 @@ impl Checker {
             }
             None => {
                 let record = &self.records[node.slot()];
-                let applied = self.cut(record.tip, record.applied);
+                let applied = self.ancestor_at(record.tip, record.applied);
                 let slot = self.orders.leaders.len();
                 let before = slot.checked_sub(1).map(|before| self.orders.leaders[before]);
                 let knows_from = match before {
@@ -128,13 +128,13 @@ impl Checker {
         }
 
         let tip = self.records[node.slot()].tip;
-        let id = self.cut(tip, index);
+        let id = self.ancestor_at(tip, index);
         let Some(entry) = self.entries.value(id).copied().filter(|entry| entry.index == index) else {
             return;
         };
 
         let is_next = self.entries.value(entry.before).is_some_and(|before| before.index == last);
-        let before = if is_next { entry.before } else { self.cut(tip, last) };
+        let before = if is_next { entry.before } else { self.ancestor_at(tip, last) };
         let before = self.entries.value(before).copied().filter(|before| before.index == last);
         self.check_terms_in_order(node, before, &entry);
         self.check_own_order(node, before, &entry);
@@ -147,8 +147,8 @@ impl Checker {
     }
 
     /// Creates a witness for a server applying an entry.
-    fn applied_at(&self, node: NodeId, entry: &Entry, moment: EventTime) -> Witness {
-        let what = self.named(entry.content);
+    fn application_witness(&self, node: NodeId, entry: &Entry, moment: EventTime) -> Witness {
+        let what = self.content_with_hash(entry.content);
         let text = format!("{node} applied {what} of {} {moment}", self.term_text(entry.term));
         Witness::of(text).by(node).on(moment).in_term(entry.term).about(&what)
     }
@@ -162,10 +162,13 @@ impl Checker {
             (
                 format!("{node} applied a proposal from {low} after one from {high}"),
                 [
-                    Witness::of(format!("{node} had applied {} of {high}", checker.named(before.content)))
-                        .by(node)
-                        .in_term(before.term),
-                    checker.applied_at(node, entry, checker.now),
+                    Witness::of(format!(
+                        "{node} had applied {} of {high}",
+                        checker.content_with_hash(before.content)
+                    ))
+                    .by(node)
+                    .in_term(before.term),
+                    checker.application_witness(node, entry, checker.now),
                 ],
             )
         });
@@ -176,12 +179,12 @@ impl Checker {
     fn check_own_order(&mut self, node: NodeId, before: Option<Entry>, entry: &Entry) {
         let Some(proposed) = self.orders.find(entry.index, entry.term, entry.content) else {
             return self.violate(Invariant::Integrity, node, node, |checker| {
-                let what = checker.named(entry.content);
+                let what = checker.content_with_hash(entry.content);
                 let term_text = checker.term_text(entry.term);
                 (
                     format!("{node} applied {what} of {term_text}, which was never proposed"),
                     [
-                        checker.applied_at(node, entry, checker.now),
+                        checker.application_witness(node, entry, checker.now),
                         Witness::of(format!("no leader of {term_text} had proposed that"))
                             .in_term(entry.term),
                     ],
@@ -195,10 +198,10 @@ impl Checker {
         }
 
         self.violate(Invariant::OrderInTerm, node, proposed.node, |checker| {
-            let what = checker.named(entry.content);
+            let what = checker.content_with_hash(entry.content);
             let term_text = checker.term_text(entry.term);
             let describe = |content: Option<u64>| match content {
-                Some(content) => checker.named(content).to_string(),
+                Some(content) => checker.content_with_hash(content).to_string(),
                 None => "nothing".into(),
             };
 
@@ -218,7 +221,7 @@ impl Checker {
                     .on(proposed.moment)
                     .in_term(proposed.term)
                     .about(&what),
-                    checker.applied_at(node, entry, checker.now),
+                    checker.application_witness(node, entry, checker.now),
                 ],
             )
         });
@@ -280,7 +283,7 @@ impl Checker {
         moment: EventTime,
     ) {
         self.violate(Invariant::LeaderKnowsThePast, leader.node, node, |checker| {
-            let what = checker.named(entry.content);
+            let what = checker.content_with_hash(entry.content);
             let early = checker.term_text(entry.term);
             let late = checker.term_text(leader.term);
             let first_proposal =
@@ -293,7 +296,7 @@ impl Checker {
                 ),
                 [
                     Witness::of(first_proposal).by(leader.node).on(leader.moment).in_term(leader.term),
-                    checker.applied_at(node, entry, moment),
+                    checker.application_witness(node, entry, moment),
                 ],
             )
         });
@@ -314,7 +317,7 @@ impl Checker {
         let Some((slot, first)) = self.applied.iter().enumerate().find_map(same) else { return };
 
         self.violate(Invariant::TotalOrder, node, first.node, |checker| {
-            let what = checker.named(content);
+            let what = checker.content_with_hash(content);
             let here = checker.index_text(index);
             let there = checker.index_text(slot);
             (
@@ -327,7 +330,7 @@ impl Checker {
                         .by(first.node)
                         .on(first.moment)
                         .about(&what),
-                    checker.did(node, format!("{node} applied {what} at {here}")).about(&what),
+                    checker.action_witness(node, format!("{node} applied {what} at {here}")).about(&what),
                 ],
             )
         });

@@ -37,7 +37,7 @@ const fn bits(invariants: &[Invariant]) -> u64 {
 impl Checker {
     /// Returns the position and time at which the invariant with this key was first exercised. Nothing before
     /// that could have violated it.
-    pub fn since(&self, key: &str) -> Option<(u32, Time)> {
+    pub fn first_tested(&self, key: &str) -> Option<(u32, Time)> {
         let invariant = self.invariant_keys.named(key)?;
         self.since.moments[invariant as usize].map(|moment| (moment.position, moment.at))
     }
