@@ -23,7 +23,7 @@ impl Raft {
     pub(crate) fn on_election_timeout(&mut self, now: Time, fx: &mut Fx) {
         // A leader only runs this timer when the `check-quorum` option is on.
         if self.is_leader() {
-            return self.on_silent_majority(fx);
+            return self.on_quorum_timeout(fx);
         }
 
         // The server may have learned of its own removal since the timer was set.

@@ -58,7 +58,7 @@ impl Raft {
 
         // Ignore a snapshot that only covers entries we have already committed.
         if fx.refuses(index <= commit_index, IgnoreOldSnapshots { leader, index, commit_index }) {
-            return self.confirm_snapshot(leader, index, fx);
+            return self.acknowledge_snapshot(leader, index, fx);
         }
 
         // Steps 2 to 4: collect the chunks.
@@ -70,7 +70,7 @@ impl Raft {
         // Steps 5 to 8: install the complete snapshot.
         self.install(leader, snapshot, fx);
         fx.obeys(DiskBeforeSend);
-        self.confirm_snapshot(leader, index, fx);
+        self.acknowledge_snapshot(leader, index, fx);
     }
 
     /// Steps 2 to 4: adds a chunk to the snapshot that is arriving, or starts collecting a new one.
@@ -140,7 +140,7 @@ impl Raft {
     }
 
     /// Tells the leader that we have at least everything the snapshot covers.
-    fn confirm_snapshot(&self, leader: NodeId, index: Index, fx: &mut Fx) {
+    fn acknowledge_snapshot(&self, leader: NodeId, index: Index, fx: &mut Fx) {
         let match_index = index.max(self.log.compacted().index);
         let match_hash = self.log.hash_at(match_index).unwrap_or_default();
         let outcome = SnapshotOutcome::Installed { match_index, match_hash };
@@ -253,7 +253,7 @@ impl Raft {
 
     /// Marks the chunks in flight as older than the heartbeats about to be sent. The replies will show
     /// whether the chunks arrived.
-    pub(crate) fn expect_snapshots(&mut self) {
+    pub(crate) fn age_chunks_in_flight(&mut self) {
         let Role::Leader(leader) = &mut self.role else { return };
         leader.outgoing.iter_mut().for_each(|outgoing| outgoing.is_fresh = false);
     }

@@ -66,7 +66,7 @@ impl Raft {
 
     /// There is no timer for retries. Instead, the reply to a heartbeat shows whether earlier entries arrived.
     pub(crate) fn send_heartbeats(&mut self, fx: &mut Fx) {
-        self.expect_snapshots();
+        self.age_chunks_in_flight();
         for to in self.others() {
             let Some(peer) = self.peer_mut(to) else { continue };
             peer.forget_in_flight();

@@ -151,7 +151,7 @@ impl Raft {
 
     /// Advances the pending changes as far as possible. Called after each of the leader's steps.
     pub(crate) fn change_members(&mut self, now: Time, is_new_request: bool, fx: &mut Fx) {
-        while self.advance_change(now, is_new_request, fx) && !self.options.earlier.changes_one_a_step {}
+        while self.advance_change(now, is_new_request, fx) && !self.options.earlier.delays_next_change {}
     }
 
     /// Advances the first pending change. Returns true if it was resolved without appending an entry, so the

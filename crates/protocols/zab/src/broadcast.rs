@@ -41,7 +41,7 @@ impl Zab {
             .get(node.slot())
             .is_some_and(|learner| learner.handshake == Handshake::Synchronized);
         if ready || fx.obeys(ProposeToAllThatSynchronize { follower: node, zxid: txn.zxid }) {
-            fx.send(node, self.to(node, Packet::Proposal { epoch, txn }));
+            fx.send(node, self.message_to(node, Packet::Proposal { epoch, txn }));
         }
     }
 
@@ -121,7 +121,9 @@ impl Zab {
         let ready = leading.at_least(Handshake::Synchronized);
         for position in self.last_committed + 1..=index {
             let zxid = self.history.zxid_at(position);
-            ready.iter().for_each(|node| fx.send(node, self.to(node, Packet::Commit { epoch, zxid })));
+            ready
+                .iter()
+                .for_each(|node| fx.send(node, self.message_to(node, Packet::Commit { epoch, zxid })));
         }
 
         self.last_committed = index;
@@ -207,7 +209,7 @@ impl Zab {
     /// Skips the replay after a restart by reusing the state cached at the crash. The rules still fire as if
     /// each transaction were delivered.
     fn replay_from_cache(&mut self, fx: &mut Fx) {
-        let Some((last, state_machine)) = self.history.led_to(self.last_committed) else { return };
+        let Some((last, state_machine)) = self.history.cached_state(self.last_committed) else { return };
         if fx.is_known(last) {
             for next in 1..=last {
                 self.delivers_in_order(next, fx);

@@ -60,7 +60,10 @@ impl Zab {
         match &self.role {
             Role::Following(following) => {
                 if let Some(epoch) = following.epoch {
-                    fx.send(following.leader, self.to(following.leader, Packet::Request { epoch, command }));
+                    fx.send(
+                        following.leader,
+                        self.message_to(following.leader, Packet::Request { epoch, command }),
+                    );
                 }
             }
             _ => self.on_write(command, fx),
@@ -129,7 +132,7 @@ impl Zab {
                 let leader = following.leader;
                 if let Some(epoch) = following.epoch {
                     following.unsynced.push_back(command);
-                    fx.send(leader, self.to(leader, Packet::Sync { epoch }));
+                    fx.send(leader, self.message_to(leader, Packet::Sync { epoch }));
                 }
             }
             Role::Leading(leading) => {
@@ -163,7 +166,7 @@ impl Zab {
             && let Some((_, request)) = leading.syncs.pop_front_if(|(awaited, _)| *awaited <= committed)
         {
             match request {
-                SyncRequest::Learner(node) => fx.send(node, self.to(node, Packet::Sync { epoch })),
+                SyncRequest::Learner(node) => fx.send(node, self.message_to(node, Packet::Sync { epoch })),
                 SyncRequest::Client(command) => self.answer_locally(&command, fx),
             }
         }

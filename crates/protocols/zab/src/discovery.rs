@@ -49,7 +49,7 @@ impl Zab {
                 match epoch {
                     Some(epoch) => {
                         narrate::late_follower(epoch, fx);
-                        fx.send_when_durable(from, self.to(from, Packet::LeaderInfo { epoch }));
+                        fx.send_when_durable(from, self.message_to(from, Packet::LeaderInfo { epoch }));
                     }
                     None => self.propose_epoch(fx),
                 }
@@ -85,7 +85,7 @@ impl Zab {
         leading.accepted_epoch_write = write;
 
         for node in connected.iter() {
-            fx.send_when_durable(node, self.to(node, Packet::LeaderInfo { epoch }));
+            fx.send_when_durable(node, self.message_to(node, Packet::LeaderInfo { epoch }));
         }
     }
 
@@ -118,7 +118,7 @@ impl Zab {
         let txns = self.history.between(0, last_sent);
 
         let packet = Packet::AckEpoch { epoch, current_epoch, last_zxid, snapshot, txns };
-        fx.send_when_durable(leader, self.to(leader, packet));
+        fx.send_when_durable(leader, self.message_to(leader, packet));
     }
 
     /// Handles ACKEPOCH on the leader.

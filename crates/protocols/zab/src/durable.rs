@@ -82,7 +82,7 @@ impl protocol::Durable for Durable {
             Delta::Snapshot(snapshot) => self.compact_to(snapshot),
             Delta::Synchronize { snapshot, keep, txns } => {
                 snapshot.into_iter().for_each(|snapshot| self.compact_to(snapshot));
-                self.history.keep(keep);
+                self.history.truncate_after(keep);
                 for txn in txns {
                     self.history.push(txn);
                 }
@@ -145,7 +145,7 @@ impl Flushing {
 
     /// Records that the history was truncated to `last`. Later indices no longer count, whether written or
     /// pending.
-    pub(crate) fn keep(&mut self, last: Index) {
+    pub(crate) fn truncate_after(&mut self, last: Index) {
         self.durable_index = self.durable_index.min(last);
         for (_, index) in &mut self.pending {
             *index = (*index).min(last);
@@ -186,8 +186,8 @@ impl Zab {
         if let Some(snapshot) = &snapshot {
             self.install_snapshot(snapshot.clone(), fx);
         } else if keep < self.history.last_index() {
-            self.history.keep(keep);
-            self.flushing.keep(keep);
+            self.history.truncate_after(keep);
+            self.flushing.truncate_after(keep);
             fx.fact(|| Fact::Truncated { from: keep + 1 });
         }
         for txn in &txns {
@@ -227,7 +227,7 @@ mod tests {
     fn a_truncation_discards_both_durable_and_pending_indices() {
         let mut flushing = Flushing::done(5);
         flushing.pending.push_back((WriteId(1), 8));
-        flushing.keep(3);
+        flushing.truncate_after(3);
         assert_eq!(flushing.durable_index, 3);
         flushing.pending.push_back((WriteId(3), 6));
         flushing.finish(WriteId(1));

@@ -77,7 +77,7 @@ impl Zab {
             && self.channels.has(leader)
         {
             let packet = Packet::FollowerInfo { accepted_epoch: self.accepted_epoch };
-            fx.send(leader, self.to(leader, packet));
+            fx.send(leader, self.message_to(leader, packet));
         }
     }
 
@@ -117,7 +117,7 @@ impl Zab {
             Packet::Proposal { txn, epoch } if synchronized => self.on_proposal(leader, epoch, txn, fx),
             Packet::Commit { zxid, .. } if synchronized => self.on_commit(leader, zxid, fx),
             Packet::Sync { .. } => self.on_synced(fx),
-            Packet::Ping { epoch } => fx.send(leader, self.to(leader, Packet::Ping { epoch })),
+            Packet::Ping { epoch } => fx.send(leader, self.message_to(leader, Packet::Ping { epoch })),
             _ => {}
         }
     }
@@ -164,7 +164,7 @@ impl Zab {
     pub(crate) fn acknowledge(&self, leader: NodeId, epoch: Term, zxid: Zxid, waits: bool, fx: &mut Fx) {
         let last = self.history.last_index();
         let held = (last, self.history.hash_at(last).unwrap_or_default());
-        let ack = self.to(leader, Packet::Ack { zxid, epoch, leader, held });
+        let ack = self.message_to(leader, Packet::Ack { zxid, epoch, leader, held });
         if waits {
             fx.send_when_durable(leader, ack);
         } else {

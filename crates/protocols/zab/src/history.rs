@@ -162,12 +162,12 @@ impl History {
     }
 
     /// Returns the most advanced cached state machine for this history. See [`Log::led_to`].
-    pub fn led_to(&self, most: Index) -> Option<(Index, &StateMachine)> {
+    pub fn cached_state(&self, most: Index) -> Option<(Index, &StateMachine)> {
         self.log.led_to(most)
     }
 
     /// Caches the state machine that results from delivering `other` up to `index`.
-    pub fn remember(&mut self, other: &History, index: Index, state_machine: &StateMachine) {
+    pub fn cache_state(&mut self, other: &History, index: Index, state_machine: &StateMachine) {
         self.log.remember(&other.log, index, state_machine);
     }
 
@@ -196,7 +196,7 @@ impl History {
     }
 
     /// Truncates the history after index `last`, but never into the snapshot.
-    pub fn keep(&mut self, last: Index) {
+    pub fn truncate_after(&mut self, last: Index) {
         let last = last.max(self.compacted().index);
         self.log.truncate_from(last + 1);
         while self.segments.pop_if(|segment| segment.first > last).is_some() {}
@@ -247,7 +247,7 @@ mod tests {
         let zxids = [(1, 1), (1, 2), (3, 1), (3, 2)];
         for length in 0..=4 {
             let mut history = of(&zxids);
-            history.keep(length);
+            history.truncate_after(length);
             assert_eq!(history, of(&zxids[..usize::try_from(length).unwrap()]));
         }
     }
@@ -279,7 +279,7 @@ mod tests {
                 (whole.between(gone, 4), whole.last_zxid())
             );
             assert!(gone == 1 || history.floor(zxid(1, 1)) < gone, "compacted zxids aren't found");
-            history.keep(0);
+            history.truncate_after(0);
             assert_eq!((history.last_index(), history.last_zxid()), (gone, whole.zxid_at(gone)));
             let mut other = of(&[(2, 1)]);
             other.compact_to(&snapshot);

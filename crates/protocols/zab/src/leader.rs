@@ -184,7 +184,7 @@ impl Zab {
             if now - learner.last_message_at > timeout {
                 self.lose_learner(node, fx);
             } else {
-                fx.send(node, self.to(node, Packet::Ping { epoch }));
+                fx.send(node, self.message_to(node, Packet::Ping { epoch }));
             }
         }
     }

@@ -129,7 +129,7 @@ impl Protocol for Zab {
     }
 
     fn leave(&self, disk: &mut Durable) {
-        disk.history.remember(&self.history, self.last_delivered, &self.state_machine);
+        disk.history.cache_state(&self.history, self.last_delivered, &self.state_machine);
     }
 
     fn step(&mut self, now: Time, input: Input<Message>, fx: &mut Fx) {
@@ -244,7 +244,7 @@ impl Zab {
     }
 
     /// Wraps a packet for the current connection to a server.
-    pub(crate) fn to(&self, node: NodeId, packet: Packet) -> Message {
+    pub(crate) fn message_to(&self, node: NodeId, packet: Packet) -> Message {
         Message { connection: self.connection_to(node), packet }
     }
 

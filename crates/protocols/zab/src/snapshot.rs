@@ -86,7 +86,7 @@ impl Zab {
         }
 
         self.history.compact_to(&snapshot);
-        self.flushing.keep(0);
+        self.flushing.truncate_after(0);
         self.snapshot = Some(snapshot);
         self.restore_snapshot(fx);
     }

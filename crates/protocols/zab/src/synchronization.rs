@@ -29,8 +29,8 @@ impl Zab {
         let theirs = learner.last_zxid;
 
         let packet = self.diff_trunc_or_snap(node, epoch, theirs, last, fx);
-        fx.send(node, self.to(node, packet));
-        fx.send(node, self.to(node, Packet::NewLeader { epoch }));
+        fx.send(node, self.message_to(node, packet));
+        fx.send(node, self.message_to(node, Packet::NewLeader { epoch }));
 
         for txn in self.history.between(last, self.history.last_index()) {
             self.send_proposal(node, epoch, txn, fx);
@@ -170,7 +170,7 @@ impl Zab {
         if !fx.obeys(UptodateTellsAllCommitted { follower: node, zxid, last_committed, synchronized_to }) {
             zxid = without::uptodate_tells_all_committed(self, synchronized_to);
         }
-        fx.send(node, self.to(node, Packet::UpToDate { epoch, zxid }));
+        fx.send(node, self.message_to(node, Packet::UpToDate { epoch, zxid }));
     }
 
     /// Handles UPTODATE on a follower: delivers the committed transactions and starts serving.

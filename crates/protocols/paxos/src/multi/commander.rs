@@ -48,7 +48,7 @@ impl MultiPaxos {
     }
 
     /// Resends a proposal to the servers that aren't known to have accepted it.
-    pub(crate) fn repeat(&mut self, pvalue: &PValue, fx: &mut Fx) {
+    pub(crate) fn resend_proposal(&mut self, pvalue: &PValue, fx: &mut Fx) {
         let accepted = self.acceptors(pvalue.slot, pvalue.proposal.ballot).to_vec();
         for node in self.others().iter().filter(|node| !accepted.contains(node)) {
             if fx.obeys(RepeatUntilAccepted { acceptor: node, slot: pvalue.slot }) {

@@ -160,7 +160,7 @@ impl MultiPaxos {
 
         self.outbox.send_all(self.others(), &Message::Heartbeat { ballot, decided }, false, fx);
         for pvalue in unanswered {
-            self.repeat(&pvalue, fx);
+            self.resend_proposal(&pvalue, fx);
         }
 
         let interval = self.options.heartbeat_interval;

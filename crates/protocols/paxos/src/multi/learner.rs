@@ -73,7 +73,7 @@ impl MultiPaxos {
         if let Role::Leader(leader) = &mut self.role {
             leader.commanders.retain(|commander| commander.slot != slot);
         }
-        self.run_decided(counted, fx);
+        self.execute_decided(counted, fx);
     }
 
     /// Returns true if we know that `slot` is decided, even if we have since discarded it.
@@ -83,7 +83,7 @@ impl MultiPaxos {
 
     /// Advances past all consecutive decided slots and executes them, which may make room in a leader's
     /// window.
-    pub(crate) fn run_decided(&mut self, counted: bool, fx: &mut Fx) {
+    pub(crate) fn execute_decided(&mut self, counted: bool, fx: &mut Fx) {
         let before = self.decided_up_to;
         while self.is_decided(self.decided_up_to + 1) {
             self.decided_up_to += 1;

@@ -82,11 +82,11 @@ impl MultiPaxos {
 
     /// Executes decided slots in order, stopping at the first undecided one.
     pub(crate) fn execute(&mut self, fx: &mut Fx) {
-        while let Some((slot, content)) = self.next_to_run(fx) {
+        while let Some((slot, content)) = self.next_to_execute(fx) {
             self.slot_out = slot + 1;
             fx.fact(|| Fact::Applied { index: slot, content: content.hash() });
             if let Some(command) = content.command() {
-                let answer = self.run(slot, command, fx);
+                let answer = self.apply(slot, command, fx);
                 fx.fact(|| Fact::Holds { index: slot, data: self.state_machine.data() });
                 self.respond(command, answer, fx);
             }
@@ -94,7 +94,7 @@ impl MultiPaxos {
     }
 
     /// Returns the value decided for `slot_out`, if any.
-    fn next_to_run(&self, fx: &mut Fx) -> Option<(Slot, Value)> {
+    fn next_to_execute(&self, fx: &mut Fx) -> Option<(Slot, Value)> {
         let slot_out = self.slot_out;
         let (slot, decision) = self.decisions.from(slot_out).next()?;
         fx.allows(slot == slot_out, ExecuteInSlotOrder { slot, slot_out })
@@ -103,7 +103,7 @@ impl MultiPaxos {
 
     /// Applies a command to the state machine and returns the reply for the client. A retried command can be
     /// decided in two slots, so the state machine skips duplicates.
-    fn run(&mut self, slot: Slot, command: &Command, fx: &mut Fx) -> Option<Answer> {
+    fn apply(&mut self, slot: Slot, command: &Command, fx: &mut Fx) -> Option<Answer> {
         if fx.is_off::<RunEachCommandOnce>() {
             return without::run_each_command_once(self, slot, command, fx);
         }

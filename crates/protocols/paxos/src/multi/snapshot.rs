@@ -79,7 +79,7 @@ impl MultiPaxos {
         let keeps_later = fx.obeys(KeepLaterSlots { sender: from, last_slot, last_accepted });
         self.save_snapshot(snapshot, keeps_later, fx);
         self.restore_snapshot(fx);
-        self.run_decided(false, fx);
+        self.execute_decided(false, fx);
     }
 
     /// Stores a snapshot and discards the slots it covers. The promise is kept, because it also covers future

@@ -55,7 +55,7 @@ impl Cluster {
     }
 
     /// Returns the length of the retry timer, if it is running.
-    pub(super) fn waits(&self, node: u8) -> Option<Span> {
+    pub(super) fn retry_timeout(&self, node: u8) -> Option<Span> {
         self.timer(node, RETRY)
     }
 

@@ -16,7 +16,7 @@ fn duel(cluster: &mut Cluster, turns: u32) {
     for turn in 0..turns {
         let loser = if turn % 2 == 0 { 1 } else { 2 };
         cluster.accept(loser, &[3]);
-        if cluster.waits(loser) == Some(Span::ms(1)) {
+        if cluster.retry_timeout(loser) == Some(Span::ms(1)) {
             cluster.retry(loser);
         }
         cluster.prepare(loser, &[3]);

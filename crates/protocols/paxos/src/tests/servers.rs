@@ -57,7 +57,7 @@ fn a_value_is_learned_even_after_its_proposer_gave_it_up() {
     assert!(cluster.retry(1), "n1 times out and prepares a higher ballot");
     cluster.deliver("Accepted", 2, 1);
     assert_eq!(cluster.decided(1), Some('A'));
-    assert_eq!(cluster.waits(1), None, "there is nothing left to try");
+    assert_eq!(cluster.retry_timeout(1), None, "there is nothing left to try");
 }
 
 /// §2.3: acceptors can notify every learner, which saves a message delay but sends more messages.

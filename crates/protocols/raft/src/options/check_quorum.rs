@@ -56,7 +56,7 @@ impl Raft {
 
     /// Steps down when the timer expires. The leader can't commit anything new, and its heartbeats may be
     /// stopping the others from electing a leader that can.
-    pub(crate) fn on_silent_majority(&mut self, fx: &mut Fx) {
+    pub(crate) fn on_quorum_timeout(&mut self, fx: &mut Fx) {
         let length = self.options.check_quorum;
         if length == CheckQuorum::Off {
             return;

@@ -18,7 +18,7 @@ pub(crate) struct Earlier {
     /// A leader waits indefinitely for a new server to catch up.
     pub(crate) waits_for_joining: bool,
     /// The next membership change doesn't start until the leader's next step.
-    pub(crate) changes_one_a_step: bool,
+    pub(crate) delays_next_change: bool,
     /// Entries skipped because of `once-by-content` aren't reported.
     pub(crate) skips_silently: bool,
     /// A leader ignores every refusal of an acknowledged entry, so it never refills a wiped follower.
@@ -41,7 +41,7 @@ impl Earlier {
             leaders_refuse_stale: first,
             serves_removed: second,
             waits_for_joining: second,
-            changes_one_a_step: second,
+            delays_next_change: second,
             skips_silently: third,
             leaves_wiped_empty: fifth,
             rewinds_only_to_start: sixth,

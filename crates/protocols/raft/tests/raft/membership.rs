@@ -5,7 +5,7 @@ use protocol::{Input, NodeId, RuleId, Span, Verdict};
 use raft::rules;
 
 /// Returns a cluster where n1 leads term 1 and all of `members` have its first entry.
-pub(crate) fn led(servers: u8, members: &[u8], off: &[RuleId]) -> Cluster {
+pub(crate) fn cluster_with_leader(servers: u8, members: &[u8], off: &[RuleId]) -> Cluster {
     let mut cluster = Cluster::with_members(servers, members, &[], off);
     cluster.elect(1, &members[1..], 1);
     cluster.write(1, "a");
@@ -16,7 +16,7 @@ pub(crate) fn led(servers: u8, members: &[u8], off: &[RuleId]) -> Cluster {
 // Fig. 4.1, AddServer, step 2: the leader gives up on a learner that is stuck for a whole election timeout.
 #[test]
 fn a_stalled_learner_is_abandoned_and_the_next_change_proceeds() {
-    let mut cluster = led(4, &[1, 2, 3], &[]);
+    let mut cluster = cluster_with_leader(4, &[1, 2, 3], &[]);
     cluster.crash(4);
     cluster.add(1, 4);
     cluster.remove(1, 3);
@@ -44,7 +44,7 @@ fn a_stalled_learner_is_abandoned_and_the_next_change_proceeds() {
 // Fig. 4.1, AddServer, step 2: the leader also gives up on a learner that is still too slow in its last round.
 #[test]
 fn a_learner_that_is_slow_in_every_round_is_abandoned() {
-    let mut cluster = led(4, &[1, 2, 3], &[]);
+    let mut cluster = cluster_with_leader(4, &[1, 2, 3], &[]);
     cluster.add(1, 4);
     cluster.deliver_among(&[1, 2, 3]);
     // The first reply shows where the learner's log ends.
@@ -68,7 +68,7 @@ fn a_learner_that_is_slow_in_every_round_is_abandoned() {
 // §3.10: removing the target cancels a transfer, so the leader accepts commands again.
 #[test]
 fn a_leader_does_not_hand_over_to_a_removed_server() {
-    let mut cluster = led(3, &[1, 2, 3], &[]);
+    let mut cluster = cluster_with_leader(3, &[1, 2, 3], &[]);
     cluster.write(1, "b");
     cluster.hold("AppendEntries", 1, 3);
     cluster.step(1, Input::Transfer(NodeId(3)));
@@ -104,7 +104,7 @@ fn a_leader_makes_one_change_at_a_time() {
 // §4.1: a server falls back to the previous configuration if the latest one is overwritten.
 #[test]
 fn an_overwritten_change_is_undone() {
-    let mut cluster = led(4, &[1, 2, 3, 4], &[]);
+    let mut cluster = cluster_with_leader(4, &[1, 2, 3, 4], &[]);
     cluster.remove(1, 4);
     assert_eq!(cluster.members(1), "n1 n2 n3");
     cluster.elect(2, &[3, 4], 2);
@@ -116,7 +116,7 @@ fn an_overwritten_change_is_undone() {
 
 #[test]
 fn a_server_that_has_not_joined_waits_for_its_leader() {
-    let mut cluster = led(4, &[1, 2, 3], &[]);
+    let mut cluster = cluster_with_leader(4, &[1, 2, 3], &[]);
     cluster.timeout(4);
     assert_eq!(
         (cluster.role(4), cluster.term(4), cluster.view(4).note.as_str()),
@@ -128,7 +128,7 @@ fn a_server_that_has_not_joined_waits_for_its_leader() {
 // §5.1: a snapshot includes the configuration as of its last entry.
 #[test]
 fn a_snapshot_includes_the_configuration() {
-    let mut cluster = led(5, &[1, 2, 3, 4, 5], &[]);
+    let mut cluster = cluster_with_leader(5, &[1, 2, 3, 4, 5], &[]);
     cluster.snapshot(1);
     cluster.remove(1, 2);
     cluster.deliver_among(&[1, 3, 4, 5]);

@@ -9,7 +9,7 @@ const READ_INDEX: &[(&str, i64)] = &[("reads", 1)];
 const LEASE: &[(&str, i64)] = &[("reads", 2)];
 
 /// Returns a cluster where n1 leads term 1 and has committed `x=a`.
-fn led(servers: u8, options: &[(&str, i64)]) -> Cluster {
+fn cluster_with_leader(servers: u8, options: &[(&str, i64)]) -> Cluster {
     let mut cluster = Cluster::new(servers, options, &[]);
     let voters: Vec<u8> = (2..=servers / 2 + 1).collect();
     cluster.elect(1, &voters, 1);
@@ -38,7 +38,7 @@ fn value(text: &str) -> Vec<Answer> {
 // A new leader holds reads back until one of its own entries is committed (dissertation §6.4).
 #[test]
 fn a_new_leader_commits_an_entry_of_its_term_first() {
-    let mut cluster = led(3, READ_INDEX);
+    let mut cluster = cluster_with_leader(3, READ_INDEX);
     cluster.crash(1);
     cluster.elect(2, &[3], 2);
     read(&mut cluster, 2, 50);
@@ -56,7 +56,7 @@ fn a_new_leader_commits_an_entry_of_its_term_first() {
 // A read has no side effects, so it can be rejected outright instead of getting an unknown outcome.
 #[test]
 fn a_leader_that_steps_down_rejects_waiting_reads() {
-    let mut cluster = led(3, READ_INDEX);
+    let mut cluster = cluster_with_leader(3, READ_INDEX);
     read(&mut cluster, 1, 50);
     cluster.lose_all();
     cluster.elect(2, &[1, 3], 2);
@@ -67,7 +67,7 @@ fn a_leader_that_steps_down_rejects_waiting_reads() {
 // sent, less an allowance for clock drift (dissertation §6.4.1).
 #[test]
 fn a_lease_ends_before_anybody_may_vote_again() {
-    let mut cluster = led(3, LEASE);
+    let mut cluster = cluster_with_leader(3, LEASE);
     cluster.heartbeat(1);
     cluster.wait(Span::ms(20));
     cluster.deliver_among(&[1, 2]);
@@ -98,7 +98,7 @@ fn a_lease_ends_before_anybody_may_vote_again() {
 // After a crash, a server doesn't know when it last heard from a leader, so it assumes that it just did.
 #[test]
 fn a_server_that_restarts_waits_before_it_votes() {
-    let mut cluster = led(3, LEASE);
+    let mut cluster = cluster_with_leader(3, LEASE);
     cluster.heartbeat(1);
     cluster.deliver_among(&[1, 2]);
     cluster.lose_all();
@@ -118,7 +118,7 @@ fn a_server_that_restarts_waits_before_it_votes() {
 // A delayed TimeoutNow can still arrive after the leader has abandoned the transfer.
 #[test]
 fn after_a_transfer_a_leader_has_no_lease_in_its_term() {
-    let mut cluster = led(3, LEASE);
+    let mut cluster = cluster_with_leader(3, LEASE);
     cluster.heartbeat(1);
     cluster.deliver_all();
     cluster.step(1, protocol::Input::Transfer(NodeId(2)));

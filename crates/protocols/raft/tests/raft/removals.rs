@@ -3,7 +3,7 @@
 
 use crate::cluster::{Cluster, ELECTION, HEARTBEAT};
 use crate::disks::written;
-use crate::membership::led;
+use crate::membership::cluster_with_leader;
 use crate::snapshots::lagging;
 use driver::with_and_without;
 use protocol::{Answer, Input, NodeId, Protocol, RuleId, RuleKind, Span};
@@ -242,7 +242,7 @@ fn a_count_that_stops_at_old_entries_never_commits() {
 #[test]
 fn a_removed_leader_that_does_not_step_down_keeps_leading() {
     let [with, without] = with_and_without(rules::STEP_DOWN_WHEN_REMOVED, |off| {
-        let mut cluster = led(3, &[1, 2, 3], off);
+        let mut cluster = cluster_with_leader(3, &[1, 2, 3], off);
         cluster.remove(1, 1);
         cluster.deliver_all();
         cluster
@@ -253,7 +253,7 @@ fn a_removed_leader_that_does_not_step_down_keeps_leading() {
 #[test]
 fn a_server_that_ignores_strangers_keeps_a_new_member_from_leading() {
     let [with, without] = with_and_without(rules::ANSWER_STRANGERS, |off| {
-        let mut cluster = led(4, &[1, 2, 3], off);
+        let mut cluster = cluster_with_leader(4, &[1, 2, 3], off);
         cluster.add(1, 4);
         cluster.deliver_among(&[1, 2, 4]);
         cluster.campaign(4, &[2, 3], 2);
@@ -268,7 +268,7 @@ fn a_server_that_ignores_strangers_keeps_a_new_member_from_leading() {
 #[test]
 fn a_removed_server_that_still_receives_entries_can_become_leader() {
     let [with, without] = with_and_without(rules::SEND_TO_MEMBERS_ONLY, |off| {
-        let mut cluster = led(3, &[1, 2, 3], off);
+        let mut cluster = cluster_with_leader(3, &[1, 2, 3], off);
         cluster.write(1, "b");
         cluster.deliver("AppendEntries", 1, 3);
         cluster.remove(1, 3);
@@ -282,7 +282,7 @@ fn a_removed_server_that_still_receives_entries_can_become_leader() {
 #[test]
 fn waiting_for_a_stalled_learner_blocks_all_other_changes() {
     let [with, without] = with_and_without(rules::GIVE_UP_ADDING, |off| {
-        let mut cluster = led(4, &[1, 2, 3], off);
+        let mut cluster = cluster_with_leader(4, &[1, 2, 3], off);
         cluster.crash(4);
         cluster.add(1, 4);
         cluster.remove(1, 3);
@@ -302,7 +302,7 @@ fn waiting_for_a_stalled_learner_blocks_all_other_changes() {
 #[test]
 fn a_new_server_that_counts_immediately_stalls_commits() {
     let [with, without] = with_and_without(rules::CATCH_UP_BEFORE_VOTING, |off| {
-        let mut cluster = led(4, &[1, 2, 3], off);
+        let mut cluster = cluster_with_leader(4, &[1, 2, 3], off);
         cluster.crash(3);
         cluster.add(1, 4);
         cluster.write(1, "b");
@@ -421,7 +421,7 @@ fn a_sticky_server_that_ignores_the_successor_keeps_the_old_leader() {
 const STEPS_DOWN: &[(&str, i64)] = &[("step-down-on-slow-disk", 1)];
 
 /// Returns a cluster where n1 leads term 1 and its disk has stalled.
-fn hanging(options: &[(&str, i64)], off: &[RuleId]) -> Cluster {
+fn leader_with_stalled_disk(options: &[(&str, i64)], off: &[RuleId]) -> Cluster {
     let mut cluster = Cluster::new(3, options, off);
     cluster.elect(1, &[2, 3], 1);
     cluster.slow(&[1]);
@@ -431,7 +431,7 @@ fn hanging(options: &[(&str, i64)], off: &[RuleId]) -> Cluster {
 #[test]
 fn a_leader_that_need_not_write_first_sends_at_once() {
     let [with, without] = with_and_without(rules::WRITE_BEFORE_SENDING, |off| {
-        let mut cluster = hanging(&[("leader-writes-first", 1)], off);
+        let mut cluster = leader_with_stalled_disk(&[("leader-writes-first", 1)], off);
         cluster.write(1, "a");
         cluster
     });
@@ -441,7 +441,7 @@ fn a_leader_that_need_not_write_first_sends_at_once() {
 #[test]
 fn a_leader_that_does_not_step_down_leads_with_a_stalled_disk() {
     let [with, without] = with_and_without(rules::STEP_DOWN_ON_SLOW_DISK, |off| {
-        let mut cluster = hanging(STEPS_DOWN, off);
+        let mut cluster = leader_with_stalled_disk(STEPS_DOWN, off);
         cluster.write(1, "a");
         cluster.wait(Span::ms(300));
         cluster.heartbeat(1);
@@ -453,7 +453,7 @@ fn a_leader_that_does_not_step_down_leads_with_a_stalled_disk() {
 #[test]
 fn a_server_that_campaigns_with_a_stalled_disk_leaves_a_working_term() {
     let [with, without] = with_and_without(rules::STAND_WHEN_WRITTEN, |off| {
-        let mut cluster = hanging(STEPS_DOWN, off);
+        let mut cluster = leader_with_stalled_disk(STEPS_DOWN, off);
         cluster.write(1, "a");
         cluster.wait(Span::ms(300));
         cluster.heartbeat(1);

@@ -4,7 +4,7 @@ use super::cluster::{Cluster, command};
 use crate::rules;
 use protocol::{Answer, ClientId, Command, Op, Reply, Span, Verdict};
 
-fn led() -> Cluster {
+fn cluster_with_leader() -> Cluster {
     Cluster::led_by_last(&[], &[], &[1, 2, 3])
 }
 
@@ -37,7 +37,7 @@ fn sync_before_read_waits_for_earlier_proposals() {
 
 #[test]
 fn a_sync_is_answered_after_earlier_proposals_commit() {
-    let mut cluster = led();
+    let mut cluster = cluster_with_leader();
     cluster.request(3, command('A'));
     cluster.deliver(3, 2);
     cluster.deliver(2, 3);
@@ -56,7 +56,7 @@ fn a_sync_is_answered_after_earlier_proposals_commit() {
 
 #[test]
 fn a_sync_is_rejected_if_the_leader_is_lost() {
-    let mut cluster = led();
+    let mut cluster = cluster_with_leader();
     cluster.request(1, sync(6));
     cluster.cut(1, 3);
     assert!(
@@ -68,7 +68,7 @@ fn a_sync_is_rejected_if_the_leader_is_lost() {
 
 #[test]
 fn a_leader_and_its_followers_disconnect_after_a_timeout() {
-    let mut cluster = led();
+    let mut cluster = cluster_with_leader();
     for _ in 0..2 {
         cluster.wait(Span::ms(300));
         cluster.fire(3, "ping");
@@ -88,7 +88,7 @@ fn a_leader_and_its_followers_disconnect_after_a_timeout() {
 
 #[test]
 fn a_pending_write_is_unknown_when_its_server_loses_the_leader() {
-    let mut cluster = led();
+    let mut cluster = cluster_with_leader();
     cluster.request(1, command('A'));
     cluster.cut(1, 3);
     assert_eq!(cluster.answers(), [(ClientId(1), 1, Answer::Unknown)]);
@@ -134,7 +134,7 @@ fn a_follower_truncates_what_the_leader_lacks_and_then_catches_up() {
 
 #[test]
 fn a_server_refuses_a_client_that_is_ahead_until_it_has_caught_up() {
-    let mut cluster = led();
+    let mut cluster = cluster_with_leader();
     cluster.request(3, command('A'));
     cluster.deliver(3, 2);
     cluster.deliver(2, 3);

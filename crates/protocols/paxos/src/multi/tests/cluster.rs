@@ -49,7 +49,7 @@ impl Cluster {
         }
     }
 
-    pub(super) fn beat(&mut self, node: u8) -> bool {
+    pub(super) fn heartbeat(&mut self, node: u8) -> bool {
         self.fire(node, HEARTBEAT)
     }
 

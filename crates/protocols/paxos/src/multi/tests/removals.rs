@@ -42,7 +42,7 @@ fn missed(options: &[(&str, i64)], off: &[RuleId]) -> Cluster {
     let mut cluster = proposed(options, off);
     cluster.accept(1, &[2]);
     cluster.lose_all();
-    cluster.beat(1);
+    cluster.heartbeat(1);
     cluster.deliver_all();
     cluster
 }
@@ -56,7 +56,7 @@ fn without_fill_holes_nothing_after_the_hole_is_executed() {
         cluster.lead(3, &[2]);
         cluster.ask(3, 'C');
         cluster.deliver_all();
-        cluster.beat(3);
+        cluster.heartbeat(3);
         cluster.deliver_all();
         cluster
     });
@@ -80,7 +80,7 @@ fn without_repeat_until_accepted_a_lost_proposal_stays_lost() {
         let mut cluster = proposed(&[], off);
         cluster.lose_all();
         for _ in 0..3 {
-            cluster.beat(1);
+            cluster.heartbeat(1);
             cluster.deliver_all();
         }
         cluster
