@@ -1,6 +1,6 @@
 //! Lets the npm package's `attack` read a class list with the same parser as `consensus grade`.
 
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
@@ -13,5 +13,5 @@ pub fn parse_class_list(
     recognise: &Function,
 ) -> Fallible<JsValue> {
     let recognise = |link: &str| recognise.call1(&JsValue::NULL, &link.into()).ok()?.as_string();
-    to_js(&class_lists::parse(file, text, column.as_deref(), &recognise).map_err(fault)?)
+    to_js(&class_lists::parse(file, text, column.as_deref(), &recognise).map_err(js_error)?)
 }

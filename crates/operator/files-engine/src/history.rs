@@ -1,6 +1,6 @@
 //! Checks a client history from a real store for linearizability, and lays it out for drawing.
 
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use histories::{BUDGET, Reading};
 use wasm_bindgen::prelude::*;
 
@@ -21,7 +21,7 @@ impl History {
 
     /// Parses the next chunk of the file.
     pub fn push(&mut self, bytes: &[u8]) -> Fallible<()> {
-        self.reading.push(bytes).map_err(fault)
+        self.reading.push(bytes).map_err(js_error)
     }
 
     /// Finishes parsing if necessary, and checks the history. `first` is the initial value of every key. If the last report
@@ -30,7 +30,7 @@ impl History {
         let last_report = self.history.as_ref().filter(|_| first.is_some()).map(histories::History::report);
         let mut history = match self.history.take() {
             Some(history) => history,
-            None => std::mem::take(&mut self.reading).end().map_err(fault)?,
+            None => std::mem::take(&mut self.reading).end().map_err(js_error)?,
         };
 
         if last_report.is_some_and(|report| report.in_use && report.first == first) {
@@ -44,7 +44,7 @@ impl History {
 
     /// Returns the operations on a key, starting at `from`, or else the ones that explain the verdict.
     pub fn picture(&self, key: u32, from: Option<u32>) -> Fallible<JsValue> {
-        let history = self.history.as_ref().ok_or_else(|| fault("the history hasn't been checked yet"))?;
+        let history = self.history.as_ref().ok_or_else(|| js_error("the history hasn't been checked yet"))?;
         to_js(&history.picture(key as usize, from.map(|from| from as usize)))
     }
 }

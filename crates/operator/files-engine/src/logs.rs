@@ -1,6 +1,6 @@
 //! Exposes the log analyser to the page, which steps through a real cluster's logs like a simulated run.
 
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use logs::display::Recording;
 use playground::{LastSent, Playback};
 use protocol::Protocol;
@@ -10,7 +10,7 @@ use wasm_bindgen::prelude::*;
 #[wasm_bindgen(js_name = kindOf)]
 pub fn kind_of(name: &str, beginning: &[u8]) -> Fallible<String> {
     let opened =
-        files::open(name, beginning, usize::MAX).map_err(|why| fault(format!("“{name}”: {why}.")))?;
+        files::open(name, beginning, usize::MAX).map_err(|why| js_error(format!("“{name}”: {why}.")))?;
     Ok(opened.kind.name().to_owned())
 }
 
@@ -44,16 +44,16 @@ impl Logs {
     }
 
     pub fn push(&mut self, bytes: &[u8]) -> Fallible<()> {
-        self.logs.push(bytes).map_err(fault)
+        self.logs.push(bytes).map_err(js_error)
     }
 
     pub fn end(&mut self) -> Fallible<()> {
-        self.logs.end().map_err(fault)
+        self.logs.end().map_err(js_error)
     }
 
     /// Analyses all the files.
     pub fn read(self) -> Fallible<Observed> {
-        let observed = logs::Observed::of(self.logs).map_err(fault)?;
+        let observed = logs::Observed::of(self.logs).map_err(js_error)?;
         Ok(Observed { run: Recording::new(observed, raft::Raft::SPEC), sent: LastSent::default() })
     }
 }
@@ -74,7 +74,7 @@ impl Observed {
 
     /// Returns the diagnosis as JSON. A simulated run returns its scenario here.
     pub fn text(&self) -> Fallible<String> {
-        self.run.summary().map_err(fault)
+        self.run.summary().map_err(js_error)
     }
 
     /// Does nothing, because there is nothing to simulate ahead.

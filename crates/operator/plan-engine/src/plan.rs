@@ -1,6 +1,6 @@
 //! JavaScript bindings for the cluster planner.
 
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use plan::{PLACES, Plan, Region, SYSTEMS, Study};
 use plan_trials::RAFT_TRIALS;
 use wasm_bindgen::prelude::*;
@@ -23,7 +23,7 @@ impl Planner {
     /// case the current one stays.
     #[wasm_bindgen(js_name = turnTo)]
     pub fn set_plan(&mut self, words: &str) -> Fallible<()> {
-        self.study.set_plan(Plan::read(words).map_err(fault)?);
+        self.study.set_plan(Plan::read(words).map_err(js_error)?);
         Ok(())
     }
 

@@ -17,7 +17,7 @@ use wasm_bindgen::JsValue;
 pub type Fallible<T> = Result<T, JsValue>;
 
 /// Creates a JavaScript `Error`.
-pub fn fault(message: impl AsRef<str>) -> JsValue {
+pub fn js_error(message: impl AsRef<str>) -> JsValue {
     Error::new(message.as_ref()).into()
 }
 
@@ -29,5 +29,5 @@ pub fn warn(message: &str) {
 /// Converts a value to a plain JavaScript object.
 pub fn to_js<T: Serialize>(value: &T) -> Fallible<JsValue> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
-    value.serialize(&serializer).map_err(|error| fault(error.to_string()))
+    value.serialize(&serializer).map_err(|error| js_error(error.to_string()))
 }

@@ -18,7 +18,7 @@ macro_rules! bind_playback {
                 if all {
                     self.sent = playground::LastSent::default();
                 }
-                self.sent.delta(self.run.frame_in(playground::FrameLimits::PAGE)).map_err(fault)
+                self.sent.delta(self.run.frame_in(playground::FrameLimits::PAGE)).map_err(js_error)
             }
 
             pub fn step(&mut self) -> bool {
@@ -69,7 +69,7 @@ macro_rules! bind_playback {
 
             #[wasm_bindgen(js_name = diagramEvents)]
             pub fn diagram_events(&mut self, to: u32, limit: u32, token: &str) -> Fallible<JsValue> {
-                js_sys::JSON::parse(&self.run.diagram_events(to, limit, token).to_json().map_err(fault)?)
+                js_sys::JSON::parse(&self.run.diagram_events(to, limit, token).to_json().map_err(js_error)?)
             }
 
             pub fn heard(&self, place: &str) -> Fallible<JsValue> {
@@ -77,11 +77,11 @@ macro_rules! bind_playback {
             }
 
             pub fn explain(&mut self, position: u32) -> Fallible<JsValue> {
-                to_js(&self.run.explain(position).map_err(fault)?)
+                to_js(&self.run.explain(position).map_err(js_error)?)
             }
 
             pub fn why(&self, about: &str) -> Fallible<JsValue> {
-                to_js(&self.run.why(about).map_err(fault)?)
+                to_js(&self.run.why(about).map_err(js_error)?)
             }
 
             pub fn moments(&self, from: u32, to: u32) -> Fallible<JsValue> {

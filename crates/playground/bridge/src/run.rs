@@ -37,17 +37,18 @@ macro_rules! bind_run {
         impl $class {
             #[wasm_bindgen(js_name = fromText)]
             pub fn from_text(text: &str) -> Fallible<$class> {
-                $protocols.open_text(text).map($class::from).map_err(fault)
+                $protocols.open_text(text).map($class::from).map_err(js_error)
             }
 
             #[wasm_bindgen(js_name = fromLink)]
             pub fn from_link(fragment: &str) -> Fallible<$class> {
-                $protocols.open_link(fragment).map($class::from).map_err(fault)
+                $protocols.open_link(fragment).map($class::from).map_err(js_error)
             }
 
             #[wasm_bindgen(js_name = repairLink)]
             pub fn repair_link(link: &str) -> Fallible<String> {
-                let address = playground::Address::parse(link).map_err(|error| fault(error.to_string()))?;
+                let address =
+                    playground::Address::parse(link).map_err(|error| js_error(error.to_string()))?;
                 Ok(address.to_string())
             }
 
@@ -60,7 +61,7 @@ macro_rules! bind_run {
             }
 
             pub fn inside(&self, node: &str) -> Fallible<JsValue> {
-                to_js(&self.run.inside(node).map_err(fault)?)
+                to_js(&self.run.inside(node).map_err(js_error)?)
             }
 
             pub fn clients(&self) -> Fallible<JsValue> {
@@ -117,17 +118,17 @@ macro_rules! bind_run {
 
             #[wasm_bindgen(js_name = switchRule)]
             pub fn switch_rule(&mut self, rule: &str, on: bool) -> Fallible<()> {
-                self.run.switch_rule(rule, on).map_err(fault)
+                self.run.switch_rule(rule, on).map_err(js_error)
             }
 
             #[wasm_bindgen(js_name = setOption)]
             pub fn set_option(&mut self, option: &str, value: &str) -> Fallible<()> {
-                self.run.set_option(option, value).map_err(fault)
+                self.run.set_option(option, value).map_err(js_error)
             }
 
             #[wasm_bindgen(js_name = stepCard)]
             pub fn step_card(&mut self, position: u32) -> Fallible<JsValue> {
-                to_js(&self.run.step_card(position).map_err(fault)?)
+                to_js(&self.run.step_card(position).map_err(js_error)?)
             }
 
             #[wasm_bindgen(js_name = skipHeartbeats)]
@@ -150,7 +151,7 @@ macro_rules! bind_run {
             }
 
             pub fn causes(&mut self, id: u32) -> Fallible<JsValue> {
-                to_js(&self.run.causes(id as usize).map_err(fault)?)
+                to_js(&self.run.causes(id as usize).map_err(js_error)?)
             }
 
             #[wasm_bindgen(js_name = toKeyEvent)]
@@ -171,7 +172,7 @@ macro_rules! bind_run {
             }
 
             pub fn act(&mut self, line: &str) -> Fallible<()> {
-                self.run.act(line).map_err(fault)
+                self.run.act(line).map_err(js_error)
             }
 
             pub fn submit(&mut self, client: &str, target: Option<String>, command: &str) -> Fallible<()> {
@@ -188,19 +189,19 @@ macro_rules! bind_run {
             }
 
             pub fn deliver(&mut self, message: u32) -> Fallible<()> {
-                self.act(&self.run.message_line("deliver", message).map_err(fault)?)
+                self.act(&self.run.message_line("deliver", message).map_err(js_error)?)
             }
 
             pub fn drop(&mut self, message: u32) -> Fallible<()> {
-                self.act(&self.run.message_line("drop", message).map_err(fault)?)
+                self.act(&self.run.message_line("drop", message).map_err(js_error)?)
             }
 
             pub fn duplicate(&mut self, message: u32) -> Fallible<()> {
-                self.act(&self.run.message_line("duplicate", message).map_err(fault)?)
+                self.act(&self.run.message_line("duplicate", message).map_err(js_error)?)
             }
 
             pub fn delay(&mut self, message: u32, micros: u32) -> Fallible<()> {
-                let line = self.run.message_line("delay", message).map_err(fault)?;
+                let line = self.run.message_line("delay", message).map_err(js_error)?;
                 self.act(&format!("{line} by {micros}us"))
             }
 
@@ -213,7 +214,7 @@ macro_rules! bind_run {
             }
 
             pub fn difference(&self, other: &str) -> Fallible<JsValue> {
-                to_js(&self.run.difference(other).map_err(fault)?)
+                to_js(&self.run.difference(other).map_err(js_error)?)
             }
 
             pub fn narrate(&mut self) {
@@ -222,7 +223,7 @@ macro_rules! bind_run {
 
             #[wasm_bindgen(js_name = switchBranch)]
             pub fn switch_branch(&mut self, id: u32) -> Fallible<()> {
-                self.run.switch_branch(id as usize).map_err(fault)
+                self.run.switch_branch(id as usize).map_err(js_error)
             }
 
             pub fn text(&self) -> String {
@@ -230,11 +231,11 @@ macro_rules! bind_run {
             }
 
             pub fn link(&mut self, at_cursor: bool) -> Fallible<String> {
-                self.run.link(at_cursor).map_err(fault)
+                self.run.link(at_cursor).map_err(js_error)
             }
 
             pub fn shared(&self, title: &str, sentence: &str) -> Fallible<JsValue> {
-                to_js(&self.run.shared(title, sentence).map_err(fault)?)
+                to_js(&self.run.shared(title, sentence).map_err(js_error)?)
             }
 
             #[wasm_bindgen(js_name = cutAt)]
@@ -245,7 +246,7 @@ macro_rules! bind_run {
 
             #[wasm_bindgen(js_name = asTold)]
             pub fn as_told(&self, line: u32, answer: u32) -> Fallible<String> {
-                self.run.as_told(line as usize, answer as usize).map_err(fault)
+                self.run.as_told(line as usize, answer as usize).map_err(js_error)
             }
 
             pub fn fingerprint(&self) -> String {

@@ -1,6 +1,6 @@
 //! Converts a run's times, frames and timelines to and from their JavaScript forms.
 
-use crate::{Fallible, fault, to_js};
+use crate::{Fallible, js_error, to_js};
 use js_sys::{Array, Float64Array, JSON, Object, Reflect};
 use playground::frame::Frame;
 use playground::{PastActionView, Playback, Remark, Scale, Time, Timeline, Verified};
@@ -23,7 +23,7 @@ pub fn micros(value: f64) -> Time {
 
 /// Converts a frame via JSON, because parsing hundreds of small objects is faster than creating them one by one.
 pub fn frame_to_js(frame: &Frame) -> Fallible<JsValue> {
-    JSON::parse(&frame.to_json().map_err(fault)?)
+    JSON::parse(&frame.to_json().map_err(js_error)?)
 }
 
 /// Converts an integer to a JavaScript number, which is exact up to 2^53.
@@ -98,6 +98,6 @@ pub fn scale_of(name: &str) -> Fallible<Scale> {
     match name {
         "time" => Ok(Scale::Time),
         "steps" => Ok(Scale::Steps),
-        other => Err(fault(format!("a timeline's scale is “time” or “steps”, not “{other}”"))),
+        other => Err(js_error(format!("a timeline's scale is “time” or “steps”, not “{other}”"))),
     }
 }

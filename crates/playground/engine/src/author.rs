@@ -1,6 +1,6 @@
 //! Checks, completions and verification for the scenario editor. None of them needs an open run.
 
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use protocols::PROTOCOLS;
 use wasm_bindgen::prelude::*;
 
@@ -27,6 +27,6 @@ impl Author {
 
     /// Returns a run's `text`, keeping the author's wording and comments wherever its `source` still applies.
     pub fn written(source: &str, text: &str) -> Fallible<String> {
-        PROTOCOLS.written(source, text).map_err(fault)
+        PROTOCOLS.written(source, text).map_err(js_error)
     }
 }

@@ -1,7 +1,7 @@
 //! Plays one scenario with several protocols, for side-by-side comparison.
 
 use bridge::views::{frame_to_js, micros, rows};
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use js_sys::Object;
 use playground::{FrameLimits, Scale, Time, lay_beside};
 use protocols::PROTOCOLS;
@@ -19,11 +19,11 @@ impl Beside {
     pub fn from_text(text: &str) -> Fallible<Beside> {
         playground::ComparisonSession::of_text(&PROTOCOLS, text)
             .map(|session| Beside { session })
-            .map_err(fault)
+            .map_err(js_error)
     }
 
     pub fn lay(text: &str, others: Vec<String>) -> Fallible<String> {
-        lay_beside(&PROTOCOLS, text, &others).map_err(fault)
+        lay_beside(&PROTOCOLS, text, &others).map_err(js_error)
     }
 
     pub fn comparison(&self) -> Fallible<JsValue> {
@@ -31,25 +31,25 @@ impl Beside {
     }
 
     pub fn info(&mut self, side: u32) -> Fallible<JsValue> {
-        to_js(&playground::info(self.session.run(side as usize).map_err(fault)?, None))
+        to_js(&playground::info(self.session.run(side as usize).map_err(js_error)?, None))
     }
 
     pub fn window(&mut self, side: u32, from: f64, to: f64, pixels: u32) -> Fallible<Object> {
-        let run = self.session.run(side as usize).map_err(fault)?;
+        let run = self.session.run(side as usize).map_err(js_error)?;
         let timeline = run.window(micros(from).0, micros(to).0, pixels.min(20_000), Scale::Time);
         rows(&*run, from, to, &timeline)
     }
 
     pub fn frame(&mut self, side: u32, at: f64) -> Fallible<JsValue> {
-        let run = self.session.run(side as usize).map_err(fault)?;
+        let run = self.session.run(side as usize).map_err(js_error)?;
         run.seek_time(micros(at));
         frame_to_js(&run.frame_in(FrameLimits::PAGE))
     }
 
     #[wasm_bindgen(js_name = diagramEvents)]
     pub fn diagram_events(&mut self, side: u32, to: u32, limit: u32) -> Fallible<JsValue> {
-        let run = self.session.run(side as usize).map_err(fault)?;
-        js_sys::JSON::parse(&run.diagram_events(to, limit, "").to_json().map_err(fault)?)
+        let run = self.session.run(side as usize).map_err(js_error)?;
+        js_sys::JSON::parse(&run.diagram_events(to, limit, "").to_json().map_err(js_error)?)
     }
 
     pub fn text(&self) -> String {
@@ -58,6 +58,6 @@ impl Beside {
 
     pub fn link(&mut self, at: Option<f64>, passed: Option<u16>) -> Fallible<String> {
         let at: Option<Time> = at.map(micros);
-        self.session.link(at.map(|at| (at, passed.unwrap_or(0)))).map_err(fault)
+        self.session.link(at.map(|at| (at, passed.unwrap_or(0)))).map_err(js_error)
     }
 }

@@ -1,6 +1,6 @@
 //! Samples alternative futures of a run in batches, so that several workers can share the work.
 
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use protocols::PROTOCOLS;
 use wasm_bindgen::prelude::*;
 
@@ -16,7 +16,7 @@ impl Futures {
     pub fn of_text(text: &str, until: Option<u32>) -> Fallible<Futures> {
         playground::Futures::of_text(&PROTOCOLS, text, until)
             .map(|futures| Futures { futures })
-            .map_err(fault)
+            .map_err(js_error)
     }
 
     pub fn play(&self, part: u32, of: u32) -> Vec<u32> {

@@ -9,7 +9,7 @@ mod futures;
 mod search;
 mod settings;
 
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use protocols::PROTOCOLS;
 use wasm_bindgen::prelude::*;
 

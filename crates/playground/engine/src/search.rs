@@ -1,6 +1,6 @@
 //! The counterexample search. A worker advances it in slices, so that it can report progress and be cancelled.
 
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use playground::{SearchRequest, SearchSession};
 use protocols::SEARCHABLE;
 use wasm_bindgen::prelude::*;
@@ -35,5 +35,5 @@ impl Search {
 }
 
 fn begin(request: Result<SearchRequest, String>) -> Fallible<Search> {
-    request.map(|request| Search { session: SearchSession::new(request) }).map_err(fault)
+    request.map(|request| Search { session: SearchSession::new(request) }).map_err(js_error)
 }

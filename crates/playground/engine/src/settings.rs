@@ -1,7 +1,7 @@
 //! Starts a run from an object of settings, as in `new Run({ protocol: "raft", servers: 5 })`.
 
 use crate::Run;
-use bridge::{Fallible, fault};
+use bridge::{Fallible, js_error};
 use js_sys::{JSON, Object, Reflect};
 use protocols::PROTOCOLS;
 use wasm_bindgen::prelude::*;
@@ -17,7 +17,7 @@ impl Run {
 
         // The caller never sees the text, so its line numbers would only confuse them.
         let source = PROTOCOLS.read_text(&text).source.map_err(|error| invalid(&error.said()))?;
-        PROTOCOLS.open_source(source).map(Run::from).map_err(fault)
+        PROTOCOLS.open_source(source).map(Run::from).map_err(js_error)
     }
 }
 
@@ -49,5 +49,5 @@ fn scenario_of(settings: &Object) -> Fallible<String> {
 }
 
 fn invalid(reason: &str) -> JsValue {
-    fault(format!("new Run(settings): {reason}"))
+    js_error(format!("new Run(settings): {reason}"))
 }

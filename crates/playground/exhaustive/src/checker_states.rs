@@ -66,7 +66,7 @@ impl CheckerStates {
         for (node, events) in booted {
             events.iter().for_each(|event| checker.observe(*node, event));
         }
-        self.number(checker, (0, 0), STRIDE, 0)
+        self.intern(checker, (0, 0), STRIDE, 0)
     }
 
     /// Returns the checker state after a step.
@@ -96,12 +96,16 @@ impl CheckerStates {
 
     /// Returns true if an invariant is violated.
     #[inline]
-    pub(crate) fn is_broken(&self, checker_state: u32) -> bool {
+    pub(crate) fn has_violation(&self, checker_state: u32) -> bool {
         self.states[checker_state as usize].broken
     }
 
     /// Returns the violated invariants, earliest first.
-    pub(crate) fn broken<P: Protocol>(&self, checker_state: u32, steps: &Steps<P>) -> Vec<&'static str> {
+    pub(crate) fn violated_invariants<P: Protocol>(
+        &self,
+        checker_state: u32,
+        steps: &Steps<P>,
+    ) -> Vec<&'static str> {
         self.checker(checker_state, steps).violations().iter().map(|violation| violation.promise).collect()
     }
 
@@ -141,11 +145,11 @@ impl CheckerStates {
     fn compute<P: Protocol>(&mut self, checker_state: u32, step: u32, steps: &Steps<P>, depth: u32) -> u32 {
         let mut checker = self.checker(checker_state, steps);
         observe_step(&mut checker, step, steps, depth);
-        self.number(checker, (checker_state, step), self.states[checker_state as usize].back + 1, depth)
+        self.intern(checker, (checker_state, step), self.states[checker_state as usize].back + 1, depth)
     }
 
     /// Returns the number of a checker's state, adding the state if it is new.
-    fn number(&mut self, checker: Checker, before: (u32, u32), back: u8, depth: u32) -> u32 {
+    fn intern(&mut self, checker: Checker, before: (u32, u32), back: u8, depth: u32) -> u32 {
         let key = checker.state_hash(&self.names[0]);
         if let Some(number) = self.numbers.get(key) {
             return number;

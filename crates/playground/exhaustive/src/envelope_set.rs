@@ -22,7 +22,7 @@ impl EnvelopeSet {
     }
 
     /// Returns true if this set is a subset of `others`.
-    pub(crate) fn is_within(&self, others: &EnvelopeSet) -> bool {
+    pub(crate) fn is_subset_of(&self, others: &EnvelopeSet) -> bool {
         let other = |position: usize| others.0.get(position).copied().unwrap_or_default();
         self.0.iter().enumerate().all(|(position, word)| word & !other(position) == 0)
     }
@@ -61,8 +61,8 @@ mod tests {
         let few: EnvelopeSet = [3, 64, 700].into_iter().collect();
         let more: EnvelopeSet = [700, 64, 5, 3].into_iter().collect();
         assert_eq!(few.iter().collect::<Vec<_>>(), [3, 64, 700]);
-        assert!(few.is_within(&more) && !more.is_within(&few));
+        assert!(few.is_subset_of(&more) && !more.is_subset_of(&few));
         assert!(few.has(64) && !few.has(65) && !few.has(5_000));
-        assert!(EnvelopeSet::default().is_within(&few) && !few.is_within(&EnvelopeSet::default()));
+        assert!(EnvelopeSet::default().is_subset_of(&few) && !few.is_subset_of(&EnvelopeSet::default()));
     }
 }

@@ -46,5 +46,5 @@ mod tests;
 mod view;
 
 pub use bounds::{Bounds, Copies};
-pub use search::{Exhaust, Extent, Verdict};
+pub use search::{ExhaustiveSearch, Extent, Verdict};
 pub use view::{ExhaustView, Exhaustible, exhaust};

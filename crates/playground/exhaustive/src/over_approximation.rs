@@ -35,7 +35,7 @@ struct Tables<'a, P: Protocol> {
 pub(crate) struct OverApproximation {
     width: usize,
     /// For each pair of renamings, the one that undoes the first and then applies the second.
-    turns: Vec<u8>,
+    relative_renamings: Vec<u8>,
     numbers: Numbers,
     servers: Vec<u32>,
     checker_states: Vec<u32>,
@@ -62,7 +62,7 @@ impl OverApproximation {
     ) -> OverApproximation {
         let mut over_approximation = OverApproximation {
             width: first.servers.len(),
-            turns: turns(&steps.names),
+            relative_renamings: relative_renamings(&steps.names),
             numbers: Numbers::default(),
             servers: Vec::new(),
             checker_states: Vec::new(),
@@ -190,28 +190,29 @@ impl OverApproximation {
 
         let (key, names) = key(next, steps, checker_states);
         let Some(known) = self.numbers.get(key) else {
-            self.broken |= checker_states.is_broken(next.checker_state);
+            self.broken |= checker_states.has_violation(next.checker_state);
             let envelopes = settled(next, slot, envelopes.clone(), number, steps, checker_states);
             return self.add(next, key, names, envelopes);
         };
 
-        let turn =
-            usize::from(self.turns[usize::from(self.names[known as usize]) * steps.names.len() + names]);
+        let renaming = usize::from(
+            self.relative_renamings[usize::from(self.names[known as usize]) * steps.names.len() + names],
+        );
         let there = &self.envelopes[known as usize];
-        let has = |envelope: u32| there.has(steps.renamed(envelope, turn));
-        let is_within = if turn == 0 { envelopes.is_within(there) } else { envelopes.iter().all(has) };
-        if !is_within || !steps.sent(step).iter().all(|envelope| has(*envelope)) {
+        let has = |envelope: u32| there.has(steps.renamed(envelope, renaming));
+        let is_subset = if renaming == 0 { envelopes.is_subset_of(there) } else { envelopes.iter().all(has) };
+        if !is_subset || !steps.sent(step).iter().all(|envelope| has(*envelope)) {
             let envelopes = settled(next, slot, envelopes.clone(), number, steps, checker_states);
-            self.widen(known, turn, &envelopes, steps);
+            self.widen(known, renaming, &envelopes, steps);
         }
     }
 
     /// Adds messages to a known state, and queues it to be visited again.
-    fn widen<P: Protocol>(&mut self, known: u32, turn: usize, more: &EnvelopeSet, steps: &Steps<P>) {
+    fn widen<P: Protocol>(&mut self, known: u32, renaming: usize, more: &EnvelopeSet, steps: &Steps<P>) {
         let number = known as usize;
         let mut envelopes = std::mem::take(&mut self.envelopes[number]);
         self.heap -= envelopes.bytes();
-        more.iter().for_each(|envelope| _ = envelopes.insert(steps.renamed(envelope, turn)));
+        more.iter().for_each(|envelope| _ = envelopes.insert(steps.renamed(envelope, renaming)));
         // Both sets are closed under repeatable steps, so their union is too.
         self.heap += envelopes.bytes();
         self.envelopes[number] = envelopes;
@@ -303,8 +304,8 @@ fn settled<P: Protocol>(
     envelopes
 }
 
-/// See [`OverApproximation::turns`].
-fn turns(names: &[Names]) -> Vec<u8> {
+/// See [`OverApproximation::relative_renamings`].
+fn relative_renamings(names: &[Names]) -> Vec<u8> {
     let servers = |names: &Names| (1..=12).map(NodeId).map(|node| names.node(node)).collect::<Vec<_>>();
     let undone_and_done = |first: &Names, second: &Names| {
         let mut permutation = servers(first);

@@ -3,7 +3,7 @@
 
 use crate::bounds::Copies;
 use crate::steps::{Envelope, StepInput, Steps};
-use explore::{ByHand, MessageKey, Move};
+use explore::{ManualCluster, MessageKey, Move};
 use protocol::{Answer, Digest, MemberChange, Protocol};
 use sim::{Addr, Body, Config, Flight, Kind};
 
@@ -14,7 +14,7 @@ pub(crate) fn moves<P: Protocol, R: Protocol>(config: &Config, steps: &Steps<P>,
 
 /// Performs these steps in a simulator of `R`, which is `P` or a type that stands for it.
 pub(crate) fn play<P: Protocol, R: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]) -> Replay<R> {
-    let mut path = Replay { cluster: ByHand::new(P::SPEC, config), moves: Vec::new() };
+    let mut path = Replay { cluster: ManualCluster::new(P::SPEC, config), moves: Vec::new() };
 
     for (position, step) in route.iter().enumerate() {
         let (node, step_input) = steps.cause(*step);
@@ -54,7 +54,7 @@ pub(crate) fn play<P: Protocol, R: Protocol>(config: &Config, steps: &Steps<P>, 
 
 /// The moves made so far, and the cluster after them.
 pub(crate) struct Replay<P: Protocol> {
-    pub(crate) cluster: ByHand<P>,
+    pub(crate) cluster: ManualCluster<P>,
     moves: Vec<Move>,
 }
 

@@ -22,7 +22,7 @@ use sim::{Config, Disk};
 /// A counterexample is replayed and shrunk in a simulator of `R`. Naming a type that stands for several protocols saves
 /// compiling the simulator again for `P`.
 #[derive(Debug)]
-pub struct Exhaust<P: Protocol, R: Protocol = P> {
+pub struct ExhaustiveSearch<P: Protocol, R: Protocol = P> {
     config: Config,
     bounds: Bounds,
     invariant: Option<&'static str>,
@@ -55,7 +55,7 @@ pub struct Exhaust<P: Protocol, R: Protocol = P> {
     there: State,
 }
 
-impl<P: Protocol, R: Protocol> Exhaust<P, R> {
+impl<P: Protocol, R: Protocol> ExhaustiveSearch<P, R> {
     /// Creates a search with the spec's settings, or with a default three-server cluster if it has none.
     ///
     /// # Errors
@@ -82,7 +82,7 @@ impl<P: Protocol, R: Protocol> Exhaust<P, R> {
         let steps = Steps::new(config.setup(), bounds);
         let checker_states = CheckerStates::new(&steps.names);
 
-        let mut search = Exhaust {
+        let mut search = ExhaustiveSearch {
             invariant: spec.promise(P::SPEC),
             is_asked: spec.promise.is_some(),
             bounds: *bounds,
@@ -313,7 +313,7 @@ impl<P: Protocol, R: Protocol> Exhaust<P, R> {
                         there.take(envelope);
                     }
                     self.steps.sent(step).iter().for_each(|envelope| there.put(*envelope));
-                    self.keep(here, &there, number);
+                    self.enqueue(here, &there, number);
                 }
             }
             Copies::Many => {
@@ -327,7 +327,7 @@ impl<P: Protocol, R: Protocol> Exhaust<P, R> {
                     &mut |_| {},
                 );
                 if self.visited.insert(self.key(&there)) {
-                    self.keep(here, &there, number);
+                    self.enqueue(here, &there, number);
                 }
             }
         }
@@ -349,11 +349,11 @@ impl<P: Protocol, R: Protocol> Exhaust<P, R> {
     }
 
     /// Queues a newly reached state.
-    fn keep(&mut self, here: &State, there: &State, step: u32) {
+    fn enqueue(&mut self, here: &State, there: &State, step: u32) {
         self.parents.push((self.number, step));
         self.next.push(there);
         if there.checker_state != here.checker_state {
-            self.note(there.checker_state);
+            self.note_violations(there.checker_state);
         }
     }
 
@@ -378,12 +378,12 @@ impl<P: Protocol, R: Protocol> Exhaust<P, R> {
     }
 
     /// Checks the newest state for violations.
-    fn note(&mut self, checker_state: u32) {
-        if !self.checker_states.is_broken(checker_state) {
+    fn note_violations(&mut self, checker_state: u32) {
+        if !self.checker_states.has_violation(checker_state) {
             return;
         }
 
-        let broken = self.checker_states.broken(checker_state, &self.steps);
+        let broken = self.checker_states.violated_invariants(checker_state, &self.steps);
         let newest = u32::try_from(self.parents.len() - 1).unwrap_or(u32::MAX);
         if !self.is_asked {
             self.first_violation = self.first_violation.or(broken.first().map(|first| (newest, *first)));

@@ -27,9 +27,9 @@ pub(crate) struct Outcome<P: Protocol> {
 }
 
 /// Records the facts that a server reports.
-struct Notes<'a, P: Protocol>(&'a mut Vec<CheckerEvent<P>>);
+struct FactRecorder<'a, P: Protocol>(&'a mut Vec<CheckerEvent<P>>);
 
-impl<P: Protocol> Observer for Notes<'_, P> {
+impl<P: Protocol> Observer for FactRecorder<'_, P> {
     const RULES: bool = false;
     const FACTS: bool = true;
     fn rule(&mut self, _: NodeId, _: Firing) {}
@@ -44,15 +44,15 @@ impl<P: Protocol> Outcome<P> {
         let mut events = Vec::new();
         let mut outputs = Vec::new();
         let mut last = WriteId(0);
-        let mut notes = Notes(&mut events);
-        let mut fx = Effects::new(id, setup.off, &mut outputs, &mut last, &mut notes);
+        let mut recorder = FactRecorder(&mut events);
+        let mut fx = Effects::new(id, setup.off, &mut outputs, &mut last, &mut recorder);
         let core = P::start(id, setup, &disk, Time(0), &mut fx);
 
         let server = Server { id, core, disk, timers: 0 };
         let mut outcome = Outcome { server, sent: Vec::new(), answers: Vec::new(), events };
 
         if outcome.carry_out(outputs) {
-            outcome.give(setup, Input::Persisted(last), last);
+            outcome.handle_input(setup, Input::Persisted(last), last);
         }
         outcome
     }
@@ -73,16 +73,16 @@ impl<P: Protocol> Outcome<P> {
             outcome.server.timers &= !bit(timer);
         }
         // All earlier writes are on disk, so write numbers can start again from zero.
-        outcome.give(setup, input, WriteId(0));
+        outcome.handle_input(setup, input, WriteId(0));
         outcome
     }
 
-    fn give(&mut self, setup: &Setup, input: Input<P::Message>, mut last: WriteId) {
+    fn handle_input(&mut self, setup: &Setup, input: Input<P::Message>, mut last: WriteId) {
         let mut next = Some(input);
         while let Some(input) = next.take() {
             let mut outputs = Vec::new();
-            let mut notes = Notes(&mut self.events);
-            let mut fx = Effects::new(self.server.id, setup.off, &mut outputs, &mut last, &mut notes);
+            let mut recorder = FactRecorder(&mut self.events);
+            let mut fx = Effects::new(self.server.id, setup.off, &mut outputs, &mut last, &mut recorder);
             self.server.core.step(Time(0), input, &mut fx);
             next = self.carry_out(outputs).then_some(Input::Persisted(last));
         }

@@ -95,7 +95,7 @@ impl<P: Protocol> RandomWalk<P> {
 /// A message between servers: its sender, recipient, kind and content hash.
 type Sent = (Addr, Addr, u8, u64);
 
-fn agree<P: Protocol>(copies: Copies, any_disk: fn(P::Durable) -> AnyDisk) {
+fn assert_model_matches_simulator<P: Protocol>(copies: Copies, any_disk: fn(P::Durable) -> AnyDisk) {
     let bounds = Bounds { terms: 4, commands: 3, copies, ..Bounds::default() };
     let config = Config { clients: bounds.commands, ..Config::of(P::SPEC) };
     for run in 0..60 {
@@ -144,14 +144,14 @@ fn agree<P: Protocol>(copies: Copies, any_disk: fn(P::Durable) -> AnyDisk) {
 
 #[test]
 fn the_model_matches_the_simulator_without_duplication() {
-    agree::<Raft>(Copies::One, AnyDisk::Raft);
-    agree::<paxos::Paxos>(Copies::One, AnyDisk::Paxos);
+    assert_model_matches_simulator::<Raft>(Copies::One, AnyDisk::Raft);
+    assert_model_matches_simulator::<paxos::Paxos>(Copies::One, AnyDisk::Paxos);
 }
 
 #[test]
 fn the_model_matches_the_simulator_with_duplication() {
-    agree::<Raft>(Copies::Many, AnyDisk::Raft);
-    agree::<paxos::multi::MultiPaxos>(Copies::Many, AnyDisk::MultiPaxos);
+    assert_model_matches_simulator::<Raft>(Copies::Many, AnyDisk::Raft);
+    assert_model_matches_simulator::<paxos::multi::MultiPaxos>(Copies::Many, AnyDisk::MultiPaxos);
 }
 
 #[test]

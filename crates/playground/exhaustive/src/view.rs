@@ -1,7 +1,7 @@
 //! Runs an exhaustive search for the command line, and reports its progress and result.
 
 use crate::bounds::{Bounds, Copies};
-use crate::search::{Exhaust, Extent, Verdict};
+use crate::search::{ExhaustiveSearch, Extent, Verdict};
 use explore::{Counterexample, SearchSpec};
 use playground::{Error, FoundView, SearchRequest};
 use protocol::{Protocol, ProtocolSpec};
@@ -24,7 +24,7 @@ pub struct Exhaustible {
 }
 
 impl Exhaustible {
-    /// Returns the entry for protocol `P`. See [`Exhaust`] for `R`.
+    /// Returns the entry for protocol `P`. See [`ExhaustiveSearch`] for `R`.
     pub const fn of<P: Protocol, R: Protocol>() -> Exhaustible {
         Exhaustible { spec: P::SPEC, sweep: sweep::<P, R> }
     }
@@ -35,7 +35,7 @@ fn sweep<P: Protocol, R: Protocol>(
     bounds: &Bounds,
     on_progress: &mut dyn FnMut(Extent),
 ) -> Result<(Extent, Option<Counterexample>), &'static str> {
-    let mut search = Exhaust::<P, R>::new(search, bounds)?;
+    let mut search = ExhaustiveSearch::<P, R>::new(search, bounds)?;
     while search.advance(SLICE) {
         on_progress(search.extent());
     }

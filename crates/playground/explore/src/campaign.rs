@@ -5,7 +5,7 @@
 
 use crate::moves::{MessageKey, Move};
 use crate::random::Random;
-use crate::replay::{Schedule, write_down};
+use crate::replay::{Schedule, to_schedule};
 use crate::setting::{self, Constraints};
 use crate::walk::Walk;
 use protocol::{Fact, Index, NodeId, Protocol, ProtocolSpec, RuleSet, Term};
@@ -13,7 +13,7 @@ use sim::Outcome;
 
 /// A situation that a campaign should reach sooner or later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sometimes {
+pub enum CoverageGoal {
     /// A server became leader after another had committed an entry.
     LeaderChangedAfterCommit,
     /// A server truncated its log.
@@ -38,20 +38,20 @@ pub enum Sometimes {
     Answered,
 }
 
-impl Sometimes {
+impl CoverageGoal {
     /// Every situation with its label, in the order of [`Tally::sometimes`].
-    pub const ALL: [(Sometimes, &'static str); 11] = [
-        (Sometimes::LeaderChangedAfterCommit, "leader change after a commit"),
-        (Sometimes::Truncated, "truncation"),
-        (Sometimes::Replaced, "entry replaced by another"),
-        (Sometimes::SplitVote, "split vote"),
-        (Sometimes::TermWithoutLeader, "term without a leader"),
-        (Sometimes::OldEntryCommitted, "commit of an earlier term's entry"),
-        (Sometimes::LeaderCrashed, "leader crash"),
-        (Sometimes::LedAgain, "former leader re-elected"),
-        (Sometimes::Doubled, "duplicated message"),
-        (Sometimes::AskedAgain, "client retry"),
-        (Sometimes::Answered, "answered client"),
+    pub const ALL: [(CoverageGoal, &'static str); 11] = [
+        (CoverageGoal::LeaderChangedAfterCommit, "leader change after a commit"),
+        (CoverageGoal::Truncated, "truncation"),
+        (CoverageGoal::Replaced, "entry replaced by another"),
+        (CoverageGoal::SplitVote, "split vote"),
+        (CoverageGoal::TermWithoutLeader, "term without a leader"),
+        (CoverageGoal::OldEntryCommitted, "commit of an earlier term's entry"),
+        (CoverageGoal::LeaderCrashed, "leader crash"),
+        (CoverageGoal::LedAgain, "former leader re-elected"),
+        (CoverageGoal::Doubled, "duplicated message"),
+        (CoverageGoal::AskedAgain, "client retry"),
+        (CoverageGoal::Answered, "answered client"),
     ];
 }
 
@@ -64,8 +64,8 @@ pub struct Tally {
     pub events: u64,
     /// How often each rule held and how often it refused.
     pub rules: Vec<[u64; 2]>,
-    /// The number of runs that reached each of [`Sometimes::ALL`].
-    pub sometimes: [u32; Sometimes::ALL.len()],
+    /// The number of runs that reached each of [`CoverageGoal::ALL`].
+    pub sometimes: [u32; CoverageGoal::ALL.len()],
     /// The first run that violated an invariant.
     pub broken: Option<(u32, Schedule)>,
 }
@@ -100,7 +100,7 @@ struct Appended {
 /// The situations that one run has reached so far.
 #[derive(Debug, Default)]
 struct RunCoverage {
-    marks: [bool; Sometimes::ALL.len()],
+    marks: [bool; CoverageGoal::ALL.len()],
     /// The votes cast: the term and the candidate of each.
     votes: Vec<(Term, NodeId)>,
     leads: Vec<(Term, NodeId)>,
@@ -111,7 +111,7 @@ struct RunCoverage {
 }
 
 impl RunCoverage {
-    fn mark(&mut self, what: Sometimes) {
+    fn mark(&mut self, what: CoverageGoal) {
         self.marks[what as usize] = true;
     }
 
@@ -119,7 +119,7 @@ impl RunCoverage {
         match fact {
             Fact::Supported { term, node: candidate } => {
                 if self.votes.iter().any(|(other, voted)| *other == term && *voted != candidate) {
-                    self.mark(Sometimes::SplitVote);
+                    self.mark(CoverageGoal::SplitVote);
                 }
                 self.votes.push((term, candidate));
             }
@@ -127,29 +127,29 @@ impl RunCoverage {
             Fact::Led { term } => {
                 let had_no_leader = |entered: &Term| self.leads.iter().all(|(led, _)| led != entered);
                 if self.entered.iter().any(|entered| *entered < term && had_no_leader(entered)) {
-                    self.mark(Sometimes::TermWithoutLeader);
+                    self.mark(CoverageGoal::TermWithoutLeader);
                 }
                 if self.committer.is_some_and(|committer| committer != node) {
-                    self.mark(Sometimes::LeaderChangedAfterCommit);
+                    self.mark(CoverageGoal::LeaderChangedAfterCommit);
                 }
                 if self.leads.iter().any(|(_, leader)| *leader == node) {
-                    self.mark(Sometimes::LedAgain);
+                    self.mark(CoverageGoal::LedAgain);
                 }
                 self.leads.push((term, node));
             }
             Fact::Appended { index, term, content, .. } => {
                 let here = |entry: &&Appended| (entry.index, entry.node) == (index, node);
                 if self.entries.iter().rev().find(here).is_some_and(|entry| entry.content != content) {
-                    self.mark(Sometimes::Replaced);
+                    self.mark(CoverageGoal::Replaced);
                 }
                 self.entries.push(Appended { index, term, node, content });
             }
-            Fact::Truncated { .. } => self.mark(Sometimes::Truncated),
+            Fact::Truncated { .. } => self.mark(CoverageGoal::Truncated),
             Fact::Committed { index, leading: true } => {
                 let led = self.leads.iter().rev().find(|(_, leader)| *leader == node).map(|(term, _)| *term);
                 let first = self.entries.iter().find(|entry| entry.index == index).map(|entry| entry.term);
                 if led.zip(first).is_some_and(|(led, first)| first < led) {
-                    self.mark(Sometimes::OldEntryCommitted);
+                    self.mark(CoverageGoal::OldEntryCommitted);
                 }
                 self.committer = Some(node);
             }
@@ -162,9 +162,9 @@ impl RunCoverage {
         for step in &walk.moves[from..] {
             let leader = self.leads.last().map(|(_, leader)| *leader);
             match step {
-                Move::Crash(node) if leader == Some(*node) => self.mark(Sometimes::LeaderCrashed),
+                Move::Crash(node) if leader == Some(*node) => self.mark(CoverageGoal::LeaderCrashed),
                 Move::Deliver(key) if arrived_before(&walk.moves[..from], key) => {
-                    self.mark(Sometimes::Doubled);
+                    self.mark(CoverageGoal::Doubled);
                 }
                 _ => {}
             }
@@ -205,7 +205,7 @@ fn one_run<P: Protocol>(
     let mut walk = Walk::<P>::new(&setting, &mut random, true);
     let mut coverage = RunCoverage::default();
 
-    while walk.cluster.sim.position() < min_events && walk.cluster.broken(None).is_none() {
+    while walk.cluster.sim.position() < min_events && walk.cluster.first_violation(None).is_none() {
         let before = walk.moves.len();
         if !walk.advance(&mut random) {
             // Switch to a new mix, so that a long run has some variety.
@@ -219,10 +219,10 @@ fn one_run<P: Protocol>(
 
     let clients = || walk.cluster.sim.clients().iter().flat_map(|client| client.operations.iter());
     if clients().any(|operation| operation.tries > 1) {
-        coverage.mark(Sometimes::AskedAgain);
+        coverage.mark(CoverageGoal::AskedAgain);
     }
     if clients().any(|operation| matches!(operation.outcome, Outcome::Done(_))) {
-        coverage.mark(Sometimes::Answered);
+        coverage.mark(CoverageGoal::Answered);
     }
 
     tally.runs += 1;
@@ -238,9 +238,9 @@ fn one_run<P: Protocol>(
     }
 
     if tally.broken.is_none()
-        && let Some(violation) = walk.cluster.broken(None)
+        && let Some(violation) = walk.cluster.first_violation(None)
     {
-        let schedule = write_down::<P>(&setting, &walk.moves, violation.promise);
+        let schedule = to_schedule::<P>(&setting, &walk.moves, violation.promise);
         tally.broken = schedule.map(|schedule| (run, schedule));
     }
 }

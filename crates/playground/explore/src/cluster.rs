@@ -177,7 +177,7 @@ impl<P: Protocol> Cluster<P> {
             Cluster { sim: Sim::with_spec(protocol, config.clone()), observer, clock, fresh: 0 };
         cluster.sim.step(&mut cluster.observer);
         if clock == Clock::Held {
-            for action in holds() {
+            for action in hold_actions() {
                 // Holding messages or timers can't fail.
                 let _ = cluster.sim.act(&action, &mut cluster.observer);
             }
@@ -189,7 +189,7 @@ impl<P: Protocol> Cluster<P> {
     /// Makes a move. Returns false, without changing anything, if it isn't possible.
     pub(crate) fn make(&mut self, step: &Move) -> bool {
         let fresh = self.sim.sent();
-        let done = self.try_to(step);
+        let done = self.try_move(step);
         if done {
             self.fresh = fresh;
         }
@@ -207,7 +207,7 @@ impl<P: Protocol> Cluster<P> {
         done
     }
 
-    fn try_to(&mut self, step: &Move) -> bool {
+    fn try_move(&mut self, step: &Move) -> bool {
         if let Move::Wait(span) = step {
             return self.clock != Clock::Still && self.wait(*span);
         }
@@ -228,7 +228,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Whether a program has failed or is flooding the network, so that playing on could take very long.
     pub(crate) fn has_run_away(&self) -> bool {
-        P::IS_PROGRAM && (self.sim.in_flight() > check::MAX_IN_FLIGHT || self.broken(None).is_some())
+        P::IS_PROGRAM && (self.sim.in_flight() > check::MAX_IN_FLIGHT || self.first_violation(None).is_some())
     }
 
     /// Lets time pass until a program has made the progress that it owes, or has taken too long.
@@ -245,7 +245,7 @@ impl<P: Protocol> Cluster<P> {
     /// Lets time pass until `events` notable events have happened or the time limit is reached. If
     /// `stop_at_override` is true, also stops when a disabled rule would have applied. Returns the time
     /// taken. Any other events due at that instant happen too.
-    pub(crate) fn watch(&mut self, events: u32, stop_at_override: bool, limit: Span) -> Span {
+    pub(crate) fn wait_for_events(&mut self, events: u32, stop_at_override: bool, limit: Span) -> Span {
         let begin = self.sim.now();
         let wanted = self.observer.notable.saturating_add(events);
         let end = begin + limit;
@@ -262,7 +262,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Scores how close the cluster is to a failure: the number of violations, plus one if the latest
     /// committed or chosen entry is on too few servers to be safe.
-    pub(crate) fn nearness(&self) -> usize {
+    pub(crate) fn closeness_to_failure(&self) -> usize {
         let checker = &self.observer.checker;
         checker.violations().len() + checker.hints().len() + usize::from(self.lacking() != 0)
     }
@@ -311,7 +311,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Returns the first violation of the given invariant, or of any invariant if it is `None`.
-    pub(crate) fn broken(&self, invariant: Option<&str>) -> Option<&Violation> {
+    pub(crate) fn first_violation(&self, invariant: Option<&str>) -> Option<&Violation> {
         let wanted = |violation: &&Violation| invariant.is_none_or(|key| violation.promise == key);
         self.observer.checker.violations().iter().find(wanted)
     }
@@ -324,6 +324,6 @@ impl<P: Protocol> Cluster<P> {
 }
 
 /// Returns the actions that let time pass without any messages arriving or timers firing.
-pub(crate) fn holds() -> [Action; 2] {
+pub(crate) fn hold_actions() -> [Action; 2] {
     [Action::HoldMessages(Filter::default()), Action::HoldTimers(None)]
 }

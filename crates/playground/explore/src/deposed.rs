@@ -22,7 +22,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     /// While there is a deposed leader, usually picks either a read from it or a write to the new leader.
-    pub(crate) fn ask_both(&self, random: &mut Random) -> Option<(NodeId, Op)> {
+    pub(crate) fn stale_read_or_new_write(&self, random: &mut Random) -> Option<(NodeId, Op)> {
         let deposed = self.deposed();
         let old = *random.pick(&deposed)?;
         if !random.percent(80) {

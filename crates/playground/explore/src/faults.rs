@@ -31,7 +31,7 @@ impl<P: Protocol> Walk<P> {
 
     /// Crashes every server and restarts some of them. Only the state on disk survives, and a different group
     /// may form.
-    pub(crate) fn black_out(&mut self, random: &mut Random) -> Option<NodeId> {
+    pub(crate) fn crash_all(&mut self, random: &mut Random) -> Option<NodeId> {
         let all = self.servers(|_| true);
         let first = random.pick(&all).copied();
         let group = self.draw_group(first, random);
@@ -46,7 +46,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     /// Partitions the servers, or heals an existing partition.
-    pub(crate) fn split(&mut self, random: &mut Random) -> Option<NodeId> {
+    pub(crate) fn partition_or_heal(&mut self, random: &mut Random) -> Option<NodeId> {
         let is_cut = self.cluster.sim.cuts().next().is_some();
         if is_cut && random.percent(60) {
             self.make(Move::Heal);
@@ -63,7 +63,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     /// Transfers leadership to another server, and returns that server.
-    pub(crate) fn hand_over(&mut self, random: &mut Random) -> Option<NodeId> {
+    pub(crate) fn transfer_leadership(&mut self, random: &mut Random) -> Option<NodeId> {
         let from = *random.pick(&self.servers(|node| self.is_up(node) && self.leads(node)))?;
         let to = *random.pick(&self.servers(|node| node != from))?;
         self.make(Move::Transfer(from, to)).then_some(to)

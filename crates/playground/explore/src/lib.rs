@@ -5,7 +5,7 @@
 //! and each move picks a message to deliver, a timer to fire or a server to crash, so every ordering is
 //! possible and the moves fully describe the schedule. When something needs time, such as a client retry or a
 //! channel opening, time passes while messages and timers are held. If ordered channels or slow disks mean
-//! that electing a leader takes many moves, the clock may run instead (`running`). The protocol then makes
+//! that electing a leader takes many moves, the clock may run instead (`running_clock`). The protocol then makes
 //! progress by itself, and the search only injects faults and client commands.
 //!
 //! **Each run** has its own setting and mix (`setting`, `mix`): the number of servers, the options and the
@@ -31,7 +31,7 @@
 //! **A user's program** has no rules to guide the search, so it gets a search of its own (`attack`).
 //!
 //! **The `exhaustive` crate** tries every schedule within bounds instead of sampling them. Its
-//! counterexamples are replayed, shrunk and written out here (`by_hand`).
+//! counterexamples are replayed, shrunk and written out here (`manual`).
 //!
 //! # Not modelled
 //!
@@ -39,19 +39,19 @@
 //! move for message loss, because a message that is never delivered is as good as lost.
 
 mod attack;
-mod by_hand;
 mod campaign;
 mod cluster;
 mod deposed;
 mod faults;
 mod late;
+mod manual;
 mod mix;
 mod moves;
 mod parallel;
 mod probe;
 mod random;
 mod replay;
-mod running;
+mod running_clock;
 mod search;
 mod setting;
 mod shrink;
@@ -60,8 +60,8 @@ mod trial;
 mod walk;
 
 pub use attack::{Attack, Threats};
-pub use by_hand::{ByHand, Shrinking};
-pub use campaign::{Sometimes, Tally, campaign};
+pub use campaign::{CoverageGoal, Tally, campaign};
+pub use manual::{ManualCluster, Shrinking};
 pub use moves::{MessageHold, MessageKey, Move};
 pub use parallel::search;
 pub use replay::{Schedule, Step};

@@ -69,7 +69,7 @@ fn parallel<P: Protocol>(
             out_of_order.insert(run, (tried, hit));
             while let Some((tried, hit)) = out_of_order.remove(&results.next()).filter(|_| !results.is_over())
             {
-                results.take(tried, hit);
+                results.record(tried, hit);
             }
 
             if results.is_over() {

@@ -35,7 +35,7 @@ impl Observer for Report {
 
 impl<P: Protocol> Cluster<P> {
     /// Predicts what the recipient of a message would report, without changing the real server.
-    fn foresee(&self, flight: &Flight<P::Message>) -> Report {
+    fn predict(&self, flight: &Flight<P::Message>) -> Report {
         let mut report = Report::default();
         let (Addr::Server(node), None) = (flight.to, flight.doomed) else { return report };
         let machine = &self.sim.machines()[node.slot()];
@@ -80,7 +80,7 @@ impl<P: Protocol> Walk<P> {
             let Some(flight) = self.cluster.sim.each_flight().find(|flight| flight.id == id) else {
                 continue;
             };
-            let report = self.cluster.foresee(flight);
+            let report = self.cluster.predict(flight);
             if report.overridden {
                 best = Some(id);
             }

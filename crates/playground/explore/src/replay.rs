@@ -1,6 +1,6 @@
 //! Replays a schedule to check whether it violates an invariant, and to convert its moves into actions.
 
-use crate::cluster::{Cluster, holds};
+use crate::cluster::{Cluster, hold_actions};
 use crate::moves::{self, Move};
 use crate::setting::{Clock, Setting};
 use crate::tidy;
@@ -10,7 +10,7 @@ use sim::{Action, Config};
 
 /// A schedule whose last move violates an invariant.
 #[derive(Clone, Debug)]
-pub(crate) struct Broken {
+pub(crate) struct FailingSchedule {
     pub(crate) setting: Setting,
     pub(crate) moves: Vec<Move>,
     /// The first server to become leader.
@@ -45,16 +45,16 @@ pub(crate) fn replay<P: Protocol>(
     setting: &Setting,
     moves: &[Move],
     invariant: &str,
-) -> (u32, Option<Broken>) {
+) -> (u32, Option<FailingSchedule>) {
     let mut cluster = Cluster::<P>::new(setting, false);
     let mut made = Vec::with_capacity(moves.len());
 
     for step in moves {
         let Some(step) = cluster.resolve(step).filter(|step| cluster.make(step)) else { continue };
         moves::push(&mut made, step);
-        if cluster.broken(Some(invariant)).is_some() {
+        if cluster.first_violation(Some(invariant)).is_some() {
             let first_leader = cluster.observer.first_leader;
-            let broken = Broken { setting: setting.clone(), moves: made, first_leader };
+            let broken = FailingSchedule { setting: setting.clone(), moves: made, first_leader };
             return (cluster.sim.position(), Some(broken));
         }
     }
@@ -63,7 +63,7 @@ pub(crate) fn replay<P: Protocol>(
 }
 
 /// Converts moves into a [`Schedule`], or returns `None` if they don't produce the violation.
-pub(crate) fn write_down<P: Protocol>(
+pub(crate) fn to_schedule<P: Protocol>(
     setting: &Setting,
     moves: &[Move],
     invariant: &str,
@@ -71,7 +71,7 @@ pub(crate) fn write_down<P: Protocol>(
     let mut cluster = Cluster::<P>::new(setting, false);
     let mut steps: Vec<Step> = Vec::new();
     if setting.clock == Clock::Held {
-        steps.extend(holds().map(Step::Act));
+        steps.extend(hold_actions().map(Step::Act));
     }
 
     let mut fork = None;
@@ -94,7 +94,8 @@ pub(crate) fn write_down<P: Protocol>(
     }
 
     // Shrinking can bring another violation forward, and a program's run is explained by its first.
-    let wanted = cluster.broken(Some(invariant))?;
-    let violation = if setting.protocol.is_program() { cluster.broken(None)? } else { wanted }.clone();
+    let wanted = cluster.first_violation(Some(invariant))?;
+    let violation =
+        if setting.protocol.is_program() { cluster.first_violation(None)? } else { wanted }.clone();
     Some(Schedule { config: setting.config.clone(), steps, fork, violation })
 }

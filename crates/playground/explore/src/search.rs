@@ -2,7 +2,7 @@
 //! slices, so that the caller can report progress or cancel it.
 
 use crate::moves::Move;
-use crate::replay::{Broken, Schedule, write_down};
+use crate::replay::{FailingSchedule, Schedule, to_schedule};
 use crate::setting::Constraints;
 use crate::shrink::Shrink;
 use crate::trial::{Aim, Hit, Trial, Tried};
@@ -88,9 +88,9 @@ impl Counterexample {
         run: u32,
         sought: Option<&'static str>,
         hit: &Hit,
-        best: &Broken,
+        best: &FailingSchedule,
     ) -> Option<Counterexample> {
-        let schedule = write_down::<P>(&best.setting, &best.moves, hit.invariant)?;
+        let schedule = to_schedule::<P>(&best.setting, &best.moves, hit.invariant)?;
         Some(Counterexample {
             run,
             before: hit.moves.len(),
@@ -136,7 +136,7 @@ impl Results {
     }
 
     /// Records the result of the next run.
-    pub(crate) fn take(&mut self, tried: Tried, hit: Option<Hit>) {
+    pub(crate) fn record(&mut self, tried: Tried, hit: Option<Hit>) {
         self.tried.add(tried);
         if let Some(hit) = hit.filter(|hit| hit.aimed || self.hits.is_empty()) {
             self.hits.retain(|(_, other)| other.aimed);
@@ -254,7 +254,7 @@ impl<P: Protocol> Search<P> {
         let used = trial.tried.events - before;
 
         if !continues && let Some(trial) = self.trial.take() {
-            self.results.take(trial.tried, trial.hit);
+            self.results.record(trial.tried, trial.hit);
         }
         u32::try_from(used).unwrap_or(u32::MAX)
     }

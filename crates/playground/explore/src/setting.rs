@@ -65,7 +65,7 @@ pub(crate) struct Setting {
 
 impl Setting {
     /// Returns the setting for a manual run with no special needs.
-    pub(crate) fn by_hand(protocol: &'static ProtocolSpec, config: Config) -> Setting {
+    pub(crate) fn manual(protocol: &'static ProtocolSpec, config: Config) -> Setting {
         Setting {
             protocol,
             config,

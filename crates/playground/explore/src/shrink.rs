@@ -9,7 +9,7 @@
 //! Shrinking works in slices and is deterministic, so a schedule always shrinks to the same result.
 
 use crate::moves::{MessageHold, Move, Names};
-use crate::replay::{Broken, replay};
+use crate::replay::{FailingSchedule, replay};
 use crate::setting::{Clock, Setting};
 use crate::tidy;
 use crate::trial::Hit;
@@ -42,7 +42,7 @@ enum Pass {
 /// A schedule that is being shrunk.
 #[derive(Debug)]
 pub(crate) struct Shrink<P: Protocol> {
-    pub(crate) best: Broken,
+    pub(crate) best: FailingSchedule,
     invariant: &'static str,
     /// True if the settings were fixed and must not be changed.
     keeps_settings: bool,
@@ -56,7 +56,8 @@ pub(crate) struct Shrink<P: Protocol> {
 
 impl<P: Protocol> Shrink<P> {
     pub(crate) fn new(hit: &Hit, keeps_settings: bool) -> Shrink<P> {
-        let best = Broken { setting: hit.setting.clone(), moves: hit.moves.clone(), first_leader: None };
+        let best =
+            FailingSchedule { setting: hit.setting.clone(), moves: hit.moves.clone(), first_leader: None };
         let pass = Pass::Parts { size: best.moves.len().div_ceil(2), end: best.moves.len() };
         let invariant = hit.invariant;
         Shrink { best, invariant, keeps_settings, pass, shorter: false, tidied: 0, protocol: PhantomData }
@@ -82,7 +83,7 @@ impl<P: Protocol> Shrink<P> {
         &mut self,
         setting: &Setting,
         moves: &[Move],
-        accepts: impl Fn(&Broken, &Broken) -> bool,
+        accepts: impl Fn(&FailingSchedule, &FailingSchedule) -> bool,
     ) -> (u32, bool) {
         let (events, broken) = replay::<P>(setting, moves, self.invariant);
         let Some(broken) = broken.filter(|broken| accepts(broken, &self.best)) else {
@@ -224,7 +225,7 @@ impl<P: Protocol> Shrink<P> {
     }
 
     /// With a running clock, shortening a wait can make another move unnecessary, so the passes are repeated.
-    fn after_all(&mut self) -> Pass {
+    fn repeat_if_shortened(&mut self) -> Pass {
         let length = self.best.moves.len();
         let before = std::mem::replace(&mut self.tidied, length);
         if self.best.setting.clock != Clock::Running || before == length {
@@ -236,24 +237,24 @@ impl<P: Protocol> Shrink<P> {
     fn try_tidy(&mut self, position: usize) -> u32 {
         self.pass = Pass::Tidy { position: position + 1 };
         match tidy::candidate(&self.best, position) {
-            tidy::Try::This(setting, moves) => {
+            tidy::Candidate::This(setting, moves) => {
                 let (events, _) = self.consider(&setting, &moves, is_not_longer);
                 events
             }
-            tidy::Try::Nothing => 0,
-            tidy::Try::NoMore => {
-                self.pass = self.after_all();
+            tidy::Candidate::Nothing => 0,
+            tidy::Candidate::NoMore => {
+                self.pass = self.repeat_if_shortened();
                 0
             }
         }
     }
 }
 
-fn is_shorter(new: &Broken, old: &Broken) -> bool {
+fn is_shorter(new: &FailingSchedule, old: &FailingSchedule) -> bool {
     new.moves.len() < old.moves.len()
 }
 
-fn is_not_longer(new: &Broken, old: &Broken) -> bool {
+fn is_not_longer(new: &FailingSchedule, old: &FailingSchedule) -> bool {
     new.moves.len() <= old.moves.len()
 }
 

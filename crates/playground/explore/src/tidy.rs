@@ -2,12 +2,12 @@
 //! of appearance, and each server's moves are grouped together.
 
 use crate::moves::{Move, Names};
-use crate::replay::Broken;
+use crate::replay::FailingSchedule;
 use crate::setting::{Clock, Setting};
 use protocol::{ClientId, NodeId, Op, Span};
 
 /// The next candidate to try.
-pub(crate) enum Try {
+pub(crate) enum Candidate {
     /// Try these settings and moves.
     This(Box<Setting>, Vec<Move>),
     /// There is no candidate at this position, but there may be later ones.
@@ -23,7 +23,7 @@ const SEEDS: usize = 6;
 /// Returns the candidate at a position in this sequence: first renamed values and clients, and renamed
 /// servers, each with several seeds; then, for each move, a version that shifts it up next to its server's
 /// previous move.
-pub(crate) fn candidate(best: &Broken, position: usize) -> Try {
+pub(crate) fn candidate(best: &FailingSchedule, position: usize) -> Candidate {
     let renamed = |servers: Vec<NodeId>, store: bool, seed: usize| {
         let names = Names { servers, clients: clients(&best.moves, best.setting.config.clients) };
         let mut setting = best.setting.clone();
@@ -36,11 +36,11 @@ pub(crate) fn candidate(best: &Broken, position: usize) -> Try {
 
         if seed > 0 {
             if setting.clock != Clock::Running || moves == best.moves {
-                return Try::Nothing;
+                return Candidate::Nothing;
             }
             setting.config.seed = seed as u64;
         }
-        Try::This(Box::new(setting), moves)
+        Candidate::This(Box::new(setting), moves)
     };
 
     let servers = usize::from(best.setting.config.servers);
@@ -48,7 +48,7 @@ pub(crate) fn candidate(best: &Broken, position: usize) -> Try {
     let names_servers = !best.setting.config.presets.is_empty() || best.setting.config.liar.is_some();
     match (position / 2, position % 2) {
         (seed @ 0..=SEEDS, 0) => renamed((1..=best.setting.config.servers).map(NodeId).collect(), true, seed),
-        (0..=SEEDS, _) if names_servers => Try::Nothing,
+        (0..=SEEDS, _) if names_servers => Candidate::Nothing,
         (seed @ 0..=SEEDS, _) => renamed(by_appearance(best, servers), false, seed),
         _ => shift_up(best, position - 2 * (SEEDS + 1)),
     }
@@ -62,7 +62,7 @@ pub(crate) fn round(span: Span) -> Span {
 }
 
 /// Renumbers the servers in order of appearance, starting with the first leader.
-fn by_appearance(best: &Broken, servers: usize) -> Vec<NodeId> {
+fn by_appearance(best: &FailingSchedule, servers: usize) -> Vec<NodeId> {
     let mut order: Vec<NodeId> = best.first_leader.into_iter().collect();
     for node in best.moves.iter().filter_map(Move::node).chain((1..=12).map(NodeId)) {
         if !order.contains(&node) && node.slot() < servers {
@@ -102,14 +102,14 @@ fn name_values(mut moves: Vec<Move>, store: bool) -> Vec<Move> {
 }
 
 /// Shifts one move up so that it directly follows the same server's previous move.
-fn shift_up(best: &Broken, position: usize) -> Try {
-    let Some(step) = best.moves.get(position) else { return Try::NoMore };
+fn shift_up(best: &FailingSchedule, position: usize) -> Candidate {
+    let Some(step) = best.moves.get(position) else { return Candidate::NoMore };
     let node = step.node();
     let last = best.moves[..position].iter().rposition(|other| node.is_some() && other.node() == node);
-    let Some(to) = last.map(|last| last + 1).filter(|to| *to < position) else { return Try::Nothing };
+    let Some(to) = last.map(|last| last + 1).filter(|to| *to < position) else { return Candidate::Nothing };
 
     let mut moves = best.moves.clone();
     let step = moves.remove(position);
     moves.insert(to, step);
-    Try::This(Box::new(best.setting.clone()), moves)
+    Candidate::This(Box::new(best.setting.clone()), moves)
 }

@@ -13,7 +13,7 @@ const FORK_MOVES: [u32; 3] = [12, 25, 50];
 
 /// Why a moment in a schedule is worth revisiting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Worth {
+enum ForkReason {
     /// An invariant other than the target has just been violated, or a committed entry is on too few disks.
     Near,
     /// A disabled rule has been triggered, and a server now holds a value other than the chosen one.
@@ -26,7 +26,7 @@ enum Worth {
     Quiet,
 }
 
-/// For each [`Worth`], the number of moments to keep and the number of continuations to try from each.
+/// For each [`ForkReason`], the number of moments to keep and the number of continuations to try from each.
 const FORK_LIMITS: [(usize, u32); 5] = [(2, 16), (2, 8), (2, 12), (2, 8), (1, 8)];
 
 /// The maximum number of moments to record for each of the first two kinds. Continuations produce more of
@@ -76,7 +76,7 @@ pub(crate) struct Trial<P: Protocol> {
     setting: Setting,
     random: Random,
     walk: Walk<P>,
-    /// The moments to revisit for each [`Worth`], with the number of continuations left. `coverage` counts
+    /// The moments to revisit for each [`ForkReason`], with the number of continuations left. `coverage` counts
     /// how many were seen.
     moments: [Vec<(Walk<P>, u32)>; FORK_LIMITS.len()],
     coverage: [usize; FORK_LIMITS.len()],
@@ -108,7 +108,7 @@ impl<P: Protocol> Trial<P> {
     pub(crate) fn advance(&mut self, aim: &Aim) -> bool {
         let (overridden_before, significant_before) = self.walk.cluster.observer.counters();
         let position = self.walk.cluster.sim.position();
-        let near = self.walk.cluster.nearness();
+        let near = self.walk.cluster.closeness_to_failure();
         let differed = self.walk.cluster.differs();
         let rivalled = self.walk.cluster.observer.rivalled;
 
@@ -121,18 +121,24 @@ impl<P: Protocol> Trial<P> {
             return false;
         }
 
-        if self.walk.cluster.nearness() > near && self.coverage[Worth::Near as usize] < MAX_NEAR_MISSES {
-            self.remember(Worth::Near);
+        if self.walk.cluster.closeness_to_failure() > near
+            && self.coverage[ForkReason::Near as usize] < MAX_NEAR_MISSES
+        {
+            self.remember(ForkReason::Near);
         } else if overridden > 0
-            && self.coverage[Worth::Split as usize] < MAX_NEAR_MISSES
+            && self.coverage[ForkReason::Split as usize] < MAX_NEAR_MISSES
             && !differed
             && self.walk.cluster.differs()
         {
-            self.remember(Worth::Split);
+            self.remember(ForkReason::Split);
         } else if self.first && self.setting.needs_rivals && self.walk.cluster.observer.rivalled > rivalled {
-            self.remember(Worth::Rivalled);
+            self.remember(ForkReason::Rivalled);
         } else if self.first && overridden > overridden_before {
-            self.remember(if significant > significant_before { Worth::Significant } else { Worth::Quiet });
+            self.remember(if significant > significant_before {
+                ForkReason::Significant
+            } else {
+                ForkReason::Quiet
+            });
         }
 
         continues || self.begin_fork()
@@ -143,13 +149,15 @@ impl<P: Protocol> Trial<P> {
     fn note_hit(&mut self, aim: &Aim) -> bool {
         let cluster = &self.walk.cluster;
         let target = if aim.invariant.is_some() {
-            cluster.broken(aim.invariant)
+            cluster.first_violation(aim.invariant)
         } else {
             cluster.worst_visible_violation()
         };
         let aimed = target.is_some();
 
-        if let Some(violation) = target.or_else(|| cluster.broken(None).filter(|_| self.hit.is_none())) {
+        if let Some(violation) =
+            target.or_else(|| cluster.first_violation(None).filter(|_| self.hit.is_none()))
+        {
             let invariant = violation.promise;
             let moves = self.walk.moves.clone();
             // We can only show a violation that replaying the moves reproduces.
@@ -162,8 +170,8 @@ impl<P: Protocol> Trial<P> {
     }
 
     /// Keeps a uniform random sample of the moments of one kind (reservoir sampling).
-    fn remember(&mut self, worth: Worth) {
-        let position = worth as usize;
+    fn remember(&mut self, reason: ForkReason) {
+        let position = reason as usize;
         let (limit, forks) = FORK_LIMITS[position];
         self.coverage[position] += 1;
         if self.moments[position].len() < limit {

@@ -97,12 +97,12 @@ impl<P: Protocol> Walk<P> {
         if self.cluster.sim.in_flight() > MAX_IN_FLIGHT && !self.cluster.sim.spec().is_fifo() {
             self.lose_one();
         }
-        self.step_by_hand(random);
+        self.step_manually(random);
         true
     }
 
     /// Makes the current phase's next delivery, or starts a new phase.
-    pub(crate) fn step_by_hand(&mut self, random: &mut Random) {
+    pub(crate) fn step_manually(&mut self, random: &mut Random) {
         if !self.deliver(random) {
             self.begin(random);
         }
@@ -158,7 +158,7 @@ impl<P: Protocol> Walk<P> {
         }
 
         let Phase { group, since, shuffle, .. } = self.phase;
-        let wanted = |flight: &Flight<P::Message>| flight.id >= since && self.passes(group, flight);
+        let wanted = |flight: &Flight<P::Message>| flight.id >= since && self.is_deliverable(group, flight);
         let fresh = |flight: &Flight<P::Message>| wanted(flight) && !self.held_back.contains(&flight.id);
         let chosen = if shuffle { self.any(random, fresh) } else { self.first(fresh) };
         self.phase.deliveries = if chosen.is_some() { self.phase.deliveries - 1 } else { 0 };
@@ -170,7 +170,7 @@ impl<P: Protocol> Walk<P> {
                 return true;
             }
             let needs_copy =
-                |flight: &Flight<P::Message>| flight.id == id && is_of(self.duplicated_kinds, flight);
+                |flight: &Flight<P::Message>| flight.id == id && has_kind_in(self.duplicated_kinds, flight);
             if self.cluster.sim.each_flight().any(needs_copy) && random.percent(self.mix.duplicate) {
                 self.with_message(chosen, Move::Duplicate);
             }
@@ -180,7 +180,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     /// Returns true if a message can be delivered and stays within the group.
-    pub(crate) fn passes(&self, group: u32, flight: &Flight<P::Message>) -> bool {
+    pub(crate) fn is_deliverable(&self, group: u32, flight: &Flight<P::Message>) -> bool {
         let within = |addr: Addr| match addr {
             Addr::Server(node) => group >> node.slot() & 1 == 1 && self.is_up(node),
             Addr::Client(_) => true,
@@ -190,7 +190,7 @@ impl<P: Protocol> Walk<P> {
 
     /// Returns true if a message is of a kind that needs to arrive late.
     pub(crate) fn is_late(&self, flight: &Flight<P::Message>) -> bool {
-        is_of(self.late_kinds, flight)
+        has_kind_in(self.late_kinds, flight)
     }
 
     /// Returns the id of the oldest matching message.
@@ -295,7 +295,7 @@ impl<P: Protocol> Walk<P> {
     /// Makes the move that starts a phase. Returns the server it happened on.
     pub(crate) fn disturb(&mut self, start: Start, random: &mut Random) -> Option<NodeId> {
         match start {
-            Start::Campaign => return self.seek(random),
+            Start::Campaign => return self.start_election(random),
             Start::Heartbeat => return self.fire(true, u32::MAX, random),
             Start::Submit => return self.submit(random),
             Start::Crash => return self.crash(random),
@@ -304,10 +304,10 @@ impl<P: Protocol> Walk<P> {
                 return self.make(Move::Restart(node)).then_some(node);
             }
             Start::RestartLeader => return self.bounce_leader(random),
-            Start::Blackout => return self.black_out(random),
+            Start::Blackout => return self.crash_all(random),
             Start::DeliverLate | Start::Duplicate | Start::Lose => {
                 let focus = self.focus(random).filter(|_| start == Start::DeliverLate);
-                let arrives = |flight: &Flight<P::Message>| self.passes(u32::MAX, flight);
+                let arrives = |flight: &Flight<P::Message>| self.is_deliverable(u32::MAX, flight);
                 let to_focus = |flight: &Flight<P::Message>| {
                     arrives(flight) && focus.is_some_and(|node| flight.to == Addr::Server(node))
                 };
@@ -349,8 +349,8 @@ impl<P: Protocol> Walk<P> {
                 let b = *random.pick(&all)?;
                 self.make(if random.percent(40) { Move::Heal } else { Move::Cut(a, b) });
             }
-            Start::Partition => return self.split(random),
-            Start::Transfer => return self.hand_over(random),
+            Start::Partition => return self.partition_or_heal(random),
+            Start::Transfer => return self.transfer_leadership(random),
             Start::Reconfigure => return self.change_members(random),
             Start::Damage => return self.damage(random),
             Start::Disk => return self.slow_down(random),
@@ -374,7 +374,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     /// Has a server campaign, sometimes followed immediately by a rival.
-    fn seek(&mut self, random: &mut Random) -> Option<NodeId> {
+    fn start_election(&mut self, random: &mut Random) -> Option<NodeId> {
         if self.mix.wait_before_campaign > 0 && random.percent(self.mix.wait_before_campaign) {
             self.make(Move::Wait(Span::ms(500)));
         }
@@ -462,7 +462,7 @@ impl<P: Protocol> Walk<P> {
             self.last_request.filter(|asker| self.needs_reads && is_available(asker) && random.percent(70));
         let (client, node) = again.unwrap_or((client, node));
 
-        let both = if self.needs_reads { self.ask_both(random) } else { None };
+        let both = if self.needs_reads { self.stale_read_or_new_write(random) } else { None };
         let (node, op) = both.unwrap_or_else(|| (node, self.operation(random)));
         let synced = matches!(op, Op::Sync { .. });
         if !self.make(Move::Submit(client, node, op)) {
@@ -487,6 +487,6 @@ impl<P: Protocol> Walk<P> {
 }
 
 /// Returns true if a message's kind is in the bit set `kinds`.
-fn is_of<M: Message>(kinds: u64, flight: &Flight<M>) -> bool {
+fn has_kind_in<M: Message>(kinds: u64, flight: &Flight<M>) -> bool {
     matches!(flight.body.kind(), Kind::Protocol(kind) if kinds >> kind & 1 == 1)
 }

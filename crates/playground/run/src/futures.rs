@@ -9,7 +9,7 @@
 //! Futures are played in batches, which several workers can share. The result doesn't depend on the number of
 //! workers.
 
-use crate::explain::futures::{Damage, damage, departures, event, is_saved_from, rescue, rules_to_blame};
+use crate::explain::futures::{Damage, damage, departures, event, is_preventable_at, rescue, rules_to_blame};
 use crate::open::Protocols;
 use crate::play::observers::Recording;
 use crate::play::random_faults::{FaultPattern, draw};
@@ -150,7 +150,7 @@ impl Futures {
 
         let last = if broken.promise == invariant { broken.position } else { end - 1 };
         let departures = departures(&session, broken.position, rules_to_blame(&session, broken));
-        let fault = departures.into_iter().find(|one| is_saved_from(&session, one.event, broken));
+        let fault = departures.into_iter().find(|one| is_preventable_at(&session, one.event, broken));
 
         let events = moments_of(&session, last, fault.as_ref().map(|fault| fault.event));
         let fault = fault.and_then(|fault| Some((events.binary_search(&fault.event).ok()?, fault.sentence)));
@@ -181,7 +181,9 @@ impl Futures {
     /// batch indexes of the futures that ended in the violation.
     pub fn play(&self, part: usize, of: usize) -> Vec<u32> {
         let own = (0u32..).zip(&self.batch).skip(part).step_by(of.max(1));
-        own.filter(|(_, (index, number))| self.breaks(*index, *number)).map(|(task, _)| task).collect()
+        own.filter(|(_, (index, number))| self.ends_in_violation(*index, *number))
+            .map(|(task, _)| task)
+            .collect()
     }
 
     /// Records the results of all parts of the batch and prepares the next batch. Returns false if there are
@@ -228,7 +230,7 @@ impl Futures {
     }
 
     /// Plays one future and returns whether it ends in the violation.
-    fn breaks(&self, index: usize, number: u32) -> bool {
+    fn ends_in_violation(&self, index: usize, number: u32) -> bool {
         let (mut runner, scenario) = match self.moments.get(index) {
             Some(moment) => (moment.runner.clone(), self.future(moment, number)),
             None => self.random_run(number),
@@ -283,7 +285,7 @@ impl Futures {
         let last = self.moments.len() - 1;
         let runs = self.tallies[last + 1];
         let is_done = self.is_refined && self.batch.is_empty();
-        let turn = self.turn();
+        let turn = self.turning_point();
         let describe = |(index, what): &(usize, String)| {
             let is_counting = fault.is_some() && self.tallies[*index].of < FAULT_FUTURES;
             if is_counting { what.clone() } else { format!("{what} {}", moments[*index].text) }
@@ -304,7 +306,7 @@ impl Futures {
 
     /// Returns the moment at which it became too late, and what happened there. That is the fault or, if no
     /// rule is missing, the last event after which far more futures end in the violation.
-    fn turn(&self) -> Option<(usize, String)> {
+    fn turning_point(&self) -> Option<(usize, String)> {
         if self.fault.is_some() {
             return self.fault.clone();
         }

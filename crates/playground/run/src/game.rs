@@ -91,8 +91,8 @@ impl Game {
     /// Returns each round's outcome without a card, and with each of its cards.
     pub fn trials(&self, protocols: &Protocols) -> impl Iterator<Item = (Trial, Vec<Trial>)> {
         self.rounds.iter().map(|round| {
-            let cards = round.cards.iter().map(|card| round.tried(Some(card), protocols));
-            (round.tried(None, protocols), cards.collect())
+            let cards = round.cards.iter().map(|card| round.play_round(Some(card), protocols));
+            (round.play_round(None, protocols), cards.collect())
         })
     }
 
@@ -116,7 +116,7 @@ impl Game {
         for (cards, round) in rounds.iter().zip(&self.rounds) {
             let card = cards.chars().last().and_then(|digit| digit.to_digit(10));
             let card = card.and_then(|card| round.cards.get((card as usize).checked_sub(1)?));
-            if card.is_none_or(|card| round.tried(Some(card), protocols) != Trial::Prevented) {
+            if card.is_none_or(|card| round.play_round(Some(card), protocols) != Trial::Prevented) {
                 break;
             }
             found += 1;
@@ -137,7 +137,7 @@ impl Game {
 
 impl Round {
     /// Plays the round's scenario, with the card's rules if there is a card, and then the everyday test.
-    fn tried(&self, card: Option<&Card>, protocols: &Protocols) -> Trial {
+    fn play_round(&self, card: Option<&Card>, protocols: &Protocols) -> Trial {
         let mut parts = self.text.split("\n\n");
         let header = parts.next().unwrap_or_default();
         let moves = parts.next().unwrap_or_default();
@@ -152,7 +152,7 @@ impl Round {
 
         let moves = self.everyday.moves.iter().map(String::as_str);
         match played(protocols, &settings, moves, MAX_WAIT_SECONDS) {
-            Some(run) if serves(run.as_ref()) => Trial::Prevented,
+            Some(run) if completes_every_operation(run.as_ref()) => Trial::Prevented,
             _ => Trial::Strict,
         }
     }
@@ -191,7 +191,7 @@ fn played<'a>(
 
 /// Whether every client operation has a result. A definite failure counts, provided that some operation
 /// succeeded.
-fn serves(run: &dyn Run) -> bool {
+fn completes_every_operation(run: &dyn Run) -> bool {
     let operations = run.operations();
     let is_done = |outcome: &Outcome| matches!(outcome, Outcome::Done(_));
     operations.iter().any(|operation| is_done(&operation.outcome))

@@ -4,7 +4,7 @@
 use crate::display::sheet::SheetLineView;
 use crate::explain::rules::kind_name;
 use crate::run::{ENGINE, Run};
-use crate::text::is_by_hand;
+use crate::text::is_manual;
 use crate::views::{NetworkView, OpenAt};
 use protocol::{KindInfo, OptionInfo, OptionKind, ProtocolSpec, TimerInfo};
 use scenario::{Line, Scenario, print, words_of};
@@ -174,7 +174,7 @@ pub fn info(run: &dyn Run, open_at: Option<OpenAt>) -> Info {
         network: crate::display::links::view(&config.network),
         client_timeout: config.client_timeout.0,
         client_retries: config.client_retries,
-        by_hand: is_by_hand(scenario),
+        by_hand: is_manual(scenario),
         open_at,
         story: story(&scenario.lines),
         struck: struck(run),

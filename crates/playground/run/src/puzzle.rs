@@ -76,7 +76,7 @@ impl Puzzle {
     }
 
     /// Returns true if a scenario has this puzzle's settings and opening, however it's worded.
-    fn is_set_by(&self, given: &Puzzle) -> bool {
+    fn has_same_setup(&self, given: &Puzzle) -> bool {
         let one = &self.scenario;
         let other = &given.scenario;
         (&one.protocol, &one.config) == (&other.protocol, &other.config)
@@ -90,7 +90,7 @@ impl Puzzle {
 
         // The user leaves either while the goal is waiting or just after it.
         let left = given.scenario.left?;
-        if !self.is_set_by(&given) || !(given.goal..=given.goal + 1).contains(&left) {
+        if !self.has_same_setup(&given) || !(given.goal..=given.goal + 1).contains(&left) {
             return None;
         }
 

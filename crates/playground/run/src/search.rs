@@ -135,13 +135,13 @@ fn off(spec: &ProtocolSpec, already: RuleSet, without: &[&str]) -> Result<RuleSe
 }
 
 /// A type-erased search of one protocol.
-trait Seek {
+trait DynSearch {
     fn advance(&mut self, events: u32) -> bool;
     fn progress(&self) -> Progress;
     fn found(&self) -> Option<&Counterexample>;
 }
 
-impl<P: Protocol> Seek for Search<P> {
+impl<P: Protocol> DynSearch for Search<P> {
     fn advance(&mut self, events: u32) -> bool {
         Search::advance(self, events)
     }
@@ -165,7 +165,7 @@ type Parallel = fn(
 #[derive(Clone, Copy)]
 pub struct Searchable {
     spec: &'static ProtocolSpec,
-    begin: fn(&'static ProtocolSpec, &SearchSpec) -> Box<dyn Seek>,
+    begin: fn(&'static ProtocolSpec, &SearchSpec) -> Box<dyn DynSearch>,
     parallel: Parallel,
 }
 
@@ -245,7 +245,7 @@ pub struct FoundView {
 /// A search that runs in slices. Drop it to cancel the search.
 pub struct SearchSession {
     request: SearchRequest,
-    seek: Box<dyn Seek>,
+    seek: Box<dyn DynSearch>,
 }
 
 impl SearchSession {
@@ -330,7 +330,7 @@ impl FoundView {
         FoundView {
             promise: violation.promise,
             words: violation.text.clone(),
-            instead: if found.aimed { String::new() } else { instead(found.sought) },
+            instead: if found.aimed { String::new() } else { other_violation_note(found.sought) },
             run: found.run,
             before: found.before,
             after: steps.len(),
@@ -341,7 +341,7 @@ impl FoundView {
 }
 
 /// Explains that the search found a different violation from the one requested.
-fn instead(sought: Option<&str>) -> String {
+fn other_violation_note(sought: Option<&str>) -> String {
     match sought {
         Some(key) => {
             format!("The search found no run that violates {key}, but this one violates another invariant.")

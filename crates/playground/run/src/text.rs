@@ -30,7 +30,7 @@ pub(crate) fn as_caption(words: &str) -> String {
 }
 
 /// Truncates text to the maximum length of a title.
-pub(crate) fn cut(text: &str) -> String {
+pub(crate) fn truncate_title(text: &str) -> String {
     match text.char_indices().nth(limits::CAPTION - 1) {
         Some((end, _)) if text.chars().count() > limits::CAPTION => format!("{}…", &text[..end]),
         _ => text.to_owned(),
@@ -38,7 +38,7 @@ pub(crate) fn cut(text: &str) -> String {
 }
 
 /// Adds a full stop unless the sentence already ends in punctuation.
-pub(crate) fn stopped(mut sentence: String) -> String {
+pub(crate) fn with_full_stop(mut sentence: String) -> String {
     if !sentence.ends_with(['.', '!', '?']) {
         sentence.push('.');
     }
@@ -56,7 +56,7 @@ pub fn role_words(name: &'static str) -> Cow<'static, str> {
 
 /// Whether a scenario is in manual mode, where time never passes. Its events all have the same time, so they
 /// are identified by number.
-pub(crate) fn is_by_hand(scenario: &Scenario) -> bool {
+pub(crate) fn is_manual(scenario: &Scenario) -> bool {
     let moves = |line: &Line| matches!(line, Line::Act { .. } | Line::DeliverAll | Line::Invite { .. });
     let lets_time_pass = |line: &Line| match line {
         Line::Run(_) | Line::Until { .. } => true,
@@ -68,5 +68,5 @@ pub(crate) fn is_by_hand(scenario: &Scenario) -> bool {
 
 /// Returns an event's time or, in manual mode, its number (starting at 1).
 pub(crate) fn when(scenario: &Scenario, number: u32, at: Time) -> String {
-    if is_by_hand(scenario) { format!("event {number}") } else { at.to_string() }
+    if is_manual(scenario) { format!("event {number}") } else { at.to_string() }
 }

@@ -4,7 +4,7 @@
 //! its classes.
 
 use bridge::views::number;
-use bridge::{Fallible, fault, to_js};
+use bridge::{Fallible, js_error, to_js};
 use js_sys::{Function, Object, Reflect};
 use std::cell::Cell;
 use std::hint::black_box;
@@ -20,7 +20,7 @@ thread_local! {
 }
 
 fn loaded() -> Fallible<Workshop> {
-    WORKSHOP.get().ok_or_else(|| fault("no program has been loaded"))
+    WORKSHOP.get().ok_or_else(|| js_error("no program has been loaded"))
 }
 
 /// Runs once, when the module is instantiated.
@@ -56,8 +56,9 @@ impl Program {
             Err(error) => wasm_bindgen::throw_val(error),
         };
 
-        WORKSHOP
-            .set(Some(workshop::load(&kinds, &timers, layout, stage, Box::new(interpreter)).map_err(fault)?));
+        WORKSHOP.set(Some(
+            workshop::load(&kinds, &timers, layout, stage, Box::new(interpreter)).map_err(js_error)?,
+        ));
         Ok(())
     }
 
@@ -115,7 +116,7 @@ impl Attack {
     pub fn batch(seed: u32, number: u32, schedules: u32, servers: u32) -> Fallible<Attack> {
         reserve_memory();
         let servers = Some(servers).filter(|servers| *servers > 0);
-        loaded()?.batch(seed, number, schedules, servers).map(|batch| Attack { batch }).map_err(fault)
+        loaded()?.batch(seed, number, schedules, servers).map(|batch| Attack { batch }).map_err(js_error)
     }
 
     pub fn advance(&mut self) -> bool {

@@ -95,8 +95,7 @@ impl Cluster {
         let mut outputs = Vec::new();
         let mut last = WriteId(0);
         let mut quiet = ();
-        let mut fx: Effects<Raft> =
-            Effects::new(id, self.setup.off, &mut outputs, &mut last, &mut quiet);
+        let mut fx: Effects<Raft> = Effects::new(id, self.setup.off, &mut outputs, &mut last, &mut quiet);
         let core = Raft::start(id, &self.setup, &disk, Time(0), &mut fx);
         let mut server = Server { id, core, disk, timers: 0 };
         let mut sent = Vec::new();
@@ -160,7 +159,9 @@ impl Model for Cluster {
     }
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
-        let alike = |position: usize| position > 0 && state.envelopes[position - 1].key == state.envelopes[position].key;
+        let alike = |position: usize| {
+            position > 0 && state.envelopes[position - 1].key == state.envelopes[position].key
+        };
         actions.extend((0..state.envelopes.len()).filter(|position| !alike(*position)).map(Action::Deliver));
         for (slot, server) in state.servers.iter().enumerate() {
             let running = (0..2).filter(|timer| server.timers >> timer & 1 == 1);
@@ -236,7 +237,13 @@ pub fn theirs(bounds: Bounds) -> u64 {
 pub fn ours(bounds: Bounds, checker_states: bool, symmetry: bool) -> u64 {
     let mut config = sim::Config::of(Raft::SPEC);
     config.servers = bounds.servers;
-    let spec = explore::SearchSpec { off: protocol::RuleSet::default(), config: Some(config), seed: 1, runs: 0..1, promise: None };
+    let spec = explore::SearchSpec {
+        off: protocol::RuleSet::default(),
+        config: Some(config),
+        seed: 1,
+        runs: 0..1,
+        promise: None,
+    };
     let limits = exhaustive::Bounds {
         terms: bounds.terms,
         commands: bounds.commands,
@@ -248,7 +255,7 @@ pub fn ours(bounds: Bounds, checker_states: bool, symmetry: bool) -> u64 {
         symmetry,
         ..exhaustive::Bounds::default()
     };
-    let mut search = exhaustive::Exhaust::<Raft>::new(&spec, &limits).expect("Raft has no channels");
+    let mut search = exhaustive::ExhaustiveSearch::<Raft>::new(&spec, &limits).expect("Raft has no channels");
     while search.advance(1 << 20) {}
     let extent = search.extent();
     assert_eq!(extent.verdict, exhaustive::Verdict::DepthReached);

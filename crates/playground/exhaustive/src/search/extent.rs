@@ -1,6 +1,6 @@
 //! Progress and statistics for an exhaustive search.
 
-use super::Exhaust;
+use super::ExhaustiveSearch;
 use protocol::Protocol;
 
 /// The status of an exhaustive search.
@@ -42,7 +42,7 @@ pub struct Extent {
     pub bytes: u64,
 }
 
-impl<P: Protocol, R: Protocol> Exhaust<P, R> {
+impl<P: Protocol, R: Protocol> ExhaustiveSearch<P, R> {
     /// Returns the search's progress.
     pub fn extent(&self) -> Extent {
         let [servers, envelopes, steps] = self.steps.counts();

@@ -1,12 +1,12 @@
 //! Turns a violating state into a scenario that anyone can replay.
 
-use super::Exhaust;
+use super::ExhaustiveSearch;
 use crate::bounds::Copies;
 use crate::{path, repeatable};
 use explore::Shrinking;
 use protocol::Protocol;
 
-impl<P: Protocol, R: Protocol> Exhaust<P, R> {
+impl<P: Protocol, R: Protocol> ExhaustiveSearch<P, R> {
     /// Shrinks the counterexample for about `events` events, and stores the result when it is done.
     pub(super) fn shrink(&mut self, events: u64) {
         let mut shrink = match self.shrink.take() {

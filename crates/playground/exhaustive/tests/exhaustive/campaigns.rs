@@ -1,6 +1,6 @@
 //! The largest search, which takes minutes to hours and a lot of memory.
 
-use exhaustive::{Bounds, Exhaust, Verdict};
+use exhaustive::{Bounds, ExhaustiveSearch, Verdict};
 use explore::SearchSpec;
 use protocol::RuleSet;
 use protocols::AnyNode;
@@ -12,7 +12,7 @@ use raft::Raft;
 fn correct_raft_breaks_nothing_in_any_schedule_of_two_terms_two_commands_and_a_crash() {
     let spec = SearchSpec { off: RuleSet::default(), config: None, seed: 1, runs: 0..1, promise: None };
     let bounds = Bounds { bytes: 14 << 30, ..Bounds::default() };
-    let mut search = Exhaust::<Raft, AnyNode>::new(&spec, &bounds).expect("the search is supported");
+    let mut search = ExhaustiveSearch::<Raft, AnyNode>::new(&spec, &bounds).expect("the search is supported");
     while search.advance(1_000_000) {}
     let extent = search.extent();
     assert!(search.found().is_none(), "{:?}", search.found());

@@ -1,6 +1,6 @@
 //! Tests for the exhaustive search's state counts, counterexamples and limits.
 
-use exhaustive::{Bounds, Copies, Exhaust, Extent, Verdict};
+use exhaustive::{Bounds, Copies, ExhaustiveSearch, Extent, Verdict};
 use explore::{Counterexample, SearchSpec, Step, search};
 use paxos::Paxos;
 use protocol::{NodeId, NodeSet, Protocol, RuleSet};
@@ -21,7 +21,7 @@ fn spec<P: Protocol>(without: &[&str]) -> SearchSpec {
 
 fn sweep<P: Protocol>(without: &[&str], bounds: Bounds) -> (Extent, Option<Counterexample>) {
     let mut search =
-        Exhaust::<P, AnyNode>::new(&spec::<P>(without), &bounds).expect("the search is supported");
+        ExhaustiveSearch::<P, AnyNode>::new(&spec::<P>(without), &bounds).expect("the search is supported");
     while search.advance(50_000) {}
     (search.extent(), search.found().cloned())
 }
@@ -56,7 +56,7 @@ fn the_search_ends_without_duplication_despite_heartbeats() {
     let once = Bounds { copies: Copies::One, ticks: Some(0), ..elections() };
     let two = sim::Config { servers: 2, ..sim::Config::of(Raft::SPEC) };
     let raft = SearchSpec { config: Some(two), ..spec::<Raft>(&[]) };
-    let mut search = Exhaust::<Raft, AnyNode>::new(&raft, &once).expect("the search is supported");
+    let mut search = ExhaustiveSearch::<Raft, AnyNode>::new(&raft, &once).expect("the search is supported");
     while search.advance(50_000) {}
     assert_eq!((search.extent().verdict, search.extent().states), (Verdict::Complete, 9));
 }
@@ -114,7 +114,7 @@ fn correct_raft_breaks_nothing_while_a_server_joins() {
     let config = sim::Config { servers, members, ..sim::Config::of(Raft::SPEC) };
     let spec = SearchSpec { config: Some(config), ..spec::<Raft>(&[]) };
     let bounds = Bounds { terms: 1, commands, crashes: 0, snapshots: 1, changes: 1, ..Bounds::default() };
-    let mut search = Exhaust::<Raft, AnyNode>::new(&spec, &bounds).expect("the search is supported");
+    let mut search = ExhaustiveSearch::<Raft, AnyNode>::new(&spec, &bounds).expect("the search is supported");
     while search.advance(50_000) {}
     assert!(search.found().is_none(), "{:?}", search.found());
     assert_eq!((search.extent().verdict, search.extent().states), (Verdict::Complete, states));
@@ -177,9 +177,15 @@ fn a_space_that_is_too_large_is_not_called_complete() {
 
 #[test]
 fn unsupported_settings_are_rejected() {
-    assert!(Exhaust::<Zab, AnyNode>::new(&spec::<Zab>(&[]), &Bounds::default()).is_err(), "ZAB has channels");
+    assert!(
+        ExhaustiveSearch::<Zab, AnyNode>::new(&spec::<Zab>(&[]), &Bounds::default()).is_err(),
+        "ZAB has channels"
+    );
     let mut config = sim::Config::of(Raft::SPEC);
     config.disk = sim::Disk::Explicit;
     let slow = SearchSpec { config: Some(config), ..spec::<Raft>(&[]) };
-    assert!(Exhaust::<Raft, AnyNode>::new(&slow, &Bounds::default()).is_err(), "slow disks aren't modelled");
+    assert!(
+        ExhaustiveSearch::<Raft, AnyNode>::new(&slow, &Bounds::default()).is_err(),
+        "slow disks aren't modelled"
+    );
 }

@@ -157,7 +157,7 @@ impl<P: Protocol> Frontier<P> {
         }
 
         let signs = signs(path);
-        let nearness = path.walk.cluster.nearness().min(3);
+        let nearness = path.walk.cluster.closeness_to_failure().min(3);
         let may_mislead = path.acks.misleading(&path.walk).next().is_some();
         let situation = Digest::of((
             servers(&path.walk),

@@ -21,7 +21,7 @@ mod round;
 
 use crate::moves::Move;
 use crate::random::Random;
-use crate::replay::{Broken, Schedule, replay, write_down};
+use crate::replay::{FailingSchedule, Schedule, replay, to_schedule};
 use crate::setting::{Clock, Setting};
 use crate::shrink::Shrink;
 use crate::trial::{Hit, Tried};
@@ -115,7 +115,7 @@ impl<P: Protocol> Attack<P> {
         let mut random = Random::new(seed, batch.into());
         Attack {
             threats,
-            setting: Setting { clock: Clock::Running, ..Setting::by_hand(P::spec(), config) },
+            setting: Setting { clock: Clock::Running, ..Setting::manual(P::spec(), config) },
             frontier: Frontier::new(&mut random),
             holds: P::spec().timers.is_empty() || random.percent(HOLDING_PERCENT),
             random,
@@ -196,7 +196,7 @@ impl<P: Protocol> Attack<P> {
         let walk = path.walk;
         self.tried.schedules += 1;
         self.tried.events += u64::from(walk.cluster.sim.position() - began);
-        if let Some(violation) = walk.cluster.broken(None) {
+        if let Some(violation) = walk.cluster.first_violation(None) {
             self.note_failure(&walk, violation);
         }
     }
@@ -218,13 +218,17 @@ impl<P: Protocol> Attack<P> {
         }
     }
 
-    fn start_shrinking(&mut self, Broken { setting, moves, .. }: Broken, invariant: &'static str) {
+    fn start_shrinking(
+        &mut self,
+        FailingSchedule { setting, moves, .. }: FailingSchedule,
+        invariant: &'static str,
+    ) {
         self.shrink = Some((Shrink::new(&Hit { setting, moves, invariant, aimed: true }, true), invariant));
     }
 
     /// Keeps a failure if it is the shortest so far, and ends the batch if that is short enough.
-    fn keep(&mut self, broken: &Broken, invariant: &str) {
-        let schedule = write_down::<P>(&broken.setting, &broken.moves, invariant);
+    fn keep(&mut self, broken: &FailingSchedule, invariant: &str) {
+        let schedule = to_schedule::<P>(&broken.setting, &broken.moves, invariant);
         self.best = self.best.take().into_iter().chain(schedule).min_by_key(|one| one.steps.len());
         self.failures += 1;
 
@@ -238,7 +242,7 @@ impl<P: Protocol> Attack<P> {
     }
 
     /// Restarts the frontier from the moments of a long failure, since a shorter way to finish it may exist.
-    fn branch_from(&mut self, Broken { setting, moves, .. }: &Broken) {
+    fn branch_from(&mut self, FailingSchedule { setting, moves, .. }: &FailingSchedule) {
         self.frontier = Frontier::new(&mut self.random);
         let mut setting = setting.clone();
         setting.config.clients = setting.config.clients.max(self.setting.config.clients);

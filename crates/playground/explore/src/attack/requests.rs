@@ -5,14 +5,17 @@
 
 use crate::cluster::Cluster;
 use crate::moves::{self, MessageKey, Move};
-use crate::replay::{Broken, replay};
+use crate::replay::{FailingSchedule, replay};
 use protocol::{ClientId, Protocol};
 use sim::{Addr, Body, Kind};
 
 const MAX_CLIENTS: u8 = 12;
 
 /// Returns the run with direct requests, if that is shorter and violates the same invariant.
-pub(super) fn with_direct_requests<P: Protocol>(run: &Broken, invariant: &str) -> Option<Broken> {
+pub(super) fn with_direct_requests<P: Protocol>(
+    run: &FailingSchedule,
+    invariant: &str,
+) -> Option<FailingSchedule> {
     let mut cluster = Cluster::<P>::new(&run.setting, false);
     let mut direct = Vec::new();
     let mut clients = 0;

@@ -177,7 +177,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.path.walk.phase = Phase::default();
         for _ in 0..5 + self.random.below(20) {
             if !self.is_over() {
-                self.path.walk.step_by_hand(self.random);
+                self.path.walk.step_manually(self.random);
             }
         }
     }
@@ -215,12 +215,12 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         if self.walk().cluster.sim.sent() == since || self.random.percent(25) {
             self.fire(leader);
         }
-        let mut informed = self.spread(leader, since, 0);
+        let mut informed = self.replicate_to_group(leader, since, 0);
         // Later exchanges carry the news of a commit, often to the servers that were left out.
         for _ in 0..self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
             let since = self.walk().cluster.sim.sent();
             self.fire(leader);
-            informed |= self.spread(leader, since, informed);
+            informed |= self.replicate_to_group(leader, since, informed);
         }
 
         if self.random.percent(40) {
@@ -449,7 +449,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
     /// Lets a leader talk to some of the servers, and returns that group. Messages from before `since` are
     /// usually left for later. `informed` are the servers that it has already talked to in this round.
-    fn spread(&mut self, leader: NodeId, since: u32, informed: u32) -> u32 {
+    fn replicate_to_group(&mut self, leader: NodeId, since: u32, informed: u32) -> u32 {
         let sizes = [1, 2, self.quorum_size(), usize::from(self.threats.servers)];
         let size = sizes[self.random.weighted_index(&self.style.reach).unwrap_or(0)];
         // Former leaders are the most likely to have entries that must be replaced.

@@ -5,7 +5,7 @@
 //! see their progress and reports, run `cargo test --release -p explore --test explore campaigns --
 //! --nocapture`.
 
-use explore::{SearchSpec, Sometimes, Tally, campaign, search};
+use explore::{CoverageGoal, SearchSpec, Tally, campaign, search};
 use paxos::Paxos;
 use paxos::multi::MultiPaxos;
 use protocol::{Protocol, RuleInfo, RuleKind, RuleSet};
@@ -31,7 +31,7 @@ fn is_full() -> bool {
 
 /// Prints a line of the report. For a long campaign, this bypasses output capture so that it appears even if
 /// the test passes.
-fn say(line: &str) {
+fn print_line(line: &str) {
     if is_full() {
         // Keep going even if the progress can't be printed.
         let _ = writeln!(std::io::stdout(), "{line}");
@@ -41,19 +41,19 @@ fn say(line: &str) {
 }
 
 /// Runs a campaign and reports its coverage.
-fn correct<P: Protocol>() -> Tally {
+fn run_campaign<P: Protocol>() -> Tally {
     let name = P::SPEC.name;
     let runs = if is_full() { MANY } else { FEW };
     let mut tally = Tally::default();
     while tally.runs < runs && tally.broken.is_none() {
         tally.add(campaign::<AnyNode>(P::SPEC, SEED, tally.runs, runs.min(tally.runs + PART), EVENTS));
-        say(&format!("{name}: {} of {runs} runs, {} events", tally.runs, tally.events));
+        print_line(&format!("{name}: {} of {runs} runs, {} events", tally.runs, tally.events));
     }
     for (rule, [held, refused]) in P::SPEC.rules.iter().zip(&tally.rules) {
-        say(&format!("  {:34} held {held:11} refused {refused:11}", rule.key));
+        print_line(&format!("  {:34} held {held:11} refused {refused:11}", rule.key));
     }
-    for ((_, name), count) in Sometimes::ALL.iter().zip(tally.sometimes) {
-        say(&format!("  sometimes: {name:36} in {count} runs"));
+    for ((_, name), count) in CoverageGoal::ALL.iter().zip(tally.sometimes) {
+        print_line(&format!("  sometimes: {name:36} in {count} runs"));
     }
     assert!(tally.broken.is_none(), "{:?}", tally.broken);
     assert!(tally.events >= u64::from(EVENTS) * u64::from(runs));
@@ -69,7 +69,7 @@ const RARE: [&str; 1] = ["drop-torn-transactions"];
 const UNDRAWN: [&str; 2] = ["look-back-before-standing", "whole-promise-quorum"];
 
 /// Returns the rules that should have applied at some point but never did.
-fn silent<P: Protocol>(tally: &Tally) -> Vec<&'static str> {
+fn unused_rules<P: Protocol>(tally: &Tally) -> Vec<&'static str> {
     let rules = P::SPEC.rules.iter().zip(&tally.rules);
     let never = rules
         .filter(|(rule, firings)| **firings == [0, 0] && !rule.is_extra() && !UNDRAWN.contains(&rule.key));
@@ -78,38 +78,38 @@ fn silent<P: Protocol>(tally: &Tally) -> Vec<&'static str> {
 }
 
 /// Returns the situations that a campaign never reached.
-fn missed(tally: &Tally) -> Vec<Sometimes> {
-    let all = Sometimes::ALL.iter().zip(tally.sometimes);
+fn missed(tally: &Tally) -> Vec<CoverageGoal> {
+    let all = CoverageGoal::ALL.iter().zip(tally.sometimes);
     all.filter(|(_, count)| *count == 0).map(|((what, _), _)| *what).collect()
 }
 
 #[test]
 fn correct_raft_upholds_every_invariant_and_exercises_every_rule() {
-    let tally = correct::<Raft>();
-    assert_eq!(silent::<Raft>(&tally), [""; 0]);
+    let tally = run_campaign::<Raft>();
+    assert_eq!(unused_rules::<Raft>(&tally), [""; 0]);
     assert_eq!(missed(&tally), []);
 }
 
 #[test]
 fn correct_paxos_upholds_every_invariant_and_exercises_every_rule() {
-    let tally = correct::<Paxos>();
-    assert_eq!(silent::<Paxos>(&tally), [""; 0]);
+    let tally = run_campaign::<Paxos>();
+    assert_eq!(unused_rules::<Paxos>(&tally), [""; 0]);
 }
 
 /// Slots are never truncated, and each ballot belongs to one server, so votes can't be split.
 #[test]
 fn correct_multi_paxos_upholds_every_invariant_and_exercises_every_rule() {
-    let tally = correct::<MultiPaxos>();
-    assert_eq!(silent::<MultiPaxos>(&tally), [""; 0]);
-    assert_eq!(missed(&tally), [Sometimes::Truncated, Sometimes::SplitVote]);
+    let tally = run_campaign::<MultiPaxos>();
+    assert_eq!(unused_rules::<MultiPaxos>(&tally), [""; 0]);
+    assert_eq!(missed(&tally), [CoverageGoal::Truncated, CoverageGoal::SplitVote]);
 }
 
 /// Ordered channels never duplicate messages, and an election vote isn't yet a commitment to follow.
 #[test]
 fn correct_zab_upholds_every_invariant_and_exercises_every_rule() {
-    let tally = correct::<Zab>();
-    assert_eq!(silent::<Zab>(&tally), [""; 0]);
-    assert_eq!(missed(&tally), [Sometimes::SplitVote, Sometimes::Doubled]);
+    let tally = run_campaign::<Zab>();
+    assert_eq!(unused_rules::<Zab>(&tally), [""; 0]);
+    assert_eq!(missed(&tally), [CoverageGoal::SplitVote, CoverageGoal::Doubled]);
 }
 
 /// Searches a cluster of four servers with these quorum sizes, and returns whether an invariant was violated.
@@ -132,7 +132,7 @@ fn a_search_only_breaks_flexible_quorums_that_need_not_overlap() {
 }
 
 /// Checks that disabling any safety rule leads to a counterexample within the run limit, for each seed.
-fn finds_all<P: Protocol>() {
+fn assert_every_safety_rule_is_needed<P: Protocol>() {
     let is_safety = |rule: &&RuleInfo| rule.kind == RuleKind::Safety;
     for rule in P::SPEC.rules.iter().filter(is_safety) {
         let off = P::SPEC.rule_named(rule.key).expect("a rule of the protocol");
@@ -149,7 +149,7 @@ fn finds_all<P: Protocol>() {
             let found =
                 found.unwrap_or_else(|| panic!("{key}, seed {seed}: nothing in {} runs", progress.runs));
             let invariant = found.schedule.violation.promise;
-            say(&format!(
+            print_line(&format!(
                 "{key}, seed {seed}: run {}, {} moves, {invariant}",
                 found.run,
                 found.schedule.steps.len()
@@ -162,23 +162,23 @@ fn finds_all<P: Protocol>() {
 #[test]
 #[ignore = "a minute: npm run verify:full"]
 fn every_safety_rule_of_raft_is_found() {
-    finds_all::<Raft>();
+    assert_every_safety_rule_is_needed::<Raft>();
 }
 
 #[test]
 #[ignore = "a minute: npm run verify:full"]
 fn every_safety_rule_of_paxos_is_found() {
-    finds_all::<Paxos>();
+    assert_every_safety_rule_is_needed::<Paxos>();
 }
 
 #[test]
 #[ignore = "a minute: npm run verify:full"]
 fn every_safety_rule_of_multi_paxos_is_found() {
-    finds_all::<MultiPaxos>();
+    assert_every_safety_rule_is_needed::<MultiPaxos>();
 }
 
 #[test]
 #[ignore = "a minute: npm run verify:full"]
 fn every_safety_rule_of_zab_is_found() {
-    finds_all::<Zab>();
+    assert_every_safety_rule_is_needed::<Zab>();
 }

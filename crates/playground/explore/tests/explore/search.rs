@@ -21,7 +21,7 @@ fn find<P: Protocol>(rule: &str, seed: u64, runs: u32, threads: usize) -> (Progr
 
 /// Checks a list of rules, each with a limit on the runs needed to find a counterexample and a limit on its
 /// length.
-fn quick<P: Protocol>(rules: &[(&str, u32, usize)]) {
+fn assert_found_quickly<P: Protocol>(rules: &[(&str, u32, usize)]) {
     for (key, runs, moves) in rules {
         for seed in 1..=3 {
             let length = length_of::<P>(key, seed, *runs);
@@ -52,7 +52,7 @@ fn length_of<P: Protocol>(key: &str, seed: u64, runs: u32) -> usize {
 
 #[test]
 fn raft_counterexamples_are_quick_and_short() {
-    quick::<Raft>(&[
+    assert_found_quickly::<Raft>(&[
         ("term-survives-crash", 300, 16),
         ("one-vote-per-term", 300, 10),
         ("up-to-date-log", 300, 12),
@@ -65,7 +65,7 @@ fn raft_counterexamples_are_quick_and_short() {
 
 #[test]
 fn paxos_counterexamples_are_quick_and_short() {
-    quick::<Paxos>(&[
+    assert_found_quickly::<Paxos>(&[
         ("adopt-reported-value", 300, 14),
         ("promises-before-accept", 300, 10),
         ("majority", 300, 16),
@@ -77,7 +77,7 @@ fn paxos_counterexamples_are_quick_and_short() {
 #[test]
 #[ignore = "slow"]
 fn multi_paxos_counterexamples_are_quick_and_short() {
-    quick::<MultiPaxos>(&[
+    assert_found_quickly::<MultiPaxos>(&[
         ("one-value-a-slot", 300, 12),
         ("promise-higher-only", 300, 16),
         ("write-before-answer", 600, 22),
@@ -89,7 +89,7 @@ fn multi_paxos_counterexamples_are_quick_and_short() {
 #[test]
 #[ignore = "slow"]
 fn zab_counterexamples_are_quick_and_short() {
-    quick::<Zab>(&[
+    assert_found_quickly::<Zab>(&[
         ("report-what-is-logged", 600, 16),
         ("leader-knows-most", 600, 16),
         ("log-before-ack", 300, 16),

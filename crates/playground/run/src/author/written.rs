@@ -30,7 +30,7 @@ pub(super) fn written(
     run: &Scenario,
 ) -> Result<String, Error> {
     let run = &Scenario { left: None, open_at: None, passed: 0, ..run.clone() };
-    let own = own.filter(|own| is_alike(&own.scenario, run));
+    let own = own.filter(|own| has_same_settings(&own.scenario, run));
     let lines = own.as_ref().map_or(&[][..], |own| &own.scenario.lines);
 
     let same = lines.iter().zip(&run.lines).take_while(|(one, other)| one == other).count();
@@ -72,7 +72,7 @@ fn up_to(source: &str, line: Option<u32>, is_header: bool) -> String {
 }
 
 /// Returns true if two scenarios have the same settings.
-fn is_alike(one: &Scenario, other: &Scenario) -> bool {
+fn has_same_settings(one: &Scenario, other: &Scenario) -> bool {
     let settings = |scenario: &Scenario| Scenario {
         lines: Vec::new(),
         left: None,

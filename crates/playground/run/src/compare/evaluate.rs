@@ -22,13 +22,13 @@ impl Side<'_> {
 }
 
 /// Returns the parts of a condition that apply to one protocol, translated for it. Untranslatable parts are omitted.
-pub(super) fn asked_of(condition: &Expr, vocabulary: Vocabulary) -> Vec<Expr> {
+pub(super) fn conditions_for(condition: &Expr, vocabulary: Vocabulary) -> Vec<Expr> {
     match condition {
         Expr::With { protocol, condition } if protocol == vocabulary.to.key => vec![(**condition).clone()],
         Expr::With { .. } => Vec::new(),
-        Expr::Not(inner) if inner.names_a_protocol() => asked_of(inner, vocabulary),
+        Expr::Not(inner) if inner.names_a_protocol() => conditions_for(inner, vocabulary),
         Expr::All(parts) | Expr::Any(parts) if condition.names_a_protocol() => {
-            parts.iter().flat_map(|part| asked_of(part, vocabulary)).collect()
+            parts.iter().flat_map(|part| conditions_for(part, vocabulary)).collect()
         }
         _ => vocabulary.condition(condition).into_iter().collect(),
     }
@@ -45,14 +45,14 @@ pub(super) fn holds(condition: &Expr, sides: &[Side<'_>]) -> Result<bool, String
             side.ok_or_else(|| format!("{protocol} isn't part of this comparison"))?.evaluate(condition)
         }
         Expr::Not(inner) if inner.names_a_protocol() => holds(inner, sides).map(|holds| !holds),
-        Expr::All(parts) if condition.names_a_protocol() => several(parts, false, sides),
-        Expr::Any(parts) if condition.names_a_protocol() => several(parts, true, sides),
+        Expr::All(parts) if condition.names_a_protocol() => evaluate_operands(parts, false, sides),
+        Expr::Any(parts) if condition.names_a_protocol() => evaluate_operands(parts, true, sides),
         _ => with_each(condition, sides),
     }
 }
 
 /// Evaluates `and` or `or`. A part that evaluates to `decisive` settles the result, even if another has no value.
-fn several(parts: &[Expr], decisive: bool, sides: &[Side<'_>]) -> Result<bool, String> {
+fn evaluate_operands(parts: &[Expr], decisive: bool, sides: &[Side<'_>]) -> Result<bool, String> {
     let mut absent = None;
     for part in parts {
         match holds(part, sides) {
@@ -81,7 +81,7 @@ fn with_each(condition: &Expr, sides: &[Side<'_>]) -> Result<bool, String> {
 pub(super) fn report(condition: &Expr, spec: &ProtocolSpec, sides: &[Side<'_>]) -> String {
     let mut text = format!("{} does not hold side by side", print_condition(condition, spec));
     for side in sides {
-        for asked in asked_of(condition, side.vocabulary) {
+        for asked in conditions_for(condition, side.vocabulary) {
             if side.evaluate(&asked) != Ok(true) {
                 text += &format!("; {}: {}", side.vocabulary.to.name, side.play.report(&asked));
             }

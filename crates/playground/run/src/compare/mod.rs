@@ -81,7 +81,7 @@ impl ComparisonSession {
 
         let Written { scripts, ends_at, story } = script::write(protocols, &scenario, &specs)?;
         let (story, failures) = (story.view, story.failures);
-        let (tallies, until) = count(protocols, &scripts, ends_at)?;
+        let (tallies, until) = play_until_settled(protocols, &scripts, ends_at)?;
 
         let mut runs = Vec::new();
         for script in &scripts {
@@ -164,7 +164,7 @@ pub fn lay_beside(protocols: &Protocols, text: &str, others: &[String]) -> Resul
     }
 
     let mut all = others.iter().filter_map(|key| protocols.spec(key)).chain([own]);
-    if !others.is_empty() && !scenario.compares() && all.all(roles::elects) {
+    if !others.is_empty() && !scenario.compares() && all.all(roles::elects_unprompted) {
         roles::name_by_role(protocols, &mut scenario)?;
     }
 
@@ -174,7 +174,11 @@ pub fn lay_beside(protocols: &Protocols, text: &str, others: &[String]) -> Resul
 }
 
 /// Plays each script until all runs have settled or the time limit is reached. Returns the tallies and the end time.
-fn count(protocols: &Protocols, scripts: &[Script], ends_at: Time) -> Result<(Vec<Tally>, Time), Error> {
+fn play_until_settled(
+    protocols: &Protocols,
+    scripts: &[Script],
+    ends_at: Time,
+) -> Result<(Vec<Tally>, Time), Error> {
     let mut plays = Vec::new();
     for Script { scenario, .. } in scripts {
         plays.push((Play::new(protocols, scenario)?, Tally::new(scenario.config.servers)));
@@ -184,7 +188,7 @@ fn count(protocols: &Protocols, scripts: &[Script], ends_at: Time) -> Result<(Ve
     let last = until + SETTLE_TIMEOUT;
     loop {
         for ((play, tally), Script { scenario, .. }) in plays.iter_mut().zip(scripts) {
-            play.count(scenario, until, tally);
+            play.play_and_tally(scenario, until, tally);
         }
         if until >= last || !plays.iter().any(|(_, tally)| tally.unsettled()) {
             break;

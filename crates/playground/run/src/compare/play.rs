@@ -35,7 +35,7 @@ impl Play {
     }
 
     /// Plays up to the given time, collecting statistics in `tally`.
-    pub(super) fn count(&mut self, scenario: &Scenario, until: Time, tally: &mut Tally) {
+    pub(super) fn play_and_tally(&mut self, scenario: &Scenario, until: Time, tally: &mut Tally) {
         while self.runner.advance(scenario, until, usize::MAX, Recording::Other(tally)) == Progress::Event {
             let done = self.runner.line.checked_sub(1).and_then(|line| scenario.lines.get(line));
             if let Some(Line::Act { action, .. }) = done {
@@ -89,7 +89,7 @@ impl Play {
     }
 
     /// Resolves a target such as `leader` to a server.
-    pub(super) fn name(&self, target: Target) -> Option<NodeId> {
+    pub(super) fn resolve_target(&self, target: Target) -> Option<NodeId> {
         self.runner.cluster.node(target).ok()
     }
 }

@@ -13,7 +13,7 @@ use sim::{Action, Place, Target};
 const ELECTION_WAIT: Span = Span::ms(5_000);
 
 /// Returns true if a protocol elects a leader without waiting for a client request.
-pub(super) fn elects(spec: &ProtocolSpec) -> bool {
+pub(super) fn elects_unprompted(spec: &ProtocolSpec) -> bool {
     spec.paces.iter().any(|(pace, _)| matches!(pace, Pace::ElectionTimeoutMin | Pace::Patience))
 }
 
@@ -29,8 +29,8 @@ pub(super) fn name_by_role(protocols: &Protocols, scenario: &mut Scenario) -> Re
 
     for (index, line) in scenario.lines.iter().enumerate() {
         play.play_to_line(scenario, index);
-        let leader = play.name(Target::Leader);
-        let last_crashed = play.name(Target::LastCrashed);
+        let leader = play.resolve_target(Target::Leader);
+        let last_crashed = play.resolve_target(Target::LastCrashed);
         let is = |node: &Target, role: Option<NodeId>| role.map(Target::Node) == Some(*node);
 
         let mut line = line.clone();
@@ -41,7 +41,9 @@ pub(super) fn name_by_role(protocols: &Protocols, scenario: &mut Scenario) -> Re
 
         let by_role = match action {
             Action::Crash(node) if is(node, leader) => Action::Crash(Target::Leader),
-            Action::Partition(groups) if leader.is_some_and(|leader| is_alone(leader, groups, scenario)) => {
+            Action::Partition(groups)
+                if leader.is_some_and(|leader| isolates_one_server(leader, groups, scenario)) =>
+            {
                 Action::Partition(vec![vec![Place::Server(Target::Leader)]])
             }
             Action::Restart(node) if is(node, last_crashed) => Action::Restart(Target::LastCrashed),
@@ -62,7 +64,7 @@ pub(super) fn name_by_role(protocols: &Protocols, scenario: &mut Scenario) -> Re
 }
 
 /// Returns true if a partition isolates one server from all the others and doesn't involve any client.
-fn is_alone(node: NodeId, groups: &[Vec<Place>], scenario: &Scenario) -> bool {
+fn isolates_one_server(node: NodeId, groups: &[Vec<Place>], scenario: &Scenario) -> bool {
     let own = [Place::Server(Target::Node(node))];
     let others: Vec<&Place> = groups.iter().filter(|group| **group != own).flatten().collect();
     let rest = usize::from(scenario.config.servers) - 1;

@@ -3,7 +3,7 @@
 //! Protocols reach a condition such as `until leader` at different times, so every run waits for the slowest one
 //! before it continues. If the story covers all the protocols, its steps are collected along the way.
 
-use super::evaluate::{Side, asked_of};
+use super::evaluate::{Side, conditions_for};
 use super::play::Play;
 use super::story::{self, Story};
 use super::translate::Vocabulary;
@@ -39,7 +39,7 @@ impl Writer {
     fn new(protocols: &Protocols, scenario: &Scenario, vocabulary: Vocabulary) -> Result<Writer, Error> {
         let (config, lacks) = vocabulary.config(&scenario.config);
         let lines = scenario.lines.iter().filter_map(|line| vocabulary.line(line)).flatten();
-        let lines = lines.chain(questions(scenario, vocabulary).into_iter().map(Line::Expect)).collect();
+        let lines = lines.chain(conditions(scenario, vocabulary).into_iter().map(Line::Expect)).collect();
 
         let whole = Scenario {
             protocol: vocabulary.to.key.to_owned(),
@@ -82,7 +82,7 @@ impl Writer {
 }
 
 /// Returns the story's conditions for one protocol. The run has to monitor them from the start.
-fn questions(scenario: &Scenario, vocabulary: Vocabulary) -> Vec<Expr> {
+fn conditions(scenario: &Scenario, vocabulary: Vocabulary) -> Vec<Expr> {
     if !scenario.compares() {
         return Vec::new();
     }
@@ -92,7 +92,7 @@ fn questions(scenario: &Scenario, vocabulary: Vocabulary) -> Vec<Expr> {
         Line::Ask { answers, .. } => answers.iter().map(|answer| &answer.condition).collect(),
         _ => Vec::new(),
     });
-    conditions.flat_map(|condition| asked_of(condition, vocabulary)).collect()
+    conditions.flat_map(|condition| conditions_for(condition, vocabulary)).collect()
 }
 
 /// Prints an action or an `until` as its author wrote it.
@@ -143,7 +143,7 @@ pub(super) fn write<'a>(
         let before = alone.now();
         alone.play_to_line(scenario, i + 1);
         if is_shown {
-            story.take(i, now(&writers), &sides(&writers));
+            story.process_line(i, now(&writers), &sides(&writers));
             if story::waits(line) {
                 waited = true;
                 writers.iter_mut().for_each(|writer| writer.play.pass_stop());

@@ -93,7 +93,7 @@ impl<'a> Story<'a> {
     }
 
     /// Processes a line once all runs have reached it.
-    pub(super) fn take(&mut self, index: usize, at: Time, sides: &[Side<'_>]) {
+    pub(super) fn process_line(&mut self, index: usize, at: Time, sides: &[Side<'_>]) {
         let Some(line) = self.scenario.lines.get(index) else { return };
         if matches!(line, Line::Caption(_) | Line::Ask { .. }) {
             self.decide(index, sides);
@@ -189,7 +189,7 @@ fn look(step: &mut StepView, what: &LookAt, sides: &[Side<'_>]) {
 /// Resolves a `look` for each protocol, if its target is a server, a client or an entry.
 fn point(what: &LookAt, sides: &[Side<'_>]) -> Option<PointView> {
     let name = |side: &Side<'_>, place: Place| match place {
-        Place::Server(target) => side.play.name(target).map(|node| node.to_string()),
+        Place::Server(target) => side.play.resolve_target(target).map(|node| node.to_string()),
         Place::Client(client) => Some(client.to_string()),
     };
     let each = |place: Option<Place>| {

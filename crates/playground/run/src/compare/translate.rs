@@ -184,7 +184,7 @@ impl Vocabulary {
                 continue;
             }
             let index = self.to.option_named(info.key);
-            match index.filter(|index| alike(info.kind, self.to.options[*index].kind)) {
+            match index.filter(|index| accept_same_values(info.kind, self.to.options[*index].kind)) {
                 Some(index) => options[index] = *value,
                 None => lacks.push(format!("option {}", info.key)),
             }
@@ -227,7 +227,7 @@ impl Vocabulary {
 }
 
 /// Returns true if two options accept the same values.
-fn alike(one: OptionKind, other: OptionKind) -> bool {
+fn accept_same_values(one: OptionKind, other: OptionKind) -> bool {
     match (one, other) {
         (OptionKind::Choice(keys), OptionKind::Choice(others)) => keys == others,
         (OptionKind::Flag, OptionKind::Flag) | (OptionKind::Span { .. }, OptionKind::Span { .. }) => true,

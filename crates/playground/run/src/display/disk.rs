@@ -8,7 +8,7 @@ use sim::{Addr, Disk, Kind};
 /// Returns the disk's state if there is anything to show: pending writes, or a setting that differs from the
 /// cluster's default.
 pub(crate) fn disk(cluster: &dyn Cluster, server: &dyn Server) -> Option<DiskView> {
-    let takes = server.takes();
+    let takes = server.disk_latency();
     let unsynced = server.unsynced();
     let is_own = takes != cluster.config().disk;
 
@@ -42,9 +42,9 @@ fn waiting(cluster: &dyn Cluster, server: &dyn Server) -> Vec<String> {
 
 /// Returns the status line for a server whose disk differs from the default, saying what is waiting for it.
 pub(crate) fn note(cluster: &dyn Cluster, server: &dyn Server) -> Option<String> {
-    let disk = disk(cluster, server).filter(|_| server.takes() != cluster.config().disk)?;
+    let disk = disk(cluster, server).filter(|_| server.disk_latency() != cluster.config().disk)?;
     let waits = match (&disk.waiting[..], server.unsynced()) {
-        ([], 0) => return server.takes().waits().then(|| "its disk hangs".to_owned()),
+        ([], 0) => return server.disk_latency().waits().then(|| "its disk hangs".to_owned()),
         ([], 1) => "a write is pending".to_owned(),
         ([], writes) => format!("{writes} writes are pending"),
         ([one], _) => format!("{one} is waiting"),

@@ -225,7 +225,7 @@ fn next_at(session: &RunSession) -> Option<u64> {
     let messages = cluster.messages().into_iter();
     let held = messages.filter(|InFlight { message, is_held }| message.due_at > session.at && *is_held);
     let held = held.map(|InFlight { message, .. }| message.due_at).min();
-    let stuck = liveness::long_at(&session.cursor.meter, session.at);
+    let stuck = liveness::stuck_at(&session.cursor.meter, session.at);
 
     [cluster.coming(), session.cursor.deadline(&session.scenario), held, stuck]
         .into_iter()
@@ -294,21 +294,24 @@ fn majority(
     facts: &[ServerFacts<'_>],
     narration: Option<&Caption>,
 ) -> Option<Majority> {
-    let now = narration.and_then(|narration| reached(session, narration.position - 1, narration.position));
-    let counted = || counting(session.spec(), facts);
+    let now = narration
+        .and_then(|narration| last_majority_reached(session, narration.position - 1, narration.position));
+    let counted = || majority_in_progress(session.spec(), facts);
     let newest = facts.iter().filter_map(|facts| Some(facts.server.status()?.term)).max();
     let led = || counted().filter(|((term, leads), _)| *leads && Some(*term) >= newest);
     let led = || led().map(|(_, majority)| majority);
 
     let moments = crate::explain::caption::moments_by(session, session.position());
-    let lately = || reached(session, session.trace.moments[moments.checked_sub(2)?], session.position());
-    let last = || counted().filter(|((term, _), _)| Some(*term) >= newest_led(session.spec(), facts));
+    let lately =
+        || last_majority_reached(session, session.trace.moments[moments.checked_sub(2)?], session.position());
+    let last =
+        || counted().filter(|((term, _), _)| Some(*term) >= highest_leader_term(session.spec(), facts));
 
     now.or_else(led).or_else(lately).or_else(|| last().map(|(_, majority)| majority))
 }
 
 /// Returns the highest term that has a running leader.
-fn newest_led(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<Term> {
+fn highest_leader_term(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<Term> {
     let statuses =
         facts.iter().filter(|facts| facts.server.is_up()).filter_map(|facts| facts.server.status());
     let led = statuses.filter(|status| spec.roles[usize::from(status.role)].kind == RoleKind::Leading);
@@ -316,7 +319,7 @@ fn newest_led(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<Term> {
 }
 
 /// Returns the last majority reached in the events `from..to`.
-fn reached(session: &RunSession, from: u32, to: u32) -> Option<Majority> {
+fn last_majority_reached(session: &RunSession, from: u32, to: u32) -> Option<Majority> {
     let spec = session.spec();
     let quorums = &session.trace.quorums;
     let known = quorums.partition_point(|quorum| quorum.position < to);
@@ -384,7 +387,7 @@ fn is_stored(session: &RunSession, counted: NodeSet, index: Index) -> bool {
 
 /// Returns the majority being counted in the highest term, with that term and whether a leader is counting
 /// it.
-fn counting(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<((Term, bool), Majority)> {
+fn majority_in_progress(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<((Term, bool), Majority)> {
     let counting = facts.iter().filter(|facts| facts.server.is_up()).filter_map(|facts| {
         let view = facts.view.as_ref()?;
         let status = facts.server.status()?;

@@ -29,7 +29,7 @@ pub(crate) fn verdict(meter: &Meter, now: Time) -> Option<String> {
 }
 
 /// Returns the time at which the current stall will count as stuck.
-pub(crate) fn long_at(meter: &Meter, now: Time) -> Option<Time> {
+pub(crate) fn stuck_at(meter: &Meter, now: Time) -> Option<Time> {
     meter.stuck_since().map(|since| since + LONG).filter(|at| *at > now)
 }
 

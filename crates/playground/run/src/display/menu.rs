@@ -124,7 +124,7 @@ impl Menu<'_> {
     fn disk(&self, server: &dyn Server) -> Vec<ActionView> {
         let node = server.id();
         let others = self.session.cluster().config().disk;
-        if server.takes() != others && server.takes() != Disk::Sync {
+        if server.disk_latency() != others && server.disk_latency() != Disk::Sync {
             return vec![self.entry("Repair its disk", format!("disk {node} sync"))];
         }
         if others.waits() {

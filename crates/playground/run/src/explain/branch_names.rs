@@ -15,7 +15,7 @@ use sim::Action;
 type TimedAction<'a> = (&'a Action, Option<Time>);
 
 /// Returns every branch of the run, with the current one last.
-pub(crate) fn ways(session: &RunSession) -> Vec<NamedBranchView> {
+pub(crate) fn named_branches(session: &RunSession) -> Vec<NamedBranchView> {
     let stored =
         session.branches.iter().map(|branch| Scenario { left: branch.forks_at, ..branch.scenario.clone() });
     let all: Vec<Scenario> = stored.chain([session.saved()]).collect();

@@ -6,7 +6,7 @@
 use crate::explain::event::{EventSummary, RoleChange};
 use crate::frame::{Caption, RuleCite, grade_name};
 use crate::play::session::RunSession;
-use crate::text::stopped;
+use crate::text::with_full_stop;
 use protocol::{Firing, Grade, NodeId, RuleInfo, RuleSet, Topic, Verdict};
 use scenario::{Line, words_of};
 use std::collections::BTreeSet;
@@ -45,7 +45,7 @@ pub(crate) fn ending(session: &RunSession) -> Option<Caption> {
     let why = session.ends_here()?;
     let position = session.position();
     Some(Caption {
-        text: stopped(format!("This run ends here: {why}")),
+        text: with_full_stop(format!("This run ends here: {why}")),
         rule: None,
         authored: false,
         position,
@@ -100,7 +100,7 @@ fn count_words(text: &str) -> usize {
 
 /// Returns an event's firings, leaving out any refusal that was reversed in the same event. That happens when a
 /// rule waits for a disk whose writes take no time.
-pub(crate) fn last_words(firings: &[Fired]) -> Vec<&Fired> {
+pub(crate) fn final_firings(firings: &[Fired]) -> Vec<&Fired> {
     let mut later = BTreeSet::new();
     let is_final = |(node, firing): &&Fired| {
         let is_last = later.insert((*node, firing.subject()));
@@ -118,7 +118,7 @@ pub(crate) fn last_words(firings: &[Fired]) -> Vec<&Fired> {
 /// dropped as needed to stay within the word limit.
 pub(crate) fn sentence(session: &RunSession, position: u32) -> (String, Option<&'static RuleInfo>) {
     let summary = EventSummary::of(session, position);
-    let firings = last_words(session.trace.firings_of(position));
+    let firings = final_firings(session.trace.firings_of(position));
     let mut draft = Draft { session, head: summary.head(), summary, firings, wait_rule: None };
 
     let mut wait = draft.summary.wait_reason();
@@ -204,7 +204,7 @@ impl<'a> Draft<'a> {
     }
 
     fn text(&self, (node, firing): &Fired) -> String {
-        stopped(firing.sentence(*node))
+        with_full_stop(firing.sentence(*node))
     }
 
     fn announces(&self, (node, firing): &Fired, change: &RoleChange) -> bool {

@@ -5,7 +5,7 @@
 
 use crate::explain::words::{capitalise, instant, stored, subject};
 use crate::play::session::RunSession;
-use crate::text::is_by_hand;
+use crate::text::is_manual;
 use crate::views::{DifferenceView, Error};
 use check::Subject;
 use protocol::{Content, Index, Reply, RoleKind, Time};
@@ -35,7 +35,7 @@ pub(crate) fn difference(session: &RunSession, other: &str) -> Result<Difference
         None => {
             let scenario =
                 parse(other, &|_: &str| Some(session.spec())).map_err(|error| error.to_string())?;
-            let by_hand = is_by_hand(&scenario) && is_by_hand(&session.scenario);
+            let by_hand = is_manual(&scenario) && is_manual(&session.scenario);
             let mut run = session.for_scenario(scenario);
             if by_hand {
                 run.seek(session.position())
@@ -47,11 +47,12 @@ pub(crate) fn difference(session: &RunSession, other: &str) -> Result<Difference
     };
 
     let ends = [End { run: session, name: own_name }, End { run: &run, name: other_name }];
-    if let Some(found) = violations_apart(&ends).or_else(|| answers_apart(&ends, has_times)) {
+    if let Some(found) = violation_difference(&ends).or_else(|| answer_difference(&ends, has_times)) {
         return Ok(found);
     }
 
-    let found = leaders_apart(&ends).or_else(|| terms_apart(&ends)).or_else(|| entries_apart(&ends));
+    let found =
+        leader_difference(&ends).or_else(|| term_difference(&ends)).or_else(|| entry_difference(&ends));
     Ok(DifferenceView { at: 0, text: found.unwrap_or_else(|| "Both runs look the same here.".to_owned()) })
 }
 
@@ -66,7 +67,7 @@ fn unanswered(session: &RunSession) -> String {
 }
 
 /// Finds the first violation of an invariant that holds in the other run, preferring one that loses a write.
-fn violations_apart([a, b]: &[End<'_>; 2]) -> Option<DifferenceView> {
+fn violation_difference([a, b]: &[End<'_>; 2]) -> Option<DifferenceView> {
     [(a, b), (b, a)].into_iter().find_map(|(failed, other)| {
         let violations = failed.run.cursor.checker.violations().iter();
         let mut own = violations.filter(|violation| other.run.cursor.checker.holds(violation.promise));
@@ -91,7 +92,7 @@ fn violations_apart([a, b]: &[End<'_>; 2]) -> Option<DifferenceView> {
 }
 
 /// Finds the first operation that appears in both runs but has different outcomes.
-fn answers_apart([a, b]: &[End<'_>; 2], has_times: bool) -> Option<DifferenceView> {
+fn answer_difference([a, b]: &[End<'_>; 2], has_times: bool) -> Option<DifferenceView> {
     let clients = a.run.cluster().clients().iter().zip(b.run.cluster().clients());
     let pairs = clients.flat_map(|(one, other)| one.operations.iter().zip(other.operations.iter()));
     let apart =
@@ -116,7 +117,7 @@ fn answers_apart([a, b]: &[End<'_>; 2], has_times: bool) -> Option<DifferenceVie
     Some(DifferenceView { at: end(&(one, other)).map_or(0, |Time(at)| at), text })
 }
 
-fn leaders_apart(ends: &[End<'_>; 2]) -> Option<String> {
+fn leader_difference(ends: &[End<'_>; 2]) -> Option<String> {
     let [one, other] = ends.each_ref().map(|end| {
         let spec = end.run.spec();
         let leads = |role: u8| spec.roles[usize::from(role)].kind == RoleKind::Leading;
@@ -136,7 +137,7 @@ fn leaders_apart(ends: &[End<'_>; 2]) -> Option<String> {
 }
 
 /// Compares the highest terms. A gap of more than one means that one run needed extra elections.
-fn terms_apart([a, b]: &[End<'_>; 2]) -> Option<String> {
+fn term_difference([a, b]: &[End<'_>; 2]) -> Option<String> {
     let newest = |end: &End<'_>| {
         let statuses = end.run.cluster().servers().filter_map(|server| server.status());
         statuses.map(|status| status.term.number).max().unwrap_or(0)
@@ -150,7 +151,7 @@ fn terms_apart([a, b]: &[End<'_>; 2]) -> Option<String> {
 }
 
 /// Finds the first log index at which the runs have committed different entries.
-fn entries_apart([a, b]: &[End<'_>; 2]) -> Option<String> {
+fn entry_difference([a, b]: &[End<'_>; 2]) -> Option<String> {
     let commits = [a, b]
         .map(|end| end.run.cluster().servers().filter_map(|server| Some(server.status()?.commit)).max());
     let last = commits.into_iter().flatten().max()?;

@@ -10,7 +10,7 @@ use crate::play::observers::Recording;
 use crate::play::random_faults::FaultPattern;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
-use crate::text::stopped;
+use crate::text::with_full_stop;
 use check::Violation;
 use protocol::{NodeId, ProtocolSpec, RuleInfo, RuleSet, Verdict};
 use scenario::Scenario;
@@ -169,7 +169,12 @@ fn departure(session: &RunSession, event: u32, rules: RuleSet) -> Option<Departu
     session.trace.firings_of(event).iter().find_map(|(node, firing)| {
         let rule = session.spec().rule(firing.rule);
         let departs = rules.has(firing.rule) && (firing.verdict == Verdict::Overridden || rule.is_extra());
-        departs.then(|| Departure { event, node: *node, rule, sentence: stopped(firing.sentence(*node)) })
+        departs.then(|| Departure {
+            event,
+            node: *node,
+            rule,
+            sentence: with_full_stop(firing.sentence(*node)),
+        })
     })
 }
 
@@ -207,7 +212,7 @@ pub(crate) fn rules_to_blame(session: &RunSession, broken: &Violation) -> RuleSe
 }
 
 /// Returns true if restoring the rules just before an event would have prevented a violation.
-pub(crate) fn is_saved_from(session: &RunSession, event: u32, broken: &Violation) -> bool {
+pub(crate) fn is_preventable_at(session: &RunSession, event: u32, broken: &Violation) -> bool {
     let mut runner = at(session, event);
     runner.cluster.keep_rules();
     avoids(session, runner, &session.scenario, broken)

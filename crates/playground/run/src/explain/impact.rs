@@ -18,7 +18,7 @@ use crate::explain::words::{
 };
 use crate::frame::{Fault, Frame, ImpactView, NodeFrame};
 use crate::play::cluster::{Cluster, Server};
-use crate::text::{listed, stopped};
+use crate::text::{listed, with_full_stop};
 use check::{Checker, Evidence, Subject, Violation, Witness};
 use protocol::{NodeId, Op, ProtocolSpec};
 use sim::Outcome;
@@ -116,7 +116,8 @@ impl<'a> Scene<'a> {
         // For these invariants, the second witness continues the checker's sentence.
         let has_details =
             matches!(violation.promise, "progress" | "acknowledged-writes" | "elected-by-majority");
-        let how = if has_details { stopped(violation.witnesses[1].text.clone()) } else { String::new() };
+        let how =
+            if has_details { with_full_stop(violation.witnesses[1].text.clone()) } else { String::new() };
 
         // These labels only repeat the roles and values that the frame shows.
         let faults = match (violation.promise, violation.evidence) {
@@ -126,7 +127,7 @@ impl<'a> Scene<'a> {
         };
 
         Account {
-            impact: stopped(violation.text.clone()),
+            impact: with_full_stop(violation.text.clone()),
             how,
             clients: Some(String::new()),
             faults,
@@ -137,11 +138,11 @@ impl<'a> Scene<'a> {
     fn account(&self, first: &Violation) -> Account {
         match first.promise {
             promise if SEEN_BY_CLIENTS.contains(&promise) => self.false_answer(first),
-            "exactly-once" => self.ran_twice(first),
+            "exactly-once" => self.applied_twice(first),
             "agreement" | "state-machine-safety" | "total-order" | "ordered-execution" => {
                 self.disagreement(first)
             }
-            "leader-completeness" => self.led_without(first),
+            "leader-completeness" => self.elected_without_entry(first),
             "election-safety" => self.two_leaders(first),
             _ => inner::account(first, self.cluster.spec(), self.cluster.quorums()),
         }
@@ -300,7 +301,7 @@ impl<'a> Scene<'a> {
         }
     }
 
-    fn ran_twice(&self, violation: &Violation) -> Account {
+    fn applied_twice(&self, violation: &Violation) -> Account {
         let client = if let Evidence::RanTwice(client) = violation.evidence {
             client.to_string()
         } else {
@@ -362,7 +363,7 @@ impl<'a> Scene<'a> {
         }
     }
 
-    fn led_without(&self, violation: &Violation) -> Account {
+    fn elected_without_entry(&self, violation: &Violation) -> Account {
         let [missed, leader] = &violation.witnesses;
         let name = name_of(leader);
         let node = self.leaders().into_iter().find(|node| node.name == name);
@@ -438,7 +439,7 @@ impl<'a> Scene<'a> {
         };
 
         let choice = if is_choice { "Two values were chosen: " } else { "" };
-        if let Some(apart) = self.values_apart(violation) {
+        if let Some(apart) = self.differing_values(violation) {
             let [(one, its_value), (other, other_value)] = &apart;
             return Account {
                 impact: format!("{choice}{one} says {its_value}, but {other} says {other_value}."),
@@ -477,7 +478,7 @@ impl<'a> Scene<'a> {
     /// Finds two servers with different values for a key, and returns each with its value. It prefers the
     /// servers named in the violation, and otherwise takes two that have applied the same number of entries.
     /// Any other pair might differ just because one of them is behind.
-    fn values_apart(&self, violation: &Violation) -> Option<[(String, String); 2]> {
+    fn differing_values(&self, violation: &Violation) -> Option<[(String, String); 2]> {
         let up: Vec<&NodeFrame> =
             self.frame.nodes.iter().filter(|node| node.up && node.applied > 0).collect();
 

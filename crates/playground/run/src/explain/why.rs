@@ -124,7 +124,7 @@ pub(crate) fn why(session: &RunSession, about: &str) -> Result<WhyView, Error> {
     Ok(view(
         read(&session.cursor),
         last_change(session, session.position(), &read),
-        crate::explain::why_not::lacks(session, &expr),
+        crate::explain::why_not::reasons_not_yet(session, &expr),
     ))
 }
 

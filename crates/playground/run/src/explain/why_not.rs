@@ -8,13 +8,13 @@ use crate::explain::in_general;
 use crate::play::cluster::{Cluster, InFlight, Server};
 use crate::play::journal::Journal;
 use crate::play::session::RunSession;
-use crate::text::{role_words, stopped};
+use crate::text::{role_words, with_full_stop};
 use protocol::{Cell, Index, NodeId, NodeSet, ProtocolSpec, RoleKind, Tally, Verdict};
 use scenario::{ClientField, Expr, Field, Part};
 use sim::{Addr, Disk, Kind, Operation, Outcome, Target};
 
 /// Returns the reasons why an expression doesn't have the expected value yet, one sentence each.
-pub(crate) fn lacks(session: &RunSession, expr: &Expr) -> Vec<String> {
+pub(crate) fn reasons_not_yet(session: &RunSession, expr: &Expr) -> Vec<String> {
     let journal = session.journal();
     let cluster_view = ClusterView { session, cluster: session.cluster(), journal: &journal };
 
@@ -114,10 +114,11 @@ impl ClusterView<'_> {
         if !acks.is_quorum() {
             let need =
                 if acks.members.is_joint() { "a majority of each".to_owned() } else { acks.need.to_string() };
-            let head =
-                stopped(in_general(self.session, format!("{counts} and needs {need}")).unwrap_or(counts));
+            let head = with_full_stop(
+                in_general(self.session, format!("{counts} and needs {need}")).unwrap_or(counts),
+            );
             let missing = acks.members.counted().less(acks.servers).iter();
-            return [vec![head], missing.map(|node| self.not_heard(leader, node)).collect()].concat();
+            return [vec![head], missing.map(|node| self.not_acknowledged(leader, node)).collect()].concat();
         }
 
         let mut lacks = vec![format!("{counts}, which is a {}.", self.journal.quorums.noun())];
@@ -126,12 +127,12 @@ impl ClusterView<'_> {
     }
 
     /// Explains why the server `by` doesn't have an acknowledgement from `node`.
-    fn not_heard(&self, by: NodeId, node: NodeId) -> String {
+    fn not_acknowledged(&self, by: NodeId, node: NodeId) -> String {
         let [to, from] = [by, node].map(Addr::Server);
         let cut = |a, b| self.cluster.is_cut(a, b);
 
         if node == by {
-            let disk = self.server(node).map(Server::takes);
+            let disk = self.server(node).map(Server::disk_latency);
             return if disk != Some(self.cluster.config().disk) && disk.is_some_and(Disk::waits) {
                 format!("{node} can't count its own copy, because its disk is hanging.")
             } else {
@@ -188,7 +189,7 @@ impl ClusterView<'_> {
         })?;
 
         let rule = self.spec().rule(firing.rule);
-        Some(format!("{} ({})", stopped(firing.sentence(node)), rule.source))
+        Some(format!("{} ({})", with_full_stop(firing.sentence(node)), rule.source))
     }
 
     /// Describes what each server is doing while there is no leader.
@@ -258,12 +259,12 @@ impl ClusterView<'_> {
             ));
         }
 
-        lacks.extend(self.where_it_is(operation));
+        lacks.extend(self.command_progress(operation));
         lacks
     }
 
     /// Finds the command in a leader's log and explains why it isn't committed.
-    fn where_it_is(&self, operation: &Operation) -> Vec<String> {
+    fn command_progress(&self, operation: &Operation) -> Vec<String> {
         let wanted = operation.command.op().to_string();
         for leader in self.leaders() {
             let Some(server) = self.server(leader) else { continue };

@@ -40,7 +40,7 @@ pub(crate) struct PastAction {
 
 impl PastAction {
     /// Formats the action for a trace line.
-    pub(crate) fn words(&self) -> String {
+    pub(crate) fn trace_text(&self) -> String {
         if self.refused.is_empty() { self.text.clone() } else { format!("{}: {}", self.text, self.refused) }
     }
 }

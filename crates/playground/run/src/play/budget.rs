@@ -111,6 +111,6 @@ impl Effort {
 }
 
 /// Returns how far a run has been computed after a request for `wanted`. An exhausted run stops at `now`.
-pub(crate) fn known(now: Time, wanted: Time, exhausted: bool) -> Time {
+pub(crate) fn computed_until(now: Time, wanted: Time, exhausted: bool) -> Time {
     if exhausted { now } else { now.max(wanted) }
 }

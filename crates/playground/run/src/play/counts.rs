@@ -1,14 +1,14 @@
 //! The counters that conditions can use: messages by kind and link, elections, and election wins.
 
-use crate::play::asks;
 use crate::play::cluster::{Cluster, Server};
+use crate::play::needs;
 use protocol::{Fact, ProtocolSpec, RoleKind, Status, Table};
 use scenario::Scenario;
 use sim::{Addr, Event, Fate, Filter, Kind, Place, Target};
 
 /// The number of messages of one kind that were sent, delivered and lost on one link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Numbers {
+pub(crate) struct MessageCounts {
     pub(crate) sent: u32,
     pub(crate) delivered: u32,
     pub(crate) lost: u32,
@@ -18,7 +18,7 @@ pub(crate) struct Numbers {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Counts {
     on: bool,
-    messages: Table<(Kind, Addr, Addr), Numbers>,
+    messages: Table<(Kind, Addr, Addr), MessageCounts>,
     seeking: Vec<Status>,
     pub(crate) elections: u32,
     pub(crate) wins: u32,
@@ -26,11 +26,11 @@ pub(crate) struct Counts {
 
 impl Counts {
     pub(crate) fn of(scenario: &Scenario, spec: &ProtocolSpec) -> Counts {
-        Counts { on: asks::counts(scenario, spec), ..Counts::default() }
+        Counts { on: needs::counters(scenario, spec), ..Counts::default() }
     }
 
     /// Returns the totals over all kinds and links that match a filter.
-    pub(crate) fn sum(&self, filter: &Filter) -> Numbers {
+    pub(crate) fn sum(&self, filter: &Filter) -> MessageCounts {
         let at = |place: Option<Place>, addr: Addr| match place {
             None => true,
             Some(Place::Client(client)) => addr == Addr::Client(client),
@@ -41,7 +41,7 @@ impl Counts {
         let wanted = self.messages.iter().filter(|((kind, from, to), _)| {
             filter.kind.is_none_or(|wanted| wanted == *kind) && at(filter.from, *from) && at(filter.to, *to)
         });
-        wanted.fold(Numbers::default(), |sum, (_, numbers)| Numbers {
+        wanted.fold(MessageCounts::default(), |sum, (_, numbers)| MessageCounts {
             sent: sum.sent + numbers.sent,
             delivered: sum.delivered + numbers.delivered,
             lost: sum.lost + numbers.lost,

@@ -1,7 +1,6 @@
 //! Plays a scenario line by line, checks its invariants, and manages checkpoints and branches.
 
 pub(crate) mod action_text;
-pub(crate) mod asks;
 pub(crate) mod budget;
 pub(crate) mod cluster;
 pub(crate) mod conditions;
@@ -10,6 +9,7 @@ pub(crate) mod ending;
 mod heartbeats;
 pub(crate) mod journal;
 mod names;
+pub(crate) mod needs;
 pub(crate) mod observers;
 pub(crate) mod partition;
 pub(crate) mod past_messages;

@@ -106,7 +106,7 @@ fn release_holds(cluster: &dyn Cluster) -> Vec<Act> {
     acts.extend((!cluster.held_timers().is_empty()).then_some((0, Action::ReleaseTimers(None))));
     let messages = || (0, Action::ReleaseMessages(Filter::default()));
     acts.extend((!cluster.held_messages().is_empty()).then(messages));
-    let waits = cluster.servers().filter(|server| server.takes().waits());
+    let waits = cluster.servers().filter(|server| server.disk_latency().waits());
     acts.extend(waits.map(|server| (0, Action::Disk { node: Target::Node(server.id()), takes: Disk::Sync })));
     acts
 }

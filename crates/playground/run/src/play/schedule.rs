@@ -5,7 +5,7 @@
 
 use crate::play::observers::Recording;
 use crate::play::script::{Progress, ScriptRunner};
-use crate::text::{as_caption, stopped};
+use crate::text::{as_caption, with_full_stop};
 use check::Violation;
 use protocol::{Op, RuleId, Time};
 use scenario::{Expr, Invitation, Line, Scenario, limits};
@@ -114,7 +114,7 @@ fn false_reply_caption(like: &ScriptRunner, scenario: &Scenario) -> Option<Line>
     let mut runner = like.with_scenario(scenario);
     runner.play_to_line(scenario, scenario.lines.len());
     let violation = runner.checker.violations().iter().find(|broken| reaches_client(broken))?;
-    Some(Line::Caption(as_caption(&stopped(violation.text.clone()))))
+    Some(Line::Caption(as_caption(&with_full_stop(violation.text.clone()))))
 }
 
 /// Whether a violation involves a reply to a client.
@@ -125,7 +125,7 @@ fn reaches_client(broken: &Violation) -> bool {
 /// Describes a violation and names the guarantee it breaks. The name is omitted if a client can see the
 /// violation.
 pub(super) fn describe_violation(broken: &Violation, invariant: &str) -> String {
-    let sentence = stopped(broken.text.clone());
+    let sentence = with_full_stop(broken.text.clone());
     if reaches_client(broken) { sentence } else { format!("{sentence} That breaks {invariant}.") }
 }
 

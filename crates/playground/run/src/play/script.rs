@@ -3,12 +3,12 @@
 //! It advances the clock, processes due events, performs the script's actions and checks its expectations.
 
 use crate::play::action_text::{self, ActionText};
-use crate::play::asks;
 use crate::play::budget::{Cost, Effort};
 use crate::play::cluster::Cluster;
 use crate::play::conditions::ConditionContext;
 use crate::play::counts::Counts;
 use crate::play::journal::Journal;
+use crate::play::needs;
 use crate::play::observers::{Observers, Recording};
 use crate::play::past_messages::{PastMessages, looked_kinds};
 use check::history::BUDGET;
@@ -156,7 +156,7 @@ impl ScriptRunner {
             meter: Meter::default(),
             monitor: Monitor::of(scenario),
             journal: None,
-            watches: asks::watches(scenario),
+            watches: needs::monitor(scenario),
             watch_cost: Cost::watched(scenario),
             effort: Effort::default(),
             line: 0,

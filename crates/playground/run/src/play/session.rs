@@ -146,7 +146,7 @@ impl RunSession {
     }
 
     /// Advances the head by one event. Returns false if there is none by `limit`.
-    fn grow(&mut self, limit: Time) -> bool {
+    fn advance_head(&mut self, limit: Time) -> bool {
         let progress =
             self.head.advance(&self.scenario, limit, usize::MAX, Recording::Trace(&mut self.trace));
         if progress != Progress::Event {
@@ -161,7 +161,7 @@ impl RunSession {
 
         if position.is_multiple_of(self.spacing) {
             self.checkpoints.push(self.head.clone());
-            self.thin_out();
+            self.thin_checkpoints();
         }
 
         true
@@ -200,7 +200,7 @@ impl RunSession {
     }
 
     /// Drops every other checkpoint if there are too many, or if they take too much memory.
-    fn thin_out(&mut self) {
+    fn thin_checkpoints(&mut self) {
         if self.checkpoints.len() > MAX_CHECKPOINTS || self.checkpoint_bytes() > MAX_CHECKPOINT_BYTES {
             self.spacing *= 2;
             let spacing = self.spacing;
@@ -231,14 +231,14 @@ impl RunSession {
     /// Computes the run up to time `until`, and returns the time reached.
     pub(crate) fn ahead(&mut self, until: Time) -> Time {
         let until = until.min(limits::MOMENT);
-        while self.head.cluster.now() <= until && self.grow(until) {}
-        budget::known(self.head.cluster.now(), until, self.head.exhausted().is_some())
+        while self.head.cluster.now() <= until && self.advance_head(until) {}
+        budget::computed_until(self.head.cluster.now(), until, self.head.exhausted().is_some())
     }
 
     /// Computes the run up to `position`, and returns the head's position. This is lower if the run ends
     /// sooner.
     pub(crate) fn ahead_to(&mut self, position: u32) -> u32 {
-        while self.head.cluster.position() < position && self.grow(Time(u64::MAX)) {}
+        while self.head.cluster.position() < position && self.advance_head(Time(u64::MAX)) {}
         self.head.cluster.position()
     }
 
@@ -250,7 +250,7 @@ impl RunSession {
                 return end;
             }
 
-            if !self.grow(Time(u64::MAX)) {
+            if !self.advance_head(Time(u64::MAX)) {
                 return self.head.cluster.position();
             }
         }
@@ -261,7 +261,9 @@ impl RunSession {
         // Position 1 is just after the cluster has booted, so there is nothing to show before it.
         let position = self.ahead_to(position.max(1)).min(position.max(1));
         self.rewind(position);
-        while self.position() < position && self.follow(Time(u64::MAX), usize::MAX) == Progress::Event {}
+        while self.position() < position && self.advance_cursor(Time(u64::MAX), usize::MAX) == Progress::Event
+        {
+        }
 
         self.at = self.cursor.cluster.now();
         // After a seek, the story waits again at lines that the user had already continued past.
@@ -310,7 +312,7 @@ impl RunSession {
     }
 
     /// Advances the cursor by one event. The head keeps up with it, because only the head writes the trace.
-    pub(crate) fn follow(&mut self, limit: Time, waits_from: usize) -> Progress {
+    pub(crate) fn advance_cursor(&mut self, limit: Time, waits_from: usize) -> Progress {
         let progress = self.cursor.advance(&self.scenario, limit, waits_from, Recording::None);
         self.ahead_to(self.position());
         progress
@@ -326,7 +328,7 @@ impl RunSession {
         // Let the head follow the cursor rather than run ahead, since nothing past a waiting line is needed
         // yet.
         loop {
-            let progress = self.follow(until, self.waits_from);
+            let progress = self.advance_cursor(until, self.waits_from);
             self.at = self.cursor.cluster.now().max(self.at);
             match progress {
                 Progress::Event => {}
@@ -512,7 +514,7 @@ impl RunSession {
         self.cursor.line += progress.delivered.len();
 
         self.past_actions.retain(|done| done.position < position);
-        self.cursor.cluster.cut(&mut self.trace);
+        self.cursor.cluster.truncate_trace(&mut self.trace);
         self.head = self.cursor.clone();
     }
 
@@ -562,8 +564,8 @@ impl RunSession {
         let mut lines = Vec::new();
         for position in from..to {
             let done = self.past_actions.binary_search_by_key(&position, |done| done.position).ok();
-            writer.action = done.map_or_else(String::new, |done| self.past_actions[done].words());
-            writer.look(&*replay.cluster);
+            writer.action = done.map_or_else(String::new, |done| self.past_actions[done].trace_text());
+            writer.record_statuses(&*replay.cluster);
             replay.advance(&self.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut writer));
             lines.push(std::mem::take(&mut writer.line));
         }

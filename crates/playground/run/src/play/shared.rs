@@ -3,7 +3,7 @@
 
 use crate::play::ending::without_ending;
 use crate::play::session::RunSession;
-use crate::text::{as_caption, cut};
+use crate::text::{as_caption, truncate_title};
 use protocol::{Span, Time};
 use scenario::{Line, Scenario, print};
 use sim::Refusal;
@@ -17,7 +17,7 @@ const MARKER: &str = "step";
 /// # Errors
 /// Fails if the result would exceed the scenario size limits.
 pub(crate) fn for_sharing(session: &RunSession, title: &str, sentence: &str) -> Result<Scenario, Refusal> {
-    let mut scenario = Scenario { title: cut(&one_line(title)), ..session.saved() };
+    let mut scenario = Scenario { title: truncate_title(&one_line(title)), ..session.saved() };
     let sentence = one_line(sentence);
     if !sentence.is_empty() {
         add_caption(session, &mut scenario, &sentence);

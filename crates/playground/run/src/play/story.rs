@@ -13,8 +13,8 @@ impl RunSession {
     pub(crate) fn proceed(&mut self) {
         let line = self.waits_at();
         match line.map(|line| &self.scenario.lines[line]) {
-            Some(Line::Invite { what: Invitation::Back, .. }) => self.look_back(),
-            Some(Line::Invite { what: Invitation::Without(rule), .. }) => self.go_without(*rule),
+            Some(Line::Invite { what: Invitation::Back, .. }) => self.rewind_to_turning_point(),
+            Some(Line::Invite { what: Invitation::Without(rule), .. }) => self.replay_without_rule(*rule),
             Some(Line::Invite { what: Invitation::Restore, .. }) if self.two_runs.is_some() => {
                 self.seek_in_ending();
             }
@@ -43,7 +43,7 @@ impl RunSession {
         while moment.is_none_or(|moment| self.position() < moment) {
             self.cursor.settle(&self.scenario, Time(u64::MAX), waits_from);
             let rests = self.waits_at().is_some() || self.cursor.script_done(&self.scenario);
-            if rests || self.follow(Time(u64::MAX), waits_from) != Progress::Event {
+            if rests || self.advance_cursor(Time(u64::MAX), waits_from) != Progress::Event {
                 break;
             }
         }
@@ -54,7 +54,7 @@ impl RunSession {
     }
 
     /// Goes back to the last turning point. The invitation isn't shown again when the user returns here.
-    fn look_back(&mut self) {
+    fn rewind_to_turning_point(&mut self) {
         let waits_from = self.cursor.line + 1;
         match self.moment_before(Moments::TurningPoints) {
             Some(position) => {
@@ -68,7 +68,7 @@ impl RunSession {
     /// Replays the schedule without a rule, starting just before the runs diverge. The current run is kept as
     /// a branch that continues after the invitation. If the rule hasn't made a difference yet, the rest of
     /// the script is played without it.
-    fn go_without(&mut self, rule: RuleId) {
+    fn replay_without_rule(&mut self, rule: RuleId) {
         let line = self.cursor.line;
         let without = |to| self.for_scenario(without_rule(&self.cursor, &self.scenario, to, rule));
         let mut other = without(line);

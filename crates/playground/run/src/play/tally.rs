@@ -55,7 +55,7 @@ struct Cause {
 }
 
 /// A batch of disk writes: the ID of the last write, and the message that caused the batch.
-type Begun = (WriteId, Option<u32>);
+type WriteBatch = (WriteId, Option<u32>);
 
 /// A run's statistics so far.
 #[derive(Debug, Default)]
@@ -80,7 +80,7 @@ pub(crate) struct Tally {
     now: Time,
     event: Option<What>,
     causes: Vec<Cause>,
-    begun: Vec<Vec<Begun>>,
+    begun: Vec<Vec<WriteBatch>>,
     logs: Vec<Table<Index, Option<(Term, u64)>>>,
     /// The index up to which each server's log is final. Only used for protocols with slots, where a decision
     /// replaces an accepted value without reporting a fact.

@@ -36,7 +36,7 @@ pub(crate) struct TraceLineWriter {
 }
 
 /// Returns the cause of a lost message. These strings are part of the trace grammar.
-pub(crate) fn loss_words(loss: Loss) -> &'static str {
+pub(crate) fn loss_cause(loss: Loss) -> &'static str {
     match loss {
         Loss::Chance => "by chance",
         Loss::Cut => "the link is cut",
@@ -48,7 +48,7 @@ pub(crate) fn loss_words(loss: Loss) -> &'static str {
 
 impl TraceLineWriter {
     /// Records the servers' state before an event.
-    pub(crate) fn look(&mut self, cluster: &dyn Cluster) {
+    pub(crate) fn record_statuses(&mut self, cluster: &dyn Cluster) {
         self.before = statuses(cluster);
     }
 
@@ -148,7 +148,7 @@ impl Recorder for TraceLineWriter {
                 got
             }
             Fate::Lost(loss) => {
-                let why = format!(" ({})", loss_words(loss));
+                let why = format!(" ({})", loss_cause(loss));
                 self.message = Some(("lose", name, why.clone()));
                 format!("lose {kind} from {from}{why}")
             }

@@ -10,7 +10,7 @@ use crate::play::schedule::describe_violation;
 use crate::play::schedule::{keep_times, times};
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
-use crate::text::{as_caption, cut};
+use crate::text::{as_caption, truncate_title};
 use crate::views::Error;
 use check::Violation;
 use protocol::{ProtocolSpec, Time};
@@ -79,7 +79,7 @@ fn variant(session: &RunSession, line: usize, answer: &Answer) -> Variant {
     what_if.config.off = what_if.config.off.iter().chain(answer.without.iter()).collect();
     let title =
         if scenario.title.is_empty() { "What if".to_owned() } else { scenario.title.clone() + " (what if)" };
-    what_if.title = cut(&format!("{title}: {}", answer.words));
+    what_if.title = truncate_title(&format!("{title}: {}", answer.words));
 
     let times = times(&session.cursor, scenario);
     let lines: Vec<(&Line, Time)> = scenario.lines.iter().zip(times).collect();

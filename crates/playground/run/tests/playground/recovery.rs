@@ -25,7 +25,7 @@ fn seeds() -> Range<u64> {
 }
 
 /// Plays the faults, and then ends all of them.
-fn calmed(Storm { text, servers }: &Storm) -> Box<dyn Run> {
+fn after_faults_end(Storm { text, servers }: &Storm) -> Box<dyn Run> {
     let repairs: String = (1..=*servers).map(|n| format!("try disk n{n} sync\ntry restart n{n}\n")).collect();
     let mut run = open(&format!("{text}try heal\nnetwork all latency 20ms..40ms\n{repairs}run 1s\n"));
 
@@ -102,7 +102,7 @@ fn every_cluster_recovers_once_the_faults_stop() {
     let mut stuck = Vec::new();
     for spec in PROTOCOLS.specs() {
         for seed in seeds() {
-            let mut run = calmed(&storm(spec, seed, ""));
+            let mut run = after_faults_end(&storm(spec, seed, ""));
             if !recovers(spec, run.as_mut()) {
                 stuck.push(format!("{}, seed {seed}: {}", spec.key, headline(run.as_mut())));
             }
@@ -120,7 +120,7 @@ fn no_set_of_disabled_rules_causes_a_panic_or_endless_messages() {
             let rules = spec.rules.iter().filter(|rule| !rule.is_extra() && random.below(share) == 0);
             let off: String = rules.map(|rule| format!("without {}\n", rule.key)).collect();
 
-            let mut run = calmed(&storm(spec, seed, &off));
+            let mut run = after_faults_end(&storm(spec, seed, &off));
             run.run(Time(run.at().0 + 5 * SECOND));
             assert!(!run.frame().ended, "endless messages\n{}", run.text());
         }
@@ -178,7 +178,9 @@ fn the_oracle_names_the_current_leader_to_a_restarted_server() {
 fn a_server_joins_a_leader_whose_followers_elected_it_in_different_rounds() {
     let spec = PROTOCOLS.spec("zab").expect("a registered protocol");
     let recovers_with = |settings| {
-        [37, 174, 188, 331].iter().all(|seed| recovers(spec, calmed(&storm(spec, *seed, settings)).as_mut()))
+        [37, 174, 188, 331]
+            .iter()
+            .all(|seed| recovers(spec, after_faults_end(&storm(spec, *seed, settings)).as_mut()))
     };
     assert!(recovers_with("") && !recovers_with("engine 6\n"));
 }
@@ -186,7 +188,7 @@ fn a_server_joins_a_leader_whose_followers_elected_it_in_different_rounds() {
 #[test]
 fn a_learner_stops_ignoring_candidates_once_its_leader_is_gone() {
     let spec = PROTOCOLS.spec("raft").expect("a registered protocol");
-    let recovers_with = |settings| recovers(spec, calmed(&storm(spec, 1818, settings)).as_mut());
+    let recovers_with = |settings| recovers(spec, after_faults_end(&storm(spec, 1818, settings)).as_mut());
     assert!(recovers_with("") && !recovers_with("engine 6\n"));
 }
 

@@ -32,7 +32,7 @@ fn authored_caption(run: &dyn Run) -> Option<String> {
 }
 
 /// Returns the position and fingerprint at time `until`.
-fn course(run: &mut dyn Run, until: u64) -> (u32, u64) {
+fn state_at(run: &mut dyn Run, until: u64) -> (u32, u64) {
     run.seek_time(playground::Time(until));
     (run.position(), run.fingerprint(run.position()))
 }
@@ -55,7 +55,7 @@ fn a_shared_link_opens_at_the_senders_position_with_their_caption() {
         );
         assert_eq!(info(other.run.as_ref(), None).title, "Who leads now?");
         assert!(links.here.starts_with("who-leads-now."), "{}", links.here);
-        assert_eq!(course(other.run.as_mut(), 12_000_000), course(run.as_mut(), 12_000_000), "at {at}");
+        assert_eq!(state_at(other.run.as_mut(), 12_000_000), state_at(run.as_mut(), 12_000_000), "at {at}");
         assert!(other.run.failures().is_empty(), "at {at}: {:?}", other.run.failures());
         assert_eq!(opened(&links.whole).run.position(), 1);
         assert_eq!(open(&links.text).text(), links.text);

@@ -76,7 +76,7 @@ fn the_cards_of_an_election_and_a_commit_match_the_golden_file() {
 }
 
 /// Plays a run with lost and duplicated messages, a partition and a crash.
-fn stormy(protocol: &str, seed: u32) -> Box<dyn Run> {
+fn run_with_faults(protocol: &str, seed: u32) -> Box<dyn Run> {
     let settings = format!(
         "{protocol}\nservers 5\nclients 2\nseed {seed}\nnetwork latency 2ms..30ms loss 10% duplicate 10%"
     );
@@ -89,7 +89,7 @@ fn stormy(protocol: &str, seed: u32) -> Box<dyn Run> {
 fn a_raft_server_refuses_a_request_exactly_when_one_of_its_checks_fails() {
     let mut refusals = 0;
     for seed in 1..=4 {
-        for card in cards(&mut *stormy("raft", seed)) {
+        for card in cards(&mut *run_with_faults("raft", seed)) {
             let mut fields = card.sent.iter().flat_map(|sent| &sent.fields);
             let Some(verdict) = fields.find(|field| ["voteGranted", "success"].contains(&&*field.name))
             else {
@@ -106,7 +106,7 @@ fn a_raft_server_refuses_a_request_exactly_when_one_of_its_checks_fails() {
 #[test]
 fn every_event_has_a_card_and_asking_for_it_leaves_the_run_alone() {
     for protocol in ["raft", "paxos", "multi-paxos", "zab"] {
-        let mut run = stormy(protocol, 1);
+        let mut run = run_with_faults(protocol, 1);
         let end = run.position();
         let before = (run.fingerprint(end), run.text());
         assert!(cards(&mut *run).iter().all(|card| card.title.ends_with('.')), "{protocol}");
@@ -131,7 +131,7 @@ fn a_truncation_shows_the_discarded_entry_and_the_committed_one_that_replaces_it
 #[test]
 fn a_message_field_has_the_entries_of_its_text_in_the_state_that_the_logs_show() {
     for protocol in ["raft", "paxos", "multi-paxos", "zab"] {
-        let mut run = stormy(protocol, 1);
+        let mut run = run_with_faults(protocol, 1);
         let mut compared = 0;
         for card in cards(&mut *run) {
             let fields = card.fields.iter().chain(card.sent.iter().flat_map(|sent| &sent.fields));

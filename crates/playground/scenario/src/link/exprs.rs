@@ -2,7 +2,7 @@
 
 use super::coder::{Coder, Context};
 use super::contexts::*;
-use super::settings::small;
+use super::settings::to_u8;
 use super::{DecodeResult, Invalid, prose::TextKind};
 use crate::{ClientField, Comparison, Counter, Expr, Fate, Field, Literal, OUTCOMES, Part, limits};
 use protocol::{NodeId, ProtocolSpec};
@@ -84,7 +84,7 @@ impl Coder<'_> {
     }
 
     pub(super) fn take_expr(&mut self, spec: &ProtocolSpec) -> DecodeResult<Expr> {
-        self.spend(PART_COST)?;
+        self.add_decoded_size(PART_COST)?;
         // The parser limits the nesting of parentheses, and each level adds at most four levels to the tree.
         if self.memory.depth > 4 * limits::DEPTH {
             return Err(Invalid("a condition is nested too deeply"));
@@ -278,7 +278,7 @@ impl Coder<'_> {
     }
 
     pub(super) fn take_invariant(&mut self, spec: &ProtocolSpec) -> DecodeResult<String> {
-        match small(self.number(INVARIANT, 0), u8::MAX, "unknown invariant")? {
+        match to_u8(self.number(INVARIANT, 0), u8::MAX, "unknown invariant")? {
             0 => self.take_text(TextKind::Name),
             index => {
                 let invariant = spec.promises.get(usize::from(index) - 1);

@@ -140,7 +140,7 @@ impl Coder<'_> {
             if lines.len() > limits::LINES {
                 return Err(Invalid("too many lines"));
             }
-            self.spend(LINE_COST)?;
+            self.add_decoded_size(LINE_COST)?;
 
             match self.line_tag(0) {
                 0 => {

@@ -149,7 +149,7 @@ pub fn decode(link: &str, specs: &dyn ProtocolSpecs) -> Result<Decoded, LinkErro
     coder.begin(Task::Read(Decoder::new(&data)));
     let protocol = coder.take_protocol()?;
     let Some(spec) = specs.named(&protocol).filter(|spec| spec.key == protocol) else {
-        return Err(LinkError::Protocol(echo(&protocol)));
+        return Err(LinkError::Protocol(sanitized(&protocol)));
     };
 
     let mut scenario = coder.take_scenario(protocol, spec)?;
@@ -164,7 +164,7 @@ pub fn decode(link: &str, specs: &dyn ProtocolSpecs) -> Result<Decoded, LinkErro
 }
 
 /// Sanitizes and shortens a name for use in an error message.
-fn echo(name: &str) -> String {
+fn sanitized(name: &str) -> String {
     name.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '-').take(40).collect()
 }
 

@@ -37,7 +37,7 @@ impl Coder<'_> {
         let mut log = Vec::new();
         let mut before = 0;
         for _ in 0..self.number(PRESET_LOG, 0) {
-            self.spend(ENTRY_COST)?;
+            self.add_decoded_size(ENTRY_COST)?;
             if log.len() == limits::PRESET {
                 return Err(Invalid("a preset log is too long"));
             }

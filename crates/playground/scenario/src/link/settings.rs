@@ -90,8 +90,8 @@ impl Coder<'_> {
 
     pub(super) fn take_config(&mut self, spec: &ProtocolSpec) -> DecodeResult<Config> {
         let mut config = Config::of(spec);
-        config.servers = small(self.number(SERVERS, 0), limits::SERVERS, "too many servers")?;
-        config.clients = small(self.number(CLIENTS, 0), limits::CLIENTS, "too many clients")?;
+        config.servers = to_u8(self.number(SERVERS, 0), limits::SERVERS, "too many servers")?;
+        config.clients = to_u8(self.number(CLIENTS, 0), limits::CLIENTS, "too many clients")?;
         (self.memory.servers, self.memory.clients) = (config.servers, config.clients);
         config.seed = self.number(SEED, 0) & 0xffff_ffff;
         config.seed |= self.number(SEED.after(1), 0) << 32;
@@ -113,7 +113,7 @@ impl Coder<'_> {
         if !self.flag(RETRIES, false) {
             let retries = self.number(RETRIES, 0);
             config.auto_retry = retries & MANUAL_RETRIES == 0;
-            config.client_retries = small(retries & !MANUAL_RETRIES, u8::MAX, "too many retries")?;
+            config.client_retries = to_u8(retries & !MANUAL_RETRIES, u8::MAX, "too many retries")?;
         }
         Ok(config)
     }
@@ -275,12 +275,12 @@ impl Coder<'_> {
 
     pub(super) fn take_text(&mut self, text_kind: TextKind) -> DecodeResult<String> {
         let bytes = self.text(text_kind, "", 4 * limits::CAPTION + 1);
-        self.spend(bytes.len())?;
+        self.add_decoded_size(bytes.len())?;
         String::from_utf8(bytes).map_err(|_| Invalid("a string isn't valid UTF-8"))
     }
 
     /// Adds to the decoded size, and fails once it exceeds the limit.
-    pub(super) fn spend(&mut self, bytes: usize) -> DecodeResult<()> {
+    pub(super) fn add_decoded_size(&mut self, bytes: usize) -> DecodeResult<()> {
         self.memory.spent += bytes;
         if self.memory.spent > limits::UNPACKED {
             Err(Invalid("the decoded data is too large"))
@@ -293,6 +293,6 @@ impl Coder<'_> {
 const UNITS: [u64; 3] = [1, 1_000, 1_000_000];
 
 /// Converts a number to `u8`, failing with the message `what` if it exceeds `max`.
-pub(super) fn small(number: u64, max: u8, what: &'static str) -> DecodeResult<u8> {
+pub(super) fn to_u8(number: u64, max: u8, what: &'static str) -> DecodeResult<u8> {
     u8::try_from(number).ok().filter(|number| *number <= max).ok_or(Invalid(what))
 }

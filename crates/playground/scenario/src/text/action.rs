@@ -1,6 +1,6 @@
 //! Parses actions, such as `crash n1` or `submit c1 set x=1`.
 
-use super::cursor::echo;
+use super::cursor::excerpt;
 use super::endpoint::ENDPOINT;
 use super::error::ParseResult;
 use super::header::names_links;
@@ -196,7 +196,7 @@ impl Parser<'_> {
             "incr" => Op::Incr { key: self.key()? },
             "sync" => Op::Sync { key: self.key()? },
             _ => {
-                let message = format!("unknown operation `{}`", echo(word));
+                let message = format!("unknown operation `{}`", excerpt(word));
                 return Err(self.cursor.error(at, message, EXPECTED));
             }
         })

@@ -57,7 +57,7 @@ impl Parser<'_> {
             FactKind::Number => {
                 let is_number = Value::from(literal).is_number();
                 (!is_number).then(|| {
-                    (format!("`{}` isn't a number", suggest::echo(&word)), "a number or `none`".into())
+                    (format!("`{}` isn't a number", suggest::excerpt(&word)), "a number or `none`".into())
                 })
             }
             FactKind::Server => {
@@ -69,7 +69,7 @@ impl Parser<'_> {
                 let digits = word.trim_start_matches(|c: char| !c.is_ascii_digit());
                 let near = servers.iter().find(|server| server.get(1..) == Some(digits));
                 let hint = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
-                Some((format!("unknown server `{}`{hint}", suggest::echo(&word)), SERVER.into()))
+                Some((format!("unknown server `{}`{hint}", suggest::excerpt(&word)), SERVER.into()))
             }
             FactKind::Word(words) if !words.contains(&word.as_str()) => {
                 Some((unknown("value", &word, "possible values:", words), String::new()))
@@ -80,7 +80,7 @@ impl Parser<'_> {
 }
 
 fn unknown_name(word: &str) -> (String, String) {
-    let word = suggest::echo(word);
+    let word = suggest::excerpt(word);
     (
         format!("`{word}` doesn't refer to anything in the run"),
         format!("a value from the run, such as `leader.kv[{word}]` for a stored key"),

@@ -1,7 +1,7 @@
 //! Parses conditions. From loosest to tightest, the operators are `or`, `and`, `not` and the comparisons.
 
 use super::TextError;
-use super::cursor::echo;
+use super::cursor::excerpt;
 use super::error::ParseResult;
 use super::parser::Parser;
 use super::suggest::{did_you_mean, unknown, unknown_fact};
@@ -121,7 +121,7 @@ impl Parser<'_> {
     }
 
     fn negation(&mut self) -> ParseResult<Expr> {
-        if self.cursor.sees("!") && !self.cursor.sees("!=") {
+        if self.cursor.is_next("!") && !self.cursor.is_next("!=") {
             return self.bang_negation();
         }
         if !self.cursor.eat_word("not") {
@@ -235,7 +235,7 @@ impl Parser<'_> {
             }
         }
 
-        if self.cursor.sees("=") || self.cursor.sees("!") {
+        if self.cursor.is_next("=") || self.cursor.is_next("!") {
             let expected = "`==`, `!=`, `<`, `<=`, `>` or `>=`";
             return Err(self.cursor.error(at, "invalid comparison operator".into(), expected));
         }
@@ -282,7 +282,7 @@ impl Parser<'_> {
         let message = match expr {
             Expr::Literal(Literal::Text(word)) => {
                 let hint = did_you_mean(word, &RESERVED);
-                format!("`{}` on its own isn't a condition{hint}", echo(word))
+                format!("`{}` on its own isn't a condition{hint}", excerpt(word))
             }
             _ => "this value on its own isn't a condition".to_owned(),
         };
@@ -353,7 +353,7 @@ impl Parser<'_> {
             "holds" => Expr::Holds(self.invariant()?),
             "violated" => Expr::Violated(self.invariant()?),
             // Without a parenthesis, `stalled` is an ordinary word. Old scenarios may rely on that.
-            "stalled" if self.cursor.sees("(") => {
+            "stalled" if self.cursor.is_next("(") => {
                 self.bracket("(")?;
                 let span = self.span()?;
                 self.bracket(")")?;
@@ -364,7 +364,7 @@ impl Parser<'_> {
             "and" | "or" | "not" => {
                 return Err(self.cursor.error(at, format!("unexpected `{word}`"), VALUE));
             }
-            _ if self.scope.sides.contains(&word) && self.cursor.sees("(") => {
+            _ if self.scope.sides.contains(&word) && self.cursor.is_next("(") => {
                 self.protocol_condition(at, word)?
             }
             _ if word.len() > limits::NAME => {
@@ -373,7 +373,7 @@ impl Parser<'_> {
             }
             _ => {
                 // On its own, a name such as `A` may be a value.
-                if self.cursor.sees(".") {
+                if self.cursor.is_next(".") {
                     self.refuse_display_name(word, at)?;
                 }
                 Expr::Literal(Literal::Text(word.to_owned()))
@@ -416,7 +416,7 @@ impl Parser<'_> {
         let number = format!("{sign}{digits}").parse().ok();
         let number: i64 =
             number.filter(|number| !is_term || u32::try_from(*number).is_ok()).ok_or_else(|| {
-                self.cursor.error(at, format!("{} is out of range", echo(digits)), "a smaller number")
+                self.cursor.error(at, format!("{} is out of range", excerpt(digits)), "a smaller number")
             })?;
         if !is_term {
             return Ok(Expr::Literal(Literal::Number(number)));
@@ -470,7 +470,7 @@ impl Parser<'_> {
             }
             _ if self.in_named_protocol => {
                 let at = self.cursor.here();
-                Err(self.protocol_specific_error(at, &format!("`{}`", echo(&key))))
+                Err(self.protocol_specific_error(at, &format!("`{}`", excerpt(&key))))
             }
             _ => {
                 if !facts.contains(&key.as_str()) {

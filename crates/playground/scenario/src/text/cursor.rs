@@ -10,7 +10,7 @@ use super::offers::MARKER;
 use super::parser::TextPlace;
 
 /// The maximum number of input characters to quote in an error message.
-const MAX_ECHO: usize = 40;
+const MAX_EXCERPT: usize = 40;
 
 /// Operators and their typographic forms, which editors substitute and some people type.
 const TYPOGRAPHIC: [(&str, &str); 6] =
@@ -193,7 +193,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Skips whitespace and returns true if `chars` come next.
-    pub(crate) fn sees(&mut self, chars: &str) -> bool {
+    pub(crate) fn is_next(&mut self, chars: &str) -> bool {
         self.here();
         self.rest().starts_with(chars)
     }
@@ -261,14 +261,14 @@ impl<'a> Cursor<'a> {
     }
 
     /// Converts a byte offset in this line to a line and column.
-    pub(crate) fn place(&self, at: usize) -> TextPlace {
+    pub(crate) fn position_at(&self, at: usize) -> TextPlace {
         let before = self.text.get(..at).unwrap_or(self.text).chars().count();
         TextPlace { line: self.line, column: u32::try_from(before + 1).unwrap_or(u32::MAX) }
     }
 
     /// Returns an error at byte offset `at` of this line.
     pub(crate) fn error(&self, at: usize, message: String, expected: &str) -> Box<TextError> {
-        let TextPlace { line, column } = self.place(at);
+        let TextPlace { line, column } = self.position_at(at);
         TextError::at(line, column, message, expected)
     }
 
@@ -278,7 +278,7 @@ impl<'a> Cursor<'a> {
         let message = if self.at_end() {
             "unexpected end of line".to_owned()
         } else {
-            format!("unexpected `{}`", echo(self.piece()))
+            format!("unexpected `{}`", excerpt(self.piece()))
         };
 
         let hint = HINTS.iter().find(|(chars, _)| self.rest().starts_with(chars));
@@ -312,8 +312,8 @@ pub(crate) fn is_unquoted(c: char) -> bool {
 }
 
 /// Shortens user input for quoting in an error message.
-pub(crate) fn echo(text: &str) -> String {
-    match text.char_indices().nth(MAX_ECHO) {
+pub(crate) fn excerpt(text: &str) -> String {
+    match text.char_indices().nth(MAX_EXCERPT) {
         None => text.to_owned(),
         Some((end, _)) => format!("{}…", text.get(..end).unwrap_or("")),
     }

@@ -1,6 +1,6 @@
 //! Parses the operands of actions and conditions: servers, clients, links, messages, timers and strings.
 
-use super::cursor::echo;
+use super::cursor::excerpt;
 use super::error::ParseResult;
 use super::parser::Parser;
 use super::suggest::{did_you_mean, unknown};
@@ -49,11 +49,11 @@ impl Parser<'_> {
 
         self.refuse_display_name(word, at)?;
         if word.split('-').all(|part| self.is_endpoint(part)) {
-            let message = format!("`{}` isn't a server", echo(word));
+            let message = format!("`{}` isn't a server", excerpt(word));
             return Err(self.cursor.error(at, message, "an arrow between two servers, as in `n1->n2`"));
         }
         let hint = did_you_mean(word, &["leader", "follower.1", "last-crashed"]);
-        Err(self.cursor.error(at, format!("`{}` isn't a server{hint}", echo(word)), expected))
+        Err(self.cursor.error(at, format!("`{}` isn't a server{hint}", excerpt(word)), expected))
     }
 
     /// Fails if `word`, which is at offset `at`, is from the `names` line.
@@ -110,7 +110,7 @@ impl Parser<'_> {
             digits.parse().ok().filter(|number| (1..=count).contains(number) && !digits.starts_with('0'));
         let Some(number) = number else {
             let plural = if count == 1 { "" } else { "s" };
-            let message = format!("there is no {}: this cluster has {count} {things}{plural}", echo(word));
+            let message = format!("there is no {}: this cluster has {count} {things}{plural}", excerpt(word));
             let expected = match count {
                 0 => String::new(),
                 1 => format!("{letter}1"),
@@ -256,7 +256,7 @@ impl Parser<'_> {
         }
 
         let nothing_follows =
-            self.cursor.at_end() || self.cursor.sees(")") || self.cursor.peek_word() == Some("for");
+            self.cursor.at_end() || self.cursor.is_next(")") || self.cursor.peek_word() == Some("for");
         if nothing_follows && !(is_kind && comma) {
             return Ok(filter);
         }

@@ -234,10 +234,10 @@ impl<'a> Header<'a> {
 
         let mut setting = word.to_owned();
         match word {
-            "servers" => self.config.servers = small(parser.number("a number of servers", 1, 12)?),
+            "servers" => self.config.servers = saturating_u8(parser.number("a number of servers", 1, 12)?),
             "twin" if self.config.liar.is_none() => self.config.add_twin(parser.twin()?),
             "members" => self.config.members = parser.members()?,
-            "clients" => self.config.clients = small(parser.number("a number of clients", 0, 12)?),
+            "clients" => self.config.clients = saturating_u8(parser.number("a number of clients", 0, 12)?),
             "seed" => self.config.seed = parser.number("a seed", 0, u64::MAX)?,
             "engine" => {
                 let at = parser.cursor.here();
@@ -250,7 +250,7 @@ impl<'a> Header<'a> {
             "disk" => self.config.disk = parser.disk("explicit")?,
             "client-timeout" => self.config.client_timeout = parser.span()?,
             "client-retries" => {
-                self.config.client_retries = small(parser.number("a number of retries", 0, 255)?)
+                self.config.client_retries = saturating_u8(parser.number("a number of retries", 0, 255)?)
             }
             "auto-retry" => self.config.auto_retry = parser.on_or_off()?,
             "title" => self.title = parser.quoted("the title", limits::CAPTION)?,
@@ -383,7 +383,7 @@ fn names_server(mut line: Cursor<'_>) -> bool {
     })
 }
 
-fn small(number: u64) -> u8 {
+fn saturating_u8(number: u64) -> u8 {
     u8::try_from(number).unwrap_or(u8::MAX)
 }
 
@@ -624,7 +624,7 @@ impl Parser<'_> {
             let hint = suggest::did_you_mean(word, known);
             self.cursor.error(
                 at,
-                format!("`{}` isn't a valid value for this option{hint}", super::cursor::echo(word)),
+                format!("`{}` isn't a valid value for this option{hint}", super::cursor::excerpt(word)),
                 &expected,
             )
         })

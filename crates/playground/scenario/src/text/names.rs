@@ -1,6 +1,6 @@
 //! Parses the `names` line, which says what to call the servers on screen.
 
-use super::cursor::{Cursor, echo};
+use super::cursor::{Cursor, excerpt};
 use super::error::ParseResult;
 use crate::limits;
 
@@ -38,7 +38,7 @@ pub(super) fn read(line: &mut Cursor<'_>) -> ParseResult<Vec<String>> {
     match first_problem(&words) {
         None => Ok(words),
         Some(_) if first_comma == Some(2) => {
-            let message = format!("a name can't contain a space; write `{}`", echo(&words[..2].concat()));
+            let message = format!("a name can't contain a space; write `{}`", excerpt(&words[..2].concat()));
             Err(line.error(offsets[0], message, ""))
         }
         Some((n, problem)) => Err(line.error(offsets[n], problem, "")),

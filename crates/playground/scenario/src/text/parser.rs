@@ -1,6 +1,6 @@
 //! The parser's entry points and shared state. The grammar itself is implemented in the sibling modules.
 
-use super::cursor::{Cursor, echo};
+use super::cursor::{Cursor, excerpt};
 use super::diagnostics::Diagnostics;
 use super::error::ParseResult;
 use super::specs::ProtocolSpecs;
@@ -217,7 +217,7 @@ impl<'a> Lines<'a> {
             self.number += 1;
             let mut cursor = Cursor::new(text, self.number).with_diagnostics(self.diagnostics);
             // A line can't start with an ordinal, so `#1` is a comment here.
-            if !cursor.at_end() && !cursor.sees("#") {
+            if !cursor.at_end() && !cursor.is_next("#") {
                 return Some(cursor);
             }
         }
@@ -243,5 +243,5 @@ pub(super) fn likely_keyword(word: &str) -> Option<&'static str> {
 /// Returns the message for an unknown keyword.
 pub(super) fn unknown_keyword(word: &str) -> String {
     let hint = likely_keyword(word).map_or(String::new(), |near| format!("; did you mean `{near}`?"));
-    format!("unknown keyword `{}`{hint}", echo(word))
+    format!("unknown keyword `{}`{hint}", excerpt(word))
 }

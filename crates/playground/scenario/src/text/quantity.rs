@@ -23,7 +23,7 @@ impl<'a> Parser<'a> {
     pub(super) fn within(&self, at: usize, digits: &str, what: &str, min: u64, max: u64) -> ParseResult<u64> {
         let number = digits.parse().ok().filter(|number| (min..=max).contains(number));
         number.ok_or_else(|| {
-            let message = format!("{} is out of range", super::cursor::echo(digits));
+            let message = format!("{} is out of range", super::cursor::excerpt(digits));
             self.cursor.error(at, message, &format!("{what} ({min} to {max})"))
         })
     }
@@ -66,7 +66,7 @@ impl<'a> Parser<'a> {
             "s" => 1_000_000,
             "" => return Err(self.cursor.error(at, "missing time unit".into(), SPAN)),
             _ => {
-                let message = format!("unknown time unit `{}`", super::cursor::echo(unit));
+                let message = format!("unknown time unit `{}`", super::cursor::excerpt(unit));
                 return Err(self.cursor.error(at, message, SPAN));
             }
         };

@@ -1,6 +1,6 @@
 //! "Did you mean" suggestions for unknown words.
 
-pub(super) use super::cursor::echo;
+pub(super) use super::cursor::excerpt;
 use crate::Field;
 
 /// Returns the message for an unknown word. It suggests the closest match and lists all known words if there
@@ -8,7 +8,7 @@ use crate::Field;
 ///
 /// `what` names the category (`message kind`), and `owner` introduces the list (`Raft has:`).
 pub(crate) fn unknown(what: &str, word: &str, owner: &str, known: &[&str]) -> String {
-    let mut message = format!("unknown {what} `{}`{}", echo(word), did_you_mean(word, known));
+    let mut message = format!("unknown {what} `{}`{}", excerpt(word), did_you_mean(word, known));
     if !known.is_empty() && known.len() <= 20 {
         let list = format!("{owner} {}", known.join(", "));
         message = if message.ends_with('?') {
@@ -26,7 +26,7 @@ pub(crate) fn unknown_fact(owner: &str, key: &str, facts: &[&str]) -> String {
     let near = did_you_mean(key, &known);
     let then = if near.is_empty() { "; it has" } else { " It has" };
     let has = if facts.is_empty() { String::new() } else { format!("{then} {}", facts.join(", ")) };
-    format!("{owner} has no `{}`{near}{has}", echo(key))
+    format!("{owner} has no `{}`{near}{has}", excerpt(key))
 }
 
 /// Returns a message suffix that suggests the closest known word, or an empty string.

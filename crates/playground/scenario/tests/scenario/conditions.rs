@@ -9,11 +9,11 @@ use scenario::{
 use sim::{Filter, Target};
 
 /// A world in which n1 leads term 2, n2 is a follower and n3 is down. Index 1 holds `set x=1`.
-struct Small {
+struct SmallWorld {
     leads: bool,
 }
 
-impl World for Small {
+impl World for SmallWorld {
     fn server(&self, target: Target) -> Option<NodeId> {
         match target {
             Target::Node(node) => Some(node),
@@ -87,7 +87,8 @@ fn condition(text: &str) -> Expr {
 }
 
 fn evaluate(text: &str) -> Result<bool, String> {
-    holds(&condition(text), &Small { leads: true }, &Monitor::default()).map_err(|error| error.to_string())
+    holds(&condition(text), &SmallWorld { leads: true }, &Monitor::default())
+        .map_err(|error| error.to_string())
 }
 
 #[test]
@@ -174,9 +175,9 @@ fn errors_name_the_missing_value() {
     ] {
         assert_eq!(evaluate(text), Err(expected.to_owned()), "{text}");
     }
-    let fact = holds(&condition("n3.phase == broadcast"), &Small { leads: true }, &Monitor::default());
+    let fact = holds(&condition("n3.phase == broadcast"), &SmallWorld { leads: true }, &Monitor::default());
     assert!(matches!(fact, Err(EvalError::Absent(_))), "the fact may exist later");
-    let error = holds(&condition("leader.term == 3"), &Small { leads: false }, &Monitor::default());
+    let error = holds(&condition("leader.term == 3"), &SmallWorld { leads: false }, &Monitor::default());
     assert!(matches!(error, Err(EvalError::Absent(_))));
     assert_eq!(error.map_err(|error| error.to_string()), Err("there is no leader".into()));
 }
@@ -188,7 +189,7 @@ fn conditions_on_a_named_protocol_need_a_comparison() {
     assert_eq!(named, [true, false]);
     assert!(scenario.compares() && !read("beside zab\nexpect leader\n").compares());
     let scenario::Line::Expect(expected) = &scenario.lines[0] else { panic!("it is an expectation") };
-    let error = holds(expected, &Small { leads: true }, &Monitor::default()).err();
+    let error = holds(expected, &SmallWorld { leads: true }, &Monitor::default()).err();
     let actual = error.map(|error| error.to_string());
     assert_eq!(
         actual.as_deref(),
@@ -198,10 +199,10 @@ fn conditions_on_a_named_protocol_need_a_comparison() {
 
 #[test]
 fn stalled_compares_durations_and_needs_parentheses() {
-    let stalls = |text: &str| holds(&condition(text), &Small { leads: false }, &Monitor::default());
+    let stalls = |text: &str| holds(&condition(text), &SmallWorld { leads: false }, &Monitor::default());
     assert_eq!([stalls("stalled(3s)"), stalls("stalled(3001ms)")], [Ok(true), Ok(false)]);
     assert_eq!(
-        report(&condition("not stalled(1s)"), &Small { leads: false }, &Monitor::default(), &TOY),
+        report(&condition("not stalled(1s)"), &SmallWorld { leads: false }, &Monitor::default(), &TOY),
         "not stalled(1000ms) does not hold: there has been no progress for 3000ms"
     );
     assert_eq!(condition("n1.kv[x] == stalled"), condition("n1.kv[x] == \"stalled\""));
@@ -237,7 +238,10 @@ fn reports_show_the_values_that_differ() {
         ("follower.2.term == 3", "follower.2.term == 3 does not hold: there is no `follower.2` right now"),
         ("stalled(5s)", "stalled(5000ms) does not hold: the cluster is making progress or isn't expected to"),
     ] {
-        assert_eq!(report(&condition(text), &Small { leads: true }, &Monitor::default(), &TOY), expected);
+        assert_eq!(
+            report(&condition(text), &SmallWorld { leads: true }, &Monitor::default(), &TOY),
+            expected
+        );
     }
 }
 
@@ -245,11 +249,11 @@ fn reports_show_the_values_that_differ() {
 fn never_is_inconclusive_if_its_invariant_is() {
     let scenario = read("expect never(violated(integrity))\nexpect never(violated(agreement))\n");
     let mut monitor = Monitor::of(&scenario);
-    monitor.feed(Moment { at: Time(0), n: 0 }, &Small { leads: true });
+    monitor.feed(Moment { at: Time(0), n: 0 }, &SmallWorld { leads: true });
     let results = scenario.lines.iter().map(|line| match line {
         Line::Expect(condition) => {
-            let holds = holds(condition, &Small { leads: true }, &monitor);
-            holds.map_err(|_| report(condition, &Small { leads: true }, &monitor, &TOY))
+            let holds = holds(condition, &SmallWorld { leads: true }, &monitor);
+            holds.map_err(|_| report(condition, &SmallWorld { leads: true }, &monitor, &TOY))
         }
         other => panic!("{other:?}"),
     });
@@ -264,10 +268,10 @@ fn the_monitor_records_the_first_failure() {
     );
     let mut monitor = Monitor::of(&scenario);
     let moment = |at, n| Moment { at: Time(at), n };
-    monitor.feed(moment(0, 0), &Small { leads: true });
+    monitor.feed(moment(0, 0), &SmallWorld { leads: true });
     let before = monitor.clone();
-    monitor.feed(moment(20_000, 2), &Small { leads: false });
-    monitor.feed(moment(30_000, 1), &Small { leads: false });
+    monitor.feed(moment(20_000, 2), &SmallWorld { leads: false });
+    monitor.feed(moment(30_000, 1), &SmallWorld { leads: false });
     let conditions: Vec<&Expr> = scenario
         .lines
         .iter()
@@ -276,7 +280,7 @@ fn the_monitor_records_the_first_failure() {
             _ => None,
         })
         .collect();
-    let world = Small { leads: true };
+    let world = SmallWorld { leads: true };
     assert_eq!(holds(conditions[0], &world, &monitor), Ok(false));
     assert_eq!(holds(conditions[0], &world, &before), Ok(true), "a checkpoint keeps its own state");
     assert_eq!(holds(conditions[2], &world, &monitor), Ok(true), "moments with no leader are skipped");

@@ -21,7 +21,7 @@ const FOLLOW_UP_PERCENT: u32 = 50;
 impl<P: Protocol> Path<P> {
     /// Whether a message stays within a group, can arrive, and isn't being held back.
     pub(super) fn may_deliver(&self, group: u32, flight: &Flight<P::Message>) -> bool {
-        ![self.held, self.held_request].contains(&Some(flight.id)) && self.walk.passes(group, flight)
+        ![self.held, self.held_request].contains(&Some(flight.id)) && self.walk.is_deliverable(group, flight)
     }
 
     fn flight(&self, id: u32) -> Option<&Flight<P::Message>> {

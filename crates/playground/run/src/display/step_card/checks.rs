@@ -4,7 +4,7 @@ use super::recorder::Report;
 use super::views::CheckView;
 use crate::explain::caption::cite;
 use crate::frame::RuleCite;
-use crate::text::stopped;
+use crate::text::with_full_stop;
 use protocol::{Check, CheckOutcome, Firing, Grade, NodeId, ProtocolSpec, RuleId, RuleSet, Topic, Verdict};
 
 /// Returns the checks to show, and the deciding rule. `is_from_server` is true if a server's message started the step.
@@ -110,7 +110,7 @@ fn check_view(spec: &ProtocolSpec, check: &Check) -> CheckView {
 
 fn sentence_view(spec: &ProtocolSpec, node: NodeId, firing: &Firing) -> CheckView {
     CheckView {
-        test: stopped(firing.sentence(node)),
+        test: with_full_stop(firing.sentence(node)),
         finding: "",
         outcome: if firing.verdict == Verdict::Held { CheckOutcome::Passed } else { CheckOutcome::Failed },
         paper: "",

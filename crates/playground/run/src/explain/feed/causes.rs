@@ -19,7 +19,7 @@ use crate::explain::rules::OptionSetting;
 use crate::play::journal::{
     Behind, Entry, Happening, KeyEvent, Reach, Retry, RunPosition, Start, StepDown, Style,
 };
-use crate::text::stopped;
+use crate::text::with_full_stop;
 use protocol::{Denial, Firing, NodeId, NodeSet, Quorums, RuleId, Term, Topic, Verdict};
 use sim::{Fate, MessageRow};
 
@@ -236,7 +236,7 @@ impl<'a> Why<'a> {
 
     /// Adds the protocol's own sentence for a firing in an event of the trace.
     fn add_firing(&mut self, event: u32, (node, firing): &(NodeId, Firing)) {
-        let sentence = stopped(firing.sentence(*node));
+        let sentence = with_full_stop(firing.sentence(*node));
         self.add(self.after(event), say("{0}", &[&sentence]));
     }
 
@@ -315,7 +315,10 @@ impl<'a> Why<'a> {
         let violation = &runner.checker.violations()[number];
         for witness in &violation.witnesses {
             let moment = witness.event.map(|(event, at)| RunPosition { position: event + 1, at });
-            self.add(moment.unwrap_or(self.event.moment), say("{0}", &[&stopped(witness.text.clone())]));
+            self.add(
+                moment.unwrap_or(self.event.moment),
+                say("{0}", &[&with_full_stop(witness.text.clone())]),
+            );
         }
 
         let overridden = (0..self.event.moment.position).rev().find_map(|event| {

@@ -12,7 +12,7 @@ use crate::play::journal::{
     Behind, Count, Discard, Entry, Happening, KeyEvent, Reach, Retry, Setting, Start, StepDown, Style,
     UserAction, server_of,
 };
-use crate::text::stopped;
+use crate::text::with_full_stop;
 use protocol::{Answer, Command, Content, Denial, Firing, Index, NodeId, NodeSet, Op, Term, Topic, Verdict};
 use sim::Outcome;
 
@@ -85,7 +85,7 @@ impl Narrator<'_> {
                     && firing.verdict == Verdict::Held
                     && self.spec.is_about(firing.rule, Topic::BetterVote)
             })?;
-        (firing.field("candidate") == Some(candidate)).then(|| stopped(firing.sentence(*voter)))
+        (firing.field("candidate") == Some(candidate)).then(|| with_full_stop(firing.sentence(*voter)))
     }
 
     fn say(&self, template: &'static str, values: &[&dyn Value]) -> Sentence {
@@ -221,7 +221,7 @@ impl Narrator<'_> {
     fn departed(&self, node: NodeId, firing: &Firing) -> Sentence {
         let rule = self.spec.rule(firing.rule);
         let state = if rule.is_extra() { "on" } else { "off" };
-        let effect = stopped(firing.sentence(node));
+        let effect = with_full_stop(firing.sentence(node));
         // The server has departed from the protocol, but the state may well be the same either way.
         say("With a rule *switched {0}*: {1}", &[&state, &effect])
     }
@@ -397,7 +397,7 @@ impl Narrator<'_> {
         let violation = &self.runner.checker.violations()[number];
         let invariant = self.spec.promises.iter().find(|invariant| invariant.key == violation.promise);
         let name = invariant.map_or(violation.promise, |invariant| invariant.name);
-        say("*Invariant violated* ({0}): {1}", &[&name, &stopped(violation.text.clone())])
+        say("*Invariant violated* ({0}): {1}", &[&name, &with_full_stop(violation.text.clone())])
     }
 
     /// Makes the client the subject, because the server may have crashed or stepped down since it answered.

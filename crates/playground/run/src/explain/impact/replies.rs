@@ -92,7 +92,7 @@ impl<'a> Scene<'a> {
                 "It was only requested once, but {reader} was told that {}.",
                 answer_text(op, answer)
             );
-            return Account { clients: Some(sentence), ..self.ran_twice(twice) };
+            return Account { clients: Some(sentence), ..self.applied_twice(twice) };
         }
 
         if before.answer == Some(Outcome::Failed) {

@@ -10,11 +10,11 @@ use super::history::{Entry, History, Report};
 use super::{WhyStep, WhyView, arrived, step};
 use crate::explain::caption::cite;
 use crate::explain::event::{EventSummary, lane_name};
-use crate::explain::futures::{Departure, departures, is_saved_from, rules_to_blame};
+use crate::explain::futures::{Departure, departures, is_preventable_at, rules_to_blame};
 use crate::explain::impact::{SEEN_BY_CLIENTS, in_order, inner_sentences};
 use crate::explain::words::capitalise;
 use crate::play::session::RunSession;
-use crate::text::stopped;
+use crate::text::with_full_stop;
 use crate::views::Error;
 use check::{Evidence, Violation};
 use protocol::{Fact, ProtocolSpec, Quorums, RuleInfo, Term};
@@ -300,7 +300,11 @@ impl<'a> Chain<'a> {
         let (undone, early): (Vec<_>, Vec<_>) =
             departures(session, wrong_by.min(end), rules).into_iter().partition(is_undone);
         let late = departures(session, end, rules).into_iter().filter(|one| one.event > wrong_by);
-        undone.into_iter().chain(early).chain(late).find(|one| is_saved_from(session, one.event, violation))
+        undone
+            .into_iter()
+            .chain(early)
+            .chain(late)
+            .find(|one| is_preventable_at(session, one.event, violation))
     }
 
     fn steps(mut self) -> Vec<WhyStep> {
@@ -310,7 +314,7 @@ impl<'a> Chain<'a> {
         }
 
         let view = |Sentence { event, text, rule, .. }| WhyStep {
-            text: stopped(if starts_with_data(&text) { text } else { capitalise(&text) }),
+            text: with_full_stop(if starts_with_data(&text) { text } else { capitalise(&text) }),
             rule: rule.map(cite),
             ..step(self.history.session, event, String::new())
         };

@@ -29,7 +29,7 @@ impl Election {
 }
 
 /// Picks the verb form that agrees with a set of servers.
-pub(super) fn agree<'a>(servers: NodeSet, one: &'a str, several: &'a str) -> &'a str {
+pub(super) fn singular_or_plural<'a>(servers: NodeSet, one: &'a str, several: &'a str) -> &'a str {
     if servers.len() == 1 { one } else { several }
 }
 
@@ -77,7 +77,7 @@ impl<'a> Chain<'a> {
         let [one, other] = [first, second].map(|won| self.history.backers(won.node, term, won.event).servers);
         let shared = one.common(other);
         let overlap = if !shared.is_empty() {
-            format!(", so {} {} backed both", shared.listed(), agree(shared, "has", "have"))
+            format!(", so {} {} backed both", shared.listed(), singular_or_plural(shared, "has", "have"))
         } else if one.is_empty() || other.is_empty() {
             String::new()
         } else {
@@ -99,7 +99,7 @@ impl<'a> Chain<'a> {
         let name = self.history.name(entry) + &voters.unwrap_or_default();
         let copies = self.history.copies(chosen).filter(|_| !self.spec.slots);
         let lacking = outsider.filter(|node| !by.has(*node)).map(|node| format!(", but {node} doesn't"));
-        let have = agree(by, "has", "have");
+        let have = singular_or_plural(by, "has", "have");
 
         let text = if by.is_empty() {
             format!("{name} counts as {done}, although no server has it on disk")
@@ -108,7 +108,11 @@ impl<'a> Chain<'a> {
             let count = if outside.is_empty() {
                 format!(" ({})", copies.share())
             } else {
-                format!(", and {} {}", outside.listed(), agree(outside, "isn't a member", "aren't members"))
+                format!(
+                    ", and {} {}",
+                    outside.listed(),
+                    singular_or_plural(outside, "isn't a member", "aren't members")
+                )
             };
             format!("{name} counts as {done}, although only {} {have} it on disk{count}", by.listed())
         } else {
@@ -188,7 +192,7 @@ impl<'a> Chain<'a> {
             |node: &NodeId| election.event > chosen.position && self.history.is_down(*node, election.event);
         match NodeSet::of(chosen.by.iter().filter(is_down)) {
             down if down.is_empty() => String::new(),
-            down => format!("after {} {}, ", down.listed(), agree(down, "crashes", "crash")),
+            down => format!("after {} {}, ", down.listed(), singular_or_plural(down, "crashes", "crash")),
         }
     }
 
@@ -243,7 +247,8 @@ impl<'a> Chain<'a> {
             {
                 let theirs = self.term_text(chosen.term);
                 let ours = self.term_text(term);
-                let accept = format!("{} {} for it", holders.listed(), agree(holders, "votes", "vote"));
+                let accept =
+                    format!("{} {} for it", holders.listed(), singular_or_plural(holders, "votes", "vote"));
                 format!(
                     "without {name}: its log ends in {ours} and {name} is only from {theirs}, so {accept}"
                 )

@@ -3,7 +3,7 @@
 
 use super::chain::{Chain, Part, Root};
 use super::history::{Entry, Report};
-use super::leaders::{Election, agree, none_of};
+use super::leaders::{Election, none_of, singular_or_plural};
 use check::{Violation, Witness};
 use protocol::{Fact, Index, NodeId, NodeSet, Term};
 use sim::Addr;
@@ -72,7 +72,7 @@ impl<'a> Chain<'a> {
                     let by = self
                         .history
                         .servers(event, &|report| report.stores(entry) && report.term() == Some(term));
-                    let accept = agree(by, "has", "have");
+                    let accept = singular_or_plural(by, "has", "have");
                     let term_text = self.term_text(term);
                     format!(
                         "{} {accept} accepted {name} in {term_text}, so it's {done}{position}{contrast}",

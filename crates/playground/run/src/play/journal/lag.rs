@@ -5,7 +5,7 @@ use protocol::{Index, NodeId, NodeSet, OptionKind, ProtocolSpec, RoleKind, Span,
 use sim::Config;
 
 /// The shortest time without progress after which a server counts as stuck.
-const MIN_PATIENCE: Span = Span(2_000_000);
+const MIN_LAG_TIMEOUT: Span = Span(2_000_000);
 /// How many of the protocol's longest timeouts a server gets, so that slow settings aren't mistaken for a fault.
 const TIMEOUTS: u64 = 3;
 
@@ -23,15 +23,15 @@ pub(super) struct Lag {
 }
 
 /// Returns how long a server may stay behind without progress before it counts as stuck.
-pub(super) fn patience(spec: &ProtocolSpec, config: &Config) -> Span {
+pub(super) fn lag_timeout(spec: &ProtocolSpec, config: &Config) -> Span {
     let options = spec.options.iter().zip(&config.options);
     let timeouts = options.filter(|(option, _)| matches!(option.kind, OptionKind::Span { .. }));
     let longest = timeouts.filter_map(|(_, value)| u64::try_from(*value).ok()).max().unwrap_or(0);
-    MIN_PATIENCE.max(Span(longest * TIMEOUTS))
+    MIN_LAG_TIMEOUT.max(Span(longest * TIMEOUTS))
 }
 
 impl Journal {
-    /// Returns the servers that have been behind a leader for [`Journal::patience`] without making any progress.
+    /// Returns the servers that have been behind a leader for [`Journal::lag_timeout`] without making any progress.
     pub(crate) fn stuck_behind(&self, leader: NodeId) -> NodeSet {
         let is_stuck =
             |server: &&ServerState| server.lag.is_some_and(|lag| lag.is_stuck && lag.leader == leader);

@@ -262,7 +262,7 @@ impl Journal {
             is_stalled: false,
             stuck: None,
             dormant: cluster.config().switched(),
-            patience: lag::patience(spec, cluster.config()),
+            patience: lag::lag_timeout(spec, cluster.config()),
             mandates: AppendOnlyList::default(),
             attempts: vec![Attempt::default(); cluster.clients().len()],
             election: Election::default(),

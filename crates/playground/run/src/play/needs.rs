@@ -4,13 +4,13 @@ use protocol::ProtocolSpec;
 use scenario::{Expr, Line, Piece, Scenario, has_values, parse_caption};
 
 /// Whether any condition or caption uses the number of messages, elections or election wins.
-pub(crate) fn counts(scenario: &Scenario, spec: &ProtocolSpec) -> bool {
+pub(crate) fn counters(scenario: &Scenario, spec: &ProtocolSpec) -> bool {
     let wanted = |expr: &Expr| matches!(expr, Expr::Messages { .. } | Expr::Counter(_));
-    any(scenario, &wanted) || looked_up(scenario, spec).iter().any(|expr| within(expr, &wanted))
+    any(scenario, &wanted) || caption_expressions(scenario, spec).iter().any(|expr| within(expr, &wanted))
 }
 
 /// Returns the expressions in the captions' `{…}` placeholders.
-fn looked_up(scenario: &Scenario, spec: &ProtocolSpec) -> Vec<Expr> {
+fn caption_expressions(scenario: &Scenario, spec: &ProtocolSpec) -> Vec<Expr> {
     let captions = scenario.lines.iter().filter_map(|line| match line {
         Line::Caption(text) if has_values(text) => parse_caption(text, spec, &scenario.config).ok(),
         _ => None,
@@ -23,7 +23,7 @@ fn looked_up(scenario: &Scenario, spec: &ProtocolSpec) -> Vec<Expr> {
 }
 
 /// Whether any condition uses `always` or `never`.
-pub(crate) fn watches(scenario: &Scenario) -> bool {
+pub(crate) fn monitor(scenario: &Scenario) -> bool {
     any(scenario, &|expr| matches!(expr, Expr::Always(_) | Expr::Never(_)))
 }
 

@@ -24,21 +24,21 @@ impl<P: Protocol> Walk<P> {
     pub(crate) fn step_with_clock(&mut self, random: &mut Random) {
         let waited = matches!(self.moves.last(), Some(Move::Wait(_)));
         if !waited && random.percent(self.mix.pass_time) {
-            return self.pass(random);
+            return self.pass_time(random);
         }
         if let Some(start) = random.weighted_index(&self.mix.starts).map(|position| STARTS[position]) {
             self.disturb(start, random);
         }
     }
 
-    fn pass(&mut self, random: &mut Random) {
+    fn pass_time(&mut self, random: &mut Random) {
         let mut some = |of: &[u64]| random.pick(of).copied().map(Span::ms).unwrap_or_default();
         let span = some(&SPANS);
         let limit = some(&MAX_WAITS);
 
         let events = u32::try_from(1 + random.below(MAX_EVENTS)).unwrap_or(1);
         let (events, limit) = if random.percent(40) { (u32::MAX, span) } else { (events, limit) };
-        let passed = self.cluster.watch(events, random.percent(70), limit);
+        let passed = self.cluster.wait_for_events(events, random.percent(70), limit);
         moves::push(&mut self.moves, Move::Wait(passed));
     }
 }

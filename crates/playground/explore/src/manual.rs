@@ -11,12 +11,12 @@ use sim::{Config, Sim};
 
 /// A cluster in manual mode: the clock is stopped, and nothing happens except the given moves.
 #[derive(Debug)]
-pub struct ByHand<P: Protocol>(Cluster<P>);
+pub struct ManualCluster<P: Protocol>(Cluster<P>);
 
-impl<P: Protocol> ByHand<P> {
+impl<P: Protocol> ManualCluster<P> {
     /// Returns a cluster that has just booted.
-    pub fn new(protocol: &'static ProtocolSpec, config: &Config) -> ByHand<P> {
-        ByHand(Cluster::new(&Setting::by_hand(protocol, config.clone()), false))
+    pub fn new(protocol: &'static ProtocolSpec, config: &Config) -> ManualCluster<P> {
+        ManualCluster(Cluster::new(&Setting::manual(protocol, config.clone()), false))
     }
 
     /// Makes a move. Returns false if it isn't possible.
@@ -50,7 +50,7 @@ impl<P: Protocol> Shrinking<P> {
         moves: Vec<Move>,
         invariant: &'static str,
     ) -> Shrinking<P> {
-        let hit = Hit { setting: Setting::by_hand(protocol, config), moves, invariant, aimed: true };
+        let hit = Hit { setting: Setting::manual(protocol, config), moves, invariant, aimed: true };
         Shrinking { shrink: Shrink::new(&hit, false), hit }
     }
 
