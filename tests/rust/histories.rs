@@ -1,6 +1,6 @@
 //! Checks that the history checker and a run's own linearizability check always agree.
 
-use histories::{BUDGET, Judgement, history_of, judge_history};
+use histories::{BUDGET, Judgement, check_history, history_of};
 use proptest::prelude::*;
 use protocols::PROTOCOLS;
 use tests::cases;
@@ -18,7 +18,7 @@ fn has_one_verdict(name: &str, text: &str) -> Option<bool> {
     if history.is_empty() {
         return None;
     }
-    let report = judge_history(&history, BUDGET).unwrap_or_else(|error| panic!("{name}: {error}\n{history}"));
+    let report = check_history(&history, BUDGET).unwrap_or_else(|error| panic!("{name}: {error}\n{history}"));
     let broken = run.violations().iter().any(|(invariant, ..)| *invariant == "linearizability");
     let wanted = if broken { Judgement::NotLinearizable } else { Judgement::Linearizable };
     assert_eq!(report.judgement, wanted, "{name}: {}\n{history}", report.text);

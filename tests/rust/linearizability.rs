@@ -243,7 +243,7 @@ fn a_run_its_expectation_and_its_history_give_the_same_verdict() {
         assert_eq!((checks.holds, checks.unjudged), (checks.of, 0), "engine {engine}");
         assert!(run.failures().is_empty(), "engine {engine}");
         let history = histories::history_of(&[], run.operations());
-        let report = histories::judge_history(&history, histories::BUDGET).expect("a valid history");
+        let report = histories::check_history(&history, histories::BUDGET).expect("a valid history");
         assert_eq!(report.judgement, histories::Judgement::Linearizable);
     }
 }

@@ -5,7 +5,7 @@ use crate::input::{read_chunks, redirection};
 use crate::output::{print_prose, print_stderr};
 use crate::progress::Progress;
 use files::Kind;
-use histories::{BUDGET, History, Judgement, MAX_BYTES, Reading, too_large};
+use histories::{BUDGET, History, HistoryParser, Judgement, MAX_BYTES, too_large};
 use std::process::ExitCode;
 
 /// Check whether a client history is linearizable
@@ -43,9 +43,9 @@ pub(crate) fn history(arguments: &Arguments) -> Result<ExitCode, String> {
     progress.update(format!("checking {file} for linearizability"));
 
     if *in_use {
-        history.judge_in_use(*budget);
+        history.check_with_unknown_initial_values(*budget);
     } else {
-        history.judge(first.as_deref(), *budget);
+        history.check(first.as_deref(), *budget);
     }
 
     let report = history.report();
@@ -79,7 +79,7 @@ fn read(file: &str) -> Result<History, String> {
         return Err(format!("{file}: {}", too_large()));
     }
 
-    let mut reading = Reading::default();
+    let mut reading = HistoryParser::default();
     let mut beginning = Vec::new();
     let with_file_name = |why: String| format!("{file}: {why}");
     let read = read_chunks(file, &mut |bytes| {
@@ -97,5 +97,5 @@ fn read(file: &str) -> Result<History, String> {
 /// Returns a file's uncompressed size if it's known without reading the file. It isn't for a pipe.
 fn size_of(file: &str) -> Option<u64> {
     std::fs::metadata(file).ok().filter(std::fs::Metadata::is_file)?;
-    files::size_inside(&mut std::fs::File::open(file).ok()?).ok()
+    files::uncompressed_size(&mut std::fs::File::open(file).ok()?).ok()
 }

@@ -77,7 +77,7 @@ fn resembles_link(word: &str) -> bool {
 pub(crate) fn read(file: &str) -> Result<String, String> {
     match read_text(file)? {
         (Kind::Scenario | Kind::Other, text) => Ok(text),
-        (kind, _) => Err(format!("{}: {}", name_of(file), kind.redirection(file).unwrap_or_default())),
+        (kind, _) => Err(format!("{}: {}", name_of(file), kind.wrong_kind_message(file).unwrap_or_default())),
     }
 }
 
@@ -155,7 +155,7 @@ pub(crate) fn read_chunks(
 pub(crate) fn redirection(file: &str, beginning: &[u8], expected: files::Kind) -> Option<String> {
     let kind = files::open(file, beginning, usize::MAX).ok()?.kind;
     let kind = (kind != expected).then_some(kind)?;
-    kind.redirection(file).map(|message| format!("{file}: {message}"))
+    kind.wrong_kind_message(file).map(|message| format!("{file}: {message}"))
 }
 
 /// Returns true if the argument is a file or standard input, and false if it may be a link or a name.

@@ -1,14 +1,14 @@
 //! Checks a client history from a real store for linearizability, and lays it out for drawing.
 
 use bridge::{Fallible, js_error, to_js};
-use histories::{BUDGET, Reading};
+use histories::{BUDGET, HistoryParser};
 use wasm_bindgen::prelude::*;
 
 /// A client history. Its file is pushed in chunks and then checked.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct History {
-    reading: Reading,
+    reading: HistoryParser,
     history: Option<histories::History>,
 }
 
@@ -34,9 +34,9 @@ impl History {
         };
 
         if last_report.is_some_and(|report| report.in_use && report.first == first) {
-            history.judge_in_use(BUDGET);
+            history.check_with_unknown_initial_values(BUDGET);
         } else {
-            history.judge(first.as_deref(), BUDGET);
+            history.check(first.as_deref(), BUDGET);
         }
 
         to_js(&self.history.insert(history).view())

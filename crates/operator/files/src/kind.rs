@@ -20,7 +20,7 @@ impl Kind {
     }
 
     /// Returns a message that names the kind and suggests the command that reads it.
-    pub fn redirection(self, file: &str) -> Option<String> {
+    pub fn wrong_kind_message(self, file: &str) -> Option<String> {
         Some(match self {
             Kind::Scenario => format!("this is a scenario; try: consensus run {file}"),
             Kind::History => format!("this is a client history; try: consensus history {file}"),

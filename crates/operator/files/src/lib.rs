@@ -36,7 +36,7 @@ mod wrapping;
 pub use kind::Kind;
 pub use notes::Notes;
 pub use rotation::original_name;
-pub use split::Take;
+pub use split::OnLine;
 pub use wrapping::{Fields, Unwrapped, Wrapping, unwrap};
 
 use decode::Decoder;
@@ -113,7 +113,7 @@ pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refuse
 ///
 /// # Errors
 /// Fails on an I/O error.
-pub fn size_inside(file: &mut (impl Read + Seek)) -> io::Result<u64> {
+pub fn uncompressed_size(file: &mut (impl Read + Seek)) -> io::Result<u64> {
     let length = file.seek(SeekFrom::End(0))?;
     let mut beginning = [0; 2];
     let mut end = [0; 4];
@@ -236,7 +236,7 @@ pub struct Reader {
 
 impl Default for Reader {
     fn default() -> Reader {
-        Reader::with_lines_of(MAX_LINE)
+        Reader::with_max_line_length(MAX_LINE)
     }
 }
 
@@ -245,7 +245,7 @@ const CHUNK_SIZE: usize = 16 * 1024;
 
 impl Reader {
     /// Creates a reader that truncates lines longer than `max_bytes`.
-    pub fn with_lines_of(max_bytes: usize) -> Reader {
+    pub fn with_max_line_length(max_bytes: usize) -> Reader {
         Reader { decoder: Decoder::default(), splitter: Splitter::new(max_bytes), text: String::new() }
     }
 
@@ -253,7 +253,7 @@ impl Reader {
     ///
     /// # Errors
     /// Fails if the file isn't text.
-    pub fn push(&mut self, bytes: &[u8], take: &mut Take) -> Result<(), Refused> {
+    pub fn push(&mut self, bytes: &[u8], take: &mut OnLine) -> Result<(), Refused> {
         for chunk in bytes.chunks(CHUNK_SIZE) {
             self.text.clear();
             self.decoder.push(chunk, &mut self.text)?;
@@ -266,7 +266,7 @@ impl Reader {
     ///
     /// # Errors
     /// Fails if the file isn't text.
-    pub fn end(mut self, take: &mut Take) -> Result<Notes, Refused> {
+    pub fn end(mut self, take: &mut OnLine) -> Result<Notes, Refused> {
         self.text.clear();
         self.decoder.end(&mut self.text)?;
         self.splitter.push(&self.text, take);

@@ -2,7 +2,7 @@
 //! with the line number of its opening brace.
 
 /// A callback that receives each line's number (from 1) and text.
-pub type Take<'a> = dyn FnMut(usize, &str) + 'a;
+pub type OnLine<'a> = dyn FnMut(usize, &str) + 'a;
 
 /// Splits a stream of text chunks into lines.
 #[derive(Debug, Default)]
@@ -40,7 +40,7 @@ impl Splitter {
         Splitter { max_bytes, ..Splitter::default() }
     }
 
-    pub(crate) fn push(&mut self, text: &str, take: &mut Take) {
+    pub(crate) fn push(&mut self, text: &str, take: &mut OnLine) {
         let returns = || !text.contains('\n') && text.trim_end_matches('\r').contains('\r');
         if self.ends_in_return.is_none() && !text.is_empty() {
             self.ends_in_return = Some(returns());
@@ -57,7 +57,7 @@ impl Splitter {
     }
 
     /// Flushes whatever is left after the last chunk.
-    pub(crate) fn end(&mut self, take: &mut Take) {
+    pub(crate) fn end(&mut self, take: &mut OnLine) {
         if !self.buffer.is_empty() {
             self.end_line(take);
         }
@@ -71,7 +71,7 @@ impl Splitter {
     }
 
     /// Appends part of a line.
-    fn chunk(&mut self, text: &str, take: &mut Take) {
+    fn chunk(&mut self, text: &str, take: &mut OnLine) {
         if self.is_skipping {
             return;
         }
@@ -92,7 +92,7 @@ impl Splitter {
         }
     }
 
-    fn end_line(&mut self, take: &mut Take) {
+    fn end_line(&mut self, take: &mut OnLine) {
         self.is_skipping = false;
         let buffer = std::mem::take(&mut self.buffer);
         self.line(buffer.strip_suffix('\r').unwrap_or(&buffer), take);
@@ -106,7 +106,7 @@ impl Splitter {
         self.buffer.clear();
     }
 
-    fn line(&mut self, text: &str, take: &mut Take) {
+    fn line(&mut self, text: &str, take: &mut OnLine) {
         if self.objects.is_some() && !continues_json(text) {
             self.flush_unparsed(take);
         }
@@ -130,7 +130,7 @@ impl Splitter {
     }
 
     /// Emits the buffered lines unchanged when they turn out not to be a JSON object.
-    fn flush_unparsed(&mut self, take: &mut Take) {
+    fn flush_unparsed(&mut self, take: &mut OnLine) {
         let Some(Objects { text, from, .. }) = self.objects.take() else { return };
         for (n, line) in text.trim_end_matches('\n').split('\n').enumerate().filter(|_| !text.is_empty()) {
             take(from + n, line);
@@ -169,7 +169,7 @@ fn continues_json(line: &str) -> bool {
 
 impl Objects {
     /// Scans more text and emits each completed object. Returns true once the array or object has ended.
-    fn read(&mut self, text: &str, line: usize, take: &mut Take) -> bool {
+    fn read(&mut self, text: &str, line: usize, take: &mut OnLine) -> bool {
         let mut start = 0;
         for (at, byte) in text.bytes().enumerate() {
             match byte {

@@ -76,7 +76,7 @@ fn at_clock(day: i64, is_dated: bool, text: &str) -> Option<(Time, &str)> {
 
 /// Chooses between a wrapper's timestamp and the line's own. The inner one wins unless only the outer has a
 /// year.
-pub fn better(outer: Option<Time>, inner: Option<Time>) -> Option<Time> {
+pub fn preferred(outer: Option<Time>, inner: Option<Time>) -> Option<Time> {
     match (outer, inner) {
         (Some(outer), Some(inner)) if outer.is_dated && !inner.is_dated => Some(outer),
         _ => inner.or(outer),
@@ -96,7 +96,7 @@ pub fn following(before: Option<Time>, own: Option<Time>) -> (Option<Time>, i64)
     match (later.abs() < NEAR, own.is_dated) {
         (true, true) => (Some(own), own.micros - later - before.micros),
         (true, false) => (Some(Time { micros: before.micros + later, ..before }), 0),
-        (false, _) => (better(Some(before), Some(own)), 0),
+        (false, _) => (preferred(Some(before), Some(own)), 0),
     }
 }
 
@@ -110,7 +110,7 @@ pub fn whole(text: &str) -> Option<Time> {
 }
 
 /// Parses a Unix timestamp, inferring the unit (seconds to nanoseconds) from the number of digits.
-pub fn count(text: &str) -> Option<Time> {
+pub fn unix_timestamp(text: &str) -> Option<Time> {
     let whole = text.split('.').next()?;
     let micros = match whole.len() {
         0..=11 => seconds(text)?,
@@ -135,7 +135,7 @@ pub fn time_of_day(at: i64) -> String {
 }
 
 /// Formats the month and day as `03-01`.
-pub fn day_of_year(at: i64) -> String {
+pub fn format_month_and_day(at: i64) -> String {
     // As in `days`, years start in March.
     let days = at.div_euclid(DAY) + 719_468;
     let day_of_era = days.rem_euclid(146_097);
@@ -261,13 +261,16 @@ mod tests {
             assert_eq!(within(&format!("{prefix} Mar 1, 2026 12:00:00.25 x")).map(|it| it.micros), Some(at));
         }
         for text in ["1772366400.25", "1772366400250", "1772366400250000", "1772366400250000000"] {
-            assert_eq!(count(text).map(|time| time.micros), Some(at), "{text}");
+            assert_eq!(unix_timestamp(text).map(|time| time.micros), Some(at), "{text}");
         }
         assert_eq!(whole("2026-03-01T12:00:00.250Z x"), None);
-        assert_eq!((day_of_year(at), time_of_day(at)), ("03-01".to_owned(), "12:00:00.250".to_owned()));
+        assert_eq!(
+            (format_month_and_day(at), time_of_day(at)),
+            ("03-01".to_owned(), "12:00:00.250".to_owned())
+        );
         for (year, month, day) in [(2000, 2, 29), (2024, 12, 31), (2025, 1, 1), (2100, 2, 28), (1969, 7, 20)]
         {
-            assert_eq!(day_of_year(days(year, month, day) * DAY), format!("{month:02}-{day:02}"));
+            assert_eq!(format_month_and_day(days(year, month, day) * DAY), format!("{month:02}-{day:02}"));
         }
     }
 
@@ -292,8 +295,8 @@ mod tests {
         }
         let undated = leading_time("12:00:00");
         let dated = leading_time("2026-03-01 12:00:00");
-        assert_eq!((better(dated, undated), better(undated, dated)), (dated, dated));
-        assert_eq!(better(undated, None), undated);
+        assert_eq!((preferred(dated, undated), preferred(undated, dated)), (dated, dated));
+        assert_eq!(preferred(undated, None), undated);
     }
 
     #[test]

@@ -119,7 +119,7 @@ pub fn unwrap<'a>(
             None => match object(&unwrapped.text, is_payload) {
                 Some(Object::Payload(text, fields)) => {
                     unwrapped.text = Cow::Owned(text);
-                    unwrapped.at = time::better(unwrapped.at, stamp(&fields));
+                    unwrapped.at = time::preferred(unwrapped.at, stamp(&fields));
                     unwrapped.object = Some(fields);
                     break;
                 }
@@ -131,7 +131,7 @@ pub fn unwrap<'a>(
         if let Some(wrapping) = layer.wrapping {
             found(wrapping);
         }
-        unwrapped.at = time::better(unwrapped.at, layer.at);
+        unwrapped.at = time::preferred(unwrapped.at, layer.at);
         unwrapped.source = layer.source.or(unwrapped.source);
         unwrapped.file = layer.file.or(unwrapped.file);
         unwrapped.text =
@@ -139,7 +139,7 @@ pub fn unwrap<'a>(
     }
 
     if unwrapped.object.is_none() {
-        unwrapped.at = time::better(unwrapped.at, time::leading_time(&unwrapped.text));
+        unwrapped.at = time::preferred(unwrapped.at, time::leading_time(&unwrapped.text));
         // A line embedded in another line's field has escaped quotes.
         if unwrapped.text.contains("=\\\"") {
             unwrapped.text = Cow::Owned(unwrapped.text.replace("\\\"", "\""));
@@ -192,7 +192,7 @@ fn peel(line: &str) -> Option<Layer<'_>> {
     if text.starts_with('{') {
         return None;
     }
-    [quote, file, number, containerd, name, journal, second_time].iter().find_map(|layer| layer(text))
+    [quote, file, number, containerd, name, journal, outer_timestamp].iter().find_map(|layer| layer(text))
 }
 
 fn quote(text: &str) -> Option<Layer<'_>> {
@@ -308,7 +308,7 @@ fn journal(text: &str) -> Option<Layer<'_>> {
 }
 
 /// Removes a timestamp that precedes another timestamp or a JSON object.
-fn second_time(text: &str) -> Option<Layer<'_>> {
+fn outer_timestamp(text: &str) -> Option<Layer<'_>> {
     let (at, rest) = time::leading(text);
     let is_first =
         at.is_some() && (rest.starts_with('{') || time::leading_time(rest).is_some_and(|time| time.is_dated));
@@ -337,7 +337,7 @@ fn object<'a>(line: &str, is_payload: &dyn Fn(&Fields) -> bool) -> Option<Object
 
     let (mut text, is_nested) = record(&fields)?;
     let before = line[..start].trim();
-    let at = time::better(time::leading_time(before), stamp(&fields));
+    let at = time::preferred(time::leading_time(before), stamp(&fields));
     if !is_nested && !text.trim_start().starts_with('{') {
         let known = [&MESSAGES[..], &TIMES, &LEVELS].concat();
         append_fields(
@@ -399,14 +399,14 @@ fn source(fields: &Fields) -> Option<String> {
 fn stamp(fields: &Fields) -> Option<Time> {
     // Google Cloud Logging stores seconds and nanoseconds separately.
     if let (Some(seconds), Some(nanos)) = (fields.get("timestampSeconds"), fields.get("timestampNanos")) {
-        return time::count(&format!("{seconds}.{:09}", nanos.as_u64()?));
+        return time::unix_timestamp(&format!("{seconds}.{:09}", nanos.as_u64()?));
     }
 
     let mongodb = || fields.get("t")?.get("$date");
     let found = TIMES.into_iter().find_map(|name| fields.get(name)).or_else(mongodb)?;
     match found {
-        Value::String(text) => time::whole(text).or_else(|| time::count(text)),
-        Value::Number(number) => time::count(&number.to_string()),
+        Value::String(text) => time::whole(text).or_else(|| time::unix_timestamp(text)),
+        Value::Number(number) => time::unix_timestamp(&number.to_string()),
         _ => None,
     }
 }

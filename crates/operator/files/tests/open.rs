@@ -28,7 +28,7 @@ fn files_are_classified_by_their_first_lines() {
         assert_eq!(opened(text).0, kind, "{text}");
     }
     assert_eq!(open("a.scenario", b"", 10).map(|opened| opened.kind), Ok(Kind::Scenario));
-    let suggestion = Kind::History.redirection("h.edn");
+    let suggestion = Kind::History.wrong_kind_message("h.edn");
     assert_eq!(suggestion.as_deref(), Some("this is a client history; try: consensus history h.edn"));
 }
 

@@ -2,7 +2,7 @@
 
 use crate::datum::Datum;
 use crate::entry::{self, Entry, Ignored, Kind};
-use crate::operation::{key_and_value, operation, repeats, response};
+use crate::operation::{key_and_value, matches_invocation, operation, response};
 use crate::{End, KeyHistory, REGISTER, Request};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -133,7 +133,7 @@ impl Builder {
         };
 
         let request = &self.keys[key].operations[position];
-        if !repeats(request, entry) {
+        if !matches_invocation(request, entry) {
             let op = &request.op;
             let from = self.line_numbers[request.from as usize];
             let who = named(&entry.process);

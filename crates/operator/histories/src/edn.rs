@@ -2,12 +2,12 @@
 //! wrapped in a list.
 
 use crate::datum::Datum;
-use crate::source::Take;
+use crate::source::OnEntry;
 use clojure_reader::{edn, error::Code};
 
 /// Returns true if a line starts an EDN form. EDN keys start with a colon or follow a tag, whereas JSON keys
 /// are quoted. JSON never spans lines here, because `files` has already joined them.
-pub(crate) fn begins(line: &str) -> bool {
+pub(crate) fn starts_form(line: &str) -> bool {
     let text = line.trim_start();
     let inside = text.trim_start_matches(|c: char| c.is_whitespace() || "[({,".contains(c));
     match inside.chars().next() {
@@ -40,7 +40,7 @@ impl Forms {
         self.is_in_list || !self.text.is_empty()
     }
 
-    pub(crate) fn line(&mut self, number: usize, line: &str, take: &mut Take) {
+    pub(crate) fn line(&mut self, number: usize, line: &str, take: &mut OnEntry) {
         if is_operation(line) {
             self.end(take);
         }
@@ -89,13 +89,13 @@ impl Forms {
         }
     }
 
-    pub(crate) fn end(&mut self, take: &mut Take) {
+    pub(crate) fn end(&mut self, take: &mut OnEntry) {
         if !self.text.is_empty() {
             self.emit(take);
         }
     }
 
-    fn emit(&mut self, take: &mut Take) {
+    fn emit(&mut self, take: &mut OnEntry) {
         take(self.from, read(&self.text));
         self.text.clear();
         (self.depth, self.is_in_string) = (0, false);
@@ -106,11 +106,11 @@ impl Forms {
 pub(crate) fn read(text: &str) -> Result<Datum, String> {
     match edn::read(text) {
         Ok((found, _)) => Ok(Datum::of_edn(&found, 0)),
-        Err(error) => Err(format!("invalid EDN: {}", why(&error.code))),
+        Err(error) => Err(format!("invalid EDN: {}", describe_error(&error.code))),
     }
 }
 
-fn why(code: &Code) -> String {
+fn describe_error(code: &Code) -> String {
     match code {
         Code::UnexpectedEOF => "unexpected end of input".to_owned(),
         Code::UnmatchedDelimiter(c) => format!("unmatched `{c}`"),

@@ -4,7 +4,7 @@
 //! Jepsen's vocabulary. It can come from any store, not just a simulated one. `docs/history.md` describes the
 //! formats.
 //!
-//! [`Reading`] accepts a file in chunks of any size and passes it through these stages:
+//! [`HistoryParser`] accepts a file in chunks of any size and passes it through these stages:
 //!
 //! * The `files` crate splits it into lines.
 //! * `source` turns the lines into entries, using `edn` and `table` for those formats. All formats produce
@@ -12,7 +12,7 @@
 //! * `entry` interprets one entry as an invocation or a completion.
 //! * `builder` pairs invocations with completions and groups the resulting operations (`operation`) by key.
 //!
-//! The [`History`] is then checked one key at a time (`judge`). If every observed value was written only
+//! The [`History`] is then checked one key at a time (`linearize`). If every observed value was written only
 //! once, no search is needed; otherwise it uses the same search as simulated runs. `report` formats the
 //! verdict, `why` explains a bad response, and `picture` lays out a key's operations for the page.
 //!
@@ -23,7 +23,7 @@ mod builder;
 mod datum;
 mod edn;
 mod entry;
-mod judge;
+mod linearize;
 mod operation;
 mod picture;
 mod report;
@@ -38,7 +38,7 @@ pub use writer::history_of;
 
 use builder::Builder;
 use check::history::{Call, Response};
-use judge::KeyVerdict;
+use linearize::KeyVerdict;
 use protocol::Op;
 use source::Source;
 use std::sync::Arc;
@@ -104,7 +104,7 @@ enum End {
 
 /// A streaming parser for a history file.
 #[derive(Debug)]
-pub struct Reading {
+pub struct HistoryParser {
     reader: files::Reader,
     source: Source,
     builder: Builder,
@@ -112,20 +112,20 @@ pub struct Reading {
     size: u64,
 }
 
-impl Default for Reading {
-    fn default() -> Reading {
-        let reader = files::Reader::with_lines_of(usize::MAX);
-        Reading { reader, source: Source::default(), builder: Builder::default(), size: 0 }
+impl Default for HistoryParser {
+    fn default() -> HistoryParser {
+        let reader = files::Reader::with_max_line_length(usize::MAX);
+        HistoryParser { reader, source: Source::default(), builder: Builder::default(), size: 0 }
     }
 }
 
-impl Reading {
+impl HistoryParser {
     /// Parses the next chunk of the file.
     ///
     /// # Errors
     /// Fails if the file is too large or clearly isn't a history.
     pub fn push(&mut self, bytes: &[u8]) -> Result<(), String> {
-        let Reading { reader, source, builder, size } = self;
+        let HistoryParser { reader, source, builder, size } = self;
         reader.push(bytes, &mut on_line(source, builder, size)).map_err(|files::Refused(why)| why)?;
         if *size > MAX_BYTES {
             return Err(too_large());
@@ -138,7 +138,7 @@ impl Reading {
     /// # Errors
     /// Fails if the file contains no operations.
     pub fn end(mut self) -> Result<History, String> {
-        let Reading { reader, source, builder, size } = &mut self;
+        let HistoryParser { reader, source, builder, size } = &mut self;
         let notes = std::mem::take(reader)
             .end(&mut on_line(source, builder, size))
             .map_err(|files::Refused(why)| why)?;
@@ -229,13 +229,13 @@ pub struct History {
 
 impl History {
     /// Checks each key, assuming it starts with the value `initial`. `budget` limits the search steps.
-    pub fn judge(&mut self, initial: Option<&str>, budget: u64) {
+    pub fn check(&mut self, initial: Option<&str>, budget: u64) {
         (self.is_in_use, self.budget) = (false, budget);
         self.check_all(initial.map(Into::into).as_ref());
     }
 
     /// Checks the history of a store that was already in use, so each key may start with any value.
-    pub fn judge_in_use(&mut self, budget: u64) {
+    pub fn check_with_unknown_initial_values(&mut self, budget: u64) {
         (self.is_in_use, self.budget) = (true, budget);
         self.check_all(None);
     }
@@ -263,16 +263,20 @@ impl History {
 
     fn check_key(&self, initial: Option<&Arc<str>>, calls: &[Call]) -> KeyVerdict {
         let steps = self.budget / self.keys.len().max(1) as u64 + STEPS_PER_OPERATION * calls.len() as u64;
-        judge::judge(initial, calls, steps)
+        linearize::check_calls(initial, calls, steps)
     }
 
     /// If a response returned a value that was never written, and using it as the initial value makes the
     /// history linearizable, returns that value.
-    fn likely_initial_value(&self, calls: &[Call], bad_response: &judge::BadResponse) -> Option<Arc<str>> {
-        if bad_response.conflict != Some(judge::Conflict::NeverWritten) {
+    fn likely_initial_value(
+        &self,
+        calls: &[Call],
+        bad_response: &linearize::BadResponse,
+    ) -> Option<Arc<str>> {
+        if bad_response.conflict != Some(linearize::Conflict::NeverWritten) {
             return None;
         }
-        let value: Arc<str> = judge::found(&calls[bad_response.call])??.into();
+        let value: Arc<str> = linearize::found(&calls[bad_response.call])??.into();
         matches!(self.check_key(Some(&value), calls), KeyVerdict::Linearizable(_)).then_some(value)
     }
 
@@ -304,10 +308,10 @@ impl History {
 ///
 /// # Errors
 /// Fails if the text isn't a history. The message gives the line and what was expected.
-pub fn judge_history(text: &str, budget: u64) -> Result<HistoryReport, String> {
-    let mut reading = Reading::default();
+pub fn check_history(text: &str, budget: u64) -> Result<HistoryReport, String> {
+    let mut reading = HistoryParser::default();
     reading.push(text.as_bytes())?;
     let mut history = reading.end()?;
-    history.judge(None, budget);
+    history.check(None, budget);
     Ok(history.report())
 }

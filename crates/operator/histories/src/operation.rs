@@ -60,7 +60,7 @@ pub(crate) fn operation(
 }
 
 /// Returns true if the fields that a completion repeats match its invocation.
-pub(crate) fn repeats(request: &Request, entry: &Entry) -> bool {
+pub(crate) fn matches_invocation(request: &Request, entry: &Entry) -> bool {
     let f = match request.op {
         Op::Set { .. } => Function::Set,
         Op::Get { .. } => Function::Get,

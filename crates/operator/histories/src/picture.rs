@@ -2,7 +2,7 @@
 //! point where it takes effect in the linearization.
 
 use crate::builder::named;
-use crate::judge::{BadResponse, Conflict, KeyVerdict, apply};
+use crate::linearize::{BadResponse, Conflict, KeyVerdict, apply};
 use crate::report::{clipped, format_response};
 use crate::why::why;
 use crate::{Calls, End, History, Judgement, Request};

@@ -1,7 +1,7 @@
 //! Formats the verdict on a history, including the evidence if it isn't linearizable.
 
-use crate::judge::{BadResponse, KeyVerdict};
-use crate::why::{who, why};
+use crate::linearize::{BadResponse, KeyVerdict};
+use crate::why::{process_name, why};
 use crate::{End, History, Request};
 use check::history::Response;
 use protocol::Reply;
@@ -78,7 +78,7 @@ impl History {
         let mut first = None;
         let (mut judgement, mut text) = match (bad_responses.is_empty(), given_up.is_empty()) {
             (true, true) => (Judgement::Linearizable, self.linearizable()),
-            (true, false) => (Judgement::Unknown, self.given_up(&given_up)),
+            (true, false) => (Judgement::Unknown, self.inconclusive(&given_up)),
             (false, _) => (Judgement::NotLinearizable, self.not_linearizable(&bad_responses, &mut first)),
         };
         let was_given_up = judgement == Judgement::Unknown;
@@ -143,7 +143,7 @@ impl History {
         notes
     }
 
-    fn given_up(&self, given_up: &[usize]) -> String {
+    fn inconclusive(&self, given_up: &[usize]) -> String {
         let keys = counted(self.keys.len(), "key");
         let mut text = format!("unknown: the search gave up on {} of {keys}", given_up.len());
 
@@ -238,7 +238,7 @@ impl History {
 
     /// Describes an operation: `lines 3-7: process 2 get x → "1"`.
     pub(crate) fn describe(&self, request: &Request) -> String {
-        let who = who(self, request);
+        let who = process_name(self, request);
         let op = clipped(&request.op.to_string());
         let from = self.line_numbers[request.from as usize];
         let (until, answer) = match &request.end {

@@ -6,7 +6,7 @@ use crate::table::Header;
 use files::Fields;
 
 /// A callback that receives a line number and the entry that starts there, or a parse error.
-pub(crate) type Take<'a> = dyn FnMut(usize, Result<Datum, String>) + 'a;
+pub(crate) type OnEntry<'a> = dyn FnMut(usize, Result<Datum, String>) + 'a;
 
 /// The example shown when a line isn't in any known format.
 const ENTRY: &str = r#"an entry, such as {"type":"invoke","process":1,"f":"get","key":"x"}"#;
@@ -27,13 +27,13 @@ pub(crate) struct Source {
 }
 
 impl Source {
-    pub(crate) fn line(&mut self, number: usize, line: &str, take: &mut Take) {
+    pub(crate) fn line(&mut self, number: usize, line: &str, take: &mut OnEntry) {
         self.is_over |= self.has_rows && line.trim_end_matches(['.', ' ', '\r']).ends_with(" Analyzing");
         if self.is_over {
             return;
         }
 
-        if self.forms.is_open() || edn::begins(line) {
+        if self.forms.is_open() || edn::starts_form(line) {
             self.forms.line(number, line, take);
         } else if let Some(entry) = self.entry(line) {
             take(number, entry);
@@ -41,7 +41,7 @@ impl Source {
     }
 
     /// Flushes an entry that the last line left incomplete.
-    pub(crate) fn end(&mut self, take: &mut Take) {
+    pub(crate) fn end(&mut self, take: &mut OnEntry) {
         self.forms.end(take);
     }
 
@@ -70,7 +70,7 @@ impl Source {
         match inside.trim() {
             inside if inside == text && text.starts_with(['{', '[']) => Some(of_json(text)),
             inside if inside == text => Some(Err(format!("expected {ENTRY}"))),
-            inside if edn::begins(inside) => Some(edn::read(inside)),
+            inside if edn::starts_form(inside) => Some(edn::read(inside)),
             inside => self.entry(inside),
         }
     }

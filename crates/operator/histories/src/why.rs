@@ -1,7 +1,7 @@
 //! Explains in one sentence why a response can't be linearized.
 
 use crate::builder::named;
-use crate::judge::{BadResponse, Conflict, found};
+use crate::linearize::{BadResponse, Conflict, found};
 use crate::report::value;
 use crate::{Calls, End, History, KeyHistory, Request};
 use check::history::{Call, Response};
@@ -12,7 +12,7 @@ use protocol::{Op, Reply};
 pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, bad_response: &BadResponse) -> String {
     let Calls { indexes, calls } = calls;
     let request = |call: usize| &key.operations[indexes[call]];
-    let who = |call: usize| who(history, request(call));
+    let who = |call: usize| process_name(history, request(call));
     let culprit = who(bad_response.call);
     let call = &calls[bad_response.call];
     let observed = found(call).flatten().map(value);
@@ -25,7 +25,10 @@ pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, bad_respon
             let mut failed = key.operations.iter().filter(|other| matches!(other.end, End::Failed(_)));
             let objection = match failed.find(|other| written_value(other) == found(call).flatten()) {
                 Some(failed) => {
-                    format!("even though {}'s write of {observed} had failed", self::who(history, failed))
+                    format!(
+                        "even though {}'s write of {observed} had failed",
+                        self::process_name(history, failed)
+                    )
                 }
                 None => format!("but nobody had written {observed}"),
             };
@@ -59,7 +62,7 @@ pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, bad_respon
 }
 
 /// Returns the name of the process that invoked an operation.
-pub(crate) fn who(history: &History, request: &Request) -> String {
+pub(crate) fn process_name(history: &History, request: &Request) -> String {
     named(&history.processes[request.process as usize])
 }
 

@@ -240,7 +240,7 @@ impl Study {
             |source: &Source| SourceView { fact: source.fact, address: source.url, version: source.version };
 
         Answer {
-            words: plan.words(),
+            words: plan.canonical_text(),
             paragraph: wording::paragraph(&[
                 &summary,
                 &heading,

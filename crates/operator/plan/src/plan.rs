@@ -88,7 +88,7 @@ pub(crate) fn pair_count(sites: usize) -> usize {
 
 impl Plan {
     /// Returns the canonical text of the plan, as used in links. Default settings are omitted.
-    pub fn words(&self) -> String {
+    pub fn canonical_text(&self) -> String {
         let sites: Vec<String> =
             self.sites.iter().map(|site| format!("{}={}", site.key, site.servers)).collect();
         let mut parts = vec![self.system.key.to_owned(), sites.join(",")];

@@ -93,7 +93,8 @@ impl Study {
 
     /// Switches to another plan. If only the value of the setting differs, the results so far are reused.
     pub fn set_plan(&mut self, plan: Plan) {
-        let without_value = |plan: &Plan| Plan { value: plan.system.default, ..plan.clone() }.words();
+        let without_value =
+            |plan: &Plan| Plan { value: plan.system.default, ..plan.clone() }.canonical_text();
         let mut next = Study::new(plan, self.trials);
         if without_value(&self.plan) == without_value(&next.plan) {
             next.writes = std::mem::take(&mut self.writes);

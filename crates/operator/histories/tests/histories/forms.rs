@@ -1,6 +1,6 @@
 //! Tests for the supported history formats. Each example writes 1 and then reads the key.
 
-use histories::{BUDGET, HistoryReport, Judgement, Reading, judge_history};
+use histories::{BUDGET, HistoryParser, HistoryReport, Judgement, check_history};
 
 /// The examples, with `READ` as a placeholder for the value that is read.
 const FORMS: [(&str, &str); 14] = [
@@ -129,7 +129,7 @@ ok,1.0,read,READ",
 ];
 
 fn checked(text: &str) -> HistoryReport {
-    judge_history(text, BUDGET).unwrap_or_else(|why| panic!("{why}\n{text}"))
+    check_history(text, BUDGET).unwrap_or_else(|why| panic!("{why}\n{text}"))
 }
 
 #[test]
@@ -154,11 +154,11 @@ fn a_value_that_was_never_written_is_suggested_as_the_initial_value() {
         "{}",
         report.text
     );
-    let mut reading = Reading::default();
+    let mut reading = HistoryParser::default();
     reading.push(text.as_bytes()).expect("the input is valid");
     let mut history = reading.end().expect("it has operations");
     for (first, wanted) in [("0", Judgement::Linearizable), ("1", Judgement::NotLinearizable)] {
-        history.judge(Some(first), BUDGET);
+        history.check(Some(first), BUDGET);
         assert_eq!((history.report().judgement, history.report().first), (wanted, None));
     }
 }
@@ -175,10 +175,10 @@ fn keys_of_a_store_in_use_may_have_different_initial_values() {
     let report = checked(&text);
     assert_eq!((report.judgement, report.in_use), (Judgement::NotLinearizable, true));
     let checked_in_use = |text: &str| {
-        let mut reading = Reading::default();
+        let mut reading = HistoryParser::default();
         reading.push(text.as_bytes()).expect("the input is valid");
         let mut history = reading.end().expect("it has operations");
-        history.judge_in_use(BUDGET);
+        history.check_with_unknown_initial_values(BUDGET);
         history.report()
     };
     let report = checked_in_use(&text);
@@ -229,9 +229,9 @@ fn a_partly_invalid_history_has_an_unknown_verdict() {
 #[test]
 fn a_file_without_operations_is_rejected() {
     for text in ["", "\n\n", "{\"type\":\"info\",\"process\":\"nemesis\",\"f\":\"kill\"}\n"] {
-        assert_eq!(judge_history(text, BUDGET).expect_err(text), "the file contains no client operations");
+        assert_eq!(check_history(text, BUDGET).expect_err(text), "the file contains no client operations");
     }
-    let mut reading = Reading::default();
+    let mut reading = HistoryParser::default();
     let message =
         (0..10_000).find_map(|_| reading.push(b"{\"a\":1}\n").err()).expect("it gives up before the end");
     assert!(message.starts_with("line 1: expected process"), "{message}");

@@ -1,13 +1,13 @@
 //! Checks that the layout is consistent: every operation takes effect between its invocation and its
 //! response, and every read returns the value shown at that point.
 
-use histories::{BUDGET, History, HistoryPicture, Reading};
+use histories::{BUDGET, History, HistoryParser, HistoryPicture};
 
 fn checked(text: &str) -> History {
-    let mut reading = Reading::default();
+    let mut reading = HistoryParser::default();
     reading.push(text.as_bytes()).expect("the input is valid");
     let mut history = reading.end().expect("it has operations");
-    history.judge(None, BUDGET);
+    history.check(None, BUDGET);
     history
 }
 

@@ -1,6 +1,6 @@
 //! Tests on histories with known verdicts, including the fixtures and the examples in `docs/history.md`.
 
-use histories::{BUDGET, Judgement, judge_history};
+use histories::{BUDGET, Judgement, check_history};
 use std::collections::BTreeMap;
 use std::path::Path;
 use test_files::list_files;
@@ -35,7 +35,7 @@ fn fixtures() -> BTreeMap<String, String> {
 }
 
 fn checked(text: &str) -> (Judgement, String) {
-    let report = judge_history(text, SMALL_BUDGET).expect("the input is valid");
+    let report = check_history(text, SMALL_BUDGET).expect("the input is valid");
     (report.judgement, report.text)
 }
 
@@ -194,7 +194,7 @@ const WRONG: [(&str, &str); 26] = [
 #[test]
 fn errors_give_the_line_and_what_was_expected() {
     for (text, wanted) in WRONG {
-        let message = judge_history(text, BUDGET).map_or_else(
+        let message = check_history(text, BUDGET).map_or_else(
             |message| message,
             |report| {
                 assert_eq!(report.judgement, Judgement::Unknown, "{text}");
@@ -208,7 +208,7 @@ fn errors_give_the_line_and_what_was_expected() {
 #[test]
 fn deeply_nested_values_are_rejected() {
     let deep = format!("{{\"type\":\"invoke\",\"process\":1,\"value\":{}", "[".repeat(9_000));
-    assert!(judge_history(&deep, BUDGET).expect_err("it's nested too deeply").starts_with("line 1: "));
+    assert!(check_history(&deep, BUDGET).expect_err("it's nested too deeply").starts_with("line 1: "));
 }
 
 #[test]
@@ -271,7 +271,7 @@ fn mutated_histories_are_checked_or_rejected() {
             mangle(&mut lines, &mut below);
         }
         let text = lines.join(&b'\n');
-        match judge_history(&String::from_utf8_lossy(&text), SMALL_BUDGET) {
+        match check_history(&String::from_utf8_lossy(&text), SMALL_BUDGET) {
             Ok(report) => checked[report.judgement as usize] += 1,
             Err(message) => assert!(message.starts_with("line "), "{message}"),
         }
@@ -323,7 +323,7 @@ fn concurrent_appends_are_ordered_by_what_was_read() {
     }
     assert_eq!(checked(&text).0, Judgement::Linearizable);
     let other = whole.replace("59.7;", "59.77;");
-    let report = judge_history(&text.replace(&whole, &other), 10 * SMALL_BUDGET).expect("the input is valid");
+    let report = check_history(&text.replace(&whole, &other), 10 * SMALL_BUDGET).expect("the input is valid");
     assert_eq!(report.judgement, Judgement::NotLinearizable);
 }
 

@@ -120,7 +120,7 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
     };
 
     diagnosis.evidence = evidence(context, &diagnosis);
-    diagnosis.decided = decided(context, &diagnosis, open);
+    diagnosis.decided = decisive_position(context, &diagnosis, open);
     diagnosis
 }
 
@@ -337,7 +337,7 @@ fn evidence(context: &Context, diagnosis: &Diagnosis) -> Vec<Citation> {
 }
 
 /// Returns the first line at which a picture of the cluster agrees with the diagnosis.
-fn decided(context: &Context, diagnosis: &Diagnosis, open: Option<&Outage>) -> Position {
+fn decisive_position(context: &Context, diagnosis: &Diagnosis, open: Option<&Outage>) -> Position {
     let last_line = context.lines.len() - 1;
     let last_evidence = diagnosis.evidence.iter().map(|line| line.at).max().unwrap_or(last_line);
     let last_evidence = diagnosis.vanished.values().copied().fold(last_evidence, usize::max);

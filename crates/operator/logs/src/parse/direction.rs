@@ -51,7 +51,7 @@ pub(super) struct Backlog {
 
 impl Backlog {
     /// Takes the file's next line, and passes on those that are ready to be parsed.
-    pub(super) fn push(&mut self, number: usize, text: &str, parse: &mut files::Take) {
+    pub(super) fn push(&mut self, number: usize, text: &str, parse: &mut files::OnLine) {
         if self.direction == Some(Direction::OldestFirst) {
             return parse(number, text);
         }
@@ -67,7 +67,7 @@ impl Backlog {
 
     /// Passes on the remaining lines. If the file is newest first, they are renumbered from the oldest, and
     /// the result has their original numbers.
-    pub(super) fn end(mut self, parse: &mut files::Take) -> Option<Reversal> {
+    pub(super) fn end(mut self, parse: &mut files::OnLine) -> Option<Reversal> {
         if self.direction.is_none() {
             self.decide(parse);
         }
@@ -83,7 +83,7 @@ impl Backlog {
         Some(Reversal { numbers, is_truncated: self.bytes > MAX_HELD_BYTES })
     }
 
-    fn decide(&mut self, parse: &mut files::Take) {
+    fn decide(&mut self, parse: &mut files::OnLine) {
         if *self.direction.insert(direction(&self.lines)) == Direction::OldestFirst {
             self.lines.drain(..).for_each(|line| parse(line.number, &line.text));
         }

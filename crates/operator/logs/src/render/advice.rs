@@ -1,7 +1,7 @@
 //! Chooses the next step for the operator from the typed diagnosis. Commands and settings are only named for
 //! the program that was recognised, and no step destroys data.
 
-use super::{Writer, agree};
+use super::{Writer, singular_or_plural};
 use crate::diagnosis::{
     BrokenLinks, CauseKind, Departure, Diagnosis, Doubt, Finding, LeaderLoss, LossReason, Quote, Rejected,
     Servers, State,
@@ -143,8 +143,8 @@ impl Writer<'_> {
             let text = format!(
                 "{} {} logged nothing since the others lost contact with {}.",
                 self.check_running(&vanished),
-                agree(&vanished, "It has", "They have"),
-                agree(&vanished, "it", "them")
+                singular_or_plural(&vanished, "It has", "They have"),
+                singular_or_plural(&vanished, "it", "them")
             );
             return Some(advice(Remedy::Network, text, QUORUM));
         }
@@ -162,7 +162,7 @@ impl Writer<'_> {
             return Some(self.fix_crash(&[*leader].into()));
         }
 
-        let they = agree(down, "it was", "they were");
+        let they = singular_or_plural(down, "it was", "they were");
         let text = format!("{}, unless {they} stopped or removed on purpose.", self.start_again(down));
         Some(advice(Remedy::Start, text, QUORUM))
     }
@@ -188,8 +188,8 @@ impl Writer<'_> {
         };
         let text = format!(
             "To bring {} back while the others have a quorum, move {} data aside{steps}.",
-            self.all(servers),
-            agree(servers, "its", "each one's")
+            self.joined_with_and(servers),
+            singular_or_plural(servers, "its", "each one's")
         );
         advice(Remedy::Membership, text, MEMBERSHIP)
     }
@@ -197,7 +197,7 @@ impl Writer<'_> {
     /// Returns "Start a and b again". Vault also has to be unsealed.
     fn start_again(&self, servers: &Servers) -> String {
         let unseal = if self.logs.program == Some(Program::Vault) { " and unseal" } else { "" };
-        format!("Start{unseal} {} again", self.all(servers))
+        format!("Start{unseal} {} again", self.joined_with_and(servers))
     }
 
     /// Advises on logs that show neither a cause nor a problem.
@@ -273,7 +273,7 @@ impl Writer<'_> {
     }
 
     fn for_rejection(&self, rejected: &Rejected) -> Advice {
-        let voters = self.all(&rejected.voters);
+        let voters = self.joined_with_and(&rejected.voters);
         let candidate = self.name(rejected.candidate);
         match rejected.reason {
             Some(Rejection::StaleLog) => advice(
@@ -325,7 +325,7 @@ impl Writer<'_> {
                 refusal.unwrap_or(advice(Remedy::Network, text, None))
             }
             Finding::Disk { fault, ref quote, ref others } => {
-                self.for_disk(fault, &self.all(&(others | &[quote.server].into())))
+                self.for_disk(fault, &self.joined_with_and(&(others | &[quote.server].into())))
             }
             Finding::StillSearching { server, .. }
             | Finding::Ineligible { server, reason: Ineligibility::NoQuorum, .. }
@@ -433,11 +433,15 @@ impl Writer<'_> {
     }
 
     fn look_for_partition(&self, servers: &Servers) -> String {
-        format!("Look for a firewall or a network partition between {}.", self.all(servers))
+        format!("Look for a firewall or a network partition between {}.", self.joined_with_and(servers))
     }
 
     fn check_running(&self, servers: &Servers) -> String {
-        format!("Check whether {} {} running.", self.all(servers), agree(servers, "is", "are"))
+        format!(
+            "Check whether {} {} running.",
+            self.joined_with_and(servers),
+            singular_or_plural(servers, "is", "are")
+        )
     }
 
     fn check_addresses(&self) -> String {
@@ -487,7 +491,7 @@ impl Writer<'_> {
     fn unseal(&self, servers: &Servers) -> Advice {
         let mut text = format!(
             "Run `vault operator unseal` on {}. With auto-unseal, check access to the key service instead.",
-            self.all(servers)
+            self.joined_with_and(servers)
         );
 
         // The finding also covers a server that was only demoted, which can still be unsealed.

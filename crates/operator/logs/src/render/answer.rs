@@ -1,6 +1,6 @@
 //! The headline and the sentences below it.
 
-use super::{Writer, agree, duration, in_term, list};
+use super::{Writer, duration, in_term, list, singular_or_plural};
 use crate::diagnosis::{
     CauseKind, Departure, Diagnosis, Doubt, Finding, LeaderLoss, LossReason, MissingLogs, Onset, PastOutage,
     Position, Quote, Servers, Span, State,
@@ -100,8 +100,8 @@ impl Writer<'_> {
             State::NoLeaderOn { servers, since } => {
                 format!(
                     "{} {} had no leader {}",
-                    self.all(servers),
-                    agree(servers, "has", "have"),
+                    self.joined_with_and(servers),
+                    singular_or_plural(servers, "has", "have"),
                     self.since(*since)
                 )
             }
@@ -109,7 +109,7 @@ impl Writer<'_> {
                 let from = self.when(*from);
                 let to = self.when(*to);
                 let times = if from == to { from } else { format!("{from}, and again at {to}") };
-                format!("{} reported having no leader at {times}", self.all(servers))
+                format!("{} reported having no leader at {times}", self.joined_with_and(servers))
             }
             State::SuccessorUnknown { leader, at } => {
                 format!(
@@ -138,7 +138,7 @@ impl Writer<'_> {
     }
 
     fn winner_unknown(&self, candidates: &Servers, at: Position) -> String {
-        let names = self.all(candidates);
+        let names = self.joined_with_and(candidates);
         let time = self.when(at);
         let line = &self.logs.lines[at];
         if line.join.is_none() {
@@ -162,12 +162,12 @@ impl Writer<'_> {
             Doubt::NotJoined => format!("these logs don't show that a quorum joined {name}, and it isn't the leader until one has"),
             Doubt::NoQuorum(servers) => format!(
                 "{name} has no quorum without {}, whose {}; the logs may end at different times, or the clocks may disagree",
-                self.all(servers),
-                agree(servers, "log doesn't end with that leader", "logs don't end with that leader")
+                self.joined_with_and(servers),
+                singular_or_plural(servers, "log doesn't end with that leader", "logs don't end with that leader")
             ),
             Doubt::Disputed(servers) => format!(
                 "no other log confirms that, and only the timestamps suggest that it came after the last lines from {}",
-                self.all(servers)
+                self.joined_with_and(servers)
             ),
             Doubt::Lost { server, at } => {
                 let loss = self.did(*server, &format!("lost contact with {name}"), *at);
@@ -267,8 +267,8 @@ impl Writer<'_> {
         let missing = self.logs.diagnosis.missing_logs.iter().map(|missing| match missing {
             MissingLogs::Of(servers) => format!(
                 "No lines from {} were recognised. Add {} for a fuller answer.",
-                self.any(servers),
-                agree(servers, "its log", "their logs")
+                self.joined_with_or(servers),
+                singular_or_plural(servers, "its log", "their logs")
             ),
             MissingLogs::OfUnknownServers => {
                 "If the cluster has other servers, add their logs for a fuller answer.".to_owned()

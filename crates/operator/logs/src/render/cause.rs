@@ -1,7 +1,7 @@
 //! Clauses that describe a cause, in the present tense while it lasts and in the past tense afterwards.
 
 use super::answer::parenthesised;
-use super::{Writer, agree, list};
+use super::{Writer, list, singular_or_plural};
 use crate::diagnosis::{BrokenLinks, Cause, CauseKind, Quote, Rejected, Servers};
 use crate::line::{DiskFault, Ineligibility, LinkError, Rejection};
 use crate::program::Program;
@@ -20,11 +20,11 @@ impl Tense {
 
     /// Conjugates a verb for its subject.
     fn verb<'a>(self, subject: &Servers, singular: &'a str, plural: &'a str, past: &'a str) -> &'a str {
-        self.pick(agree(subject, singular, plural), past)
+        self.pick(singular_or_plural(subject, singular, plural), past)
     }
 
     fn be(self, subject: &Servers) -> &'static str {
-        self.pick(agree(subject, "is", "are"), agree(subject, "was", "were"))
+        self.pick(singular_or_plural(subject, "is", "are"), singular_or_plural(subject, "was", "were"))
     }
 }
 
@@ -42,19 +42,23 @@ impl Writer<'_> {
             CauseKind::LostData(servers) => {
                 format!(
                     "{} came back without {} Raft data",
-                    self.all(servers),
-                    agree(servers, "its", "their")
+                    self.joined_with_and(servers),
+                    singular_or_plural(servers, "its", "their")
                 )
             }
             CauseKind::ClusterMismatch { server, peers } => {
                 let belong = tense.verb(peers, "belongs", "belong", "belonged");
-                format!("{} {belong} to a different cluster from {}", self.all(peers), self.name(*server))
+                format!(
+                    "{} {belong} to a different cluster from {}",
+                    self.joined_with_and(peers),
+                    self.name(*server)
+                )
             }
             CauseKind::SelfAddressed(servers) => format!(
                 "{} {} {} own vote requests, which points to a wrong peer address",
-                self.all(servers),
+                self.joined_with_and(servers),
                 tense.verb(servers, "receives", "receive", "received"),
-                agree(servers, "its", "their")
+                singular_or_plural(servers, "its", "their")
             ),
             CauseKind::LoopbackPeer { server, peer } => format!(
                 "{} {} to reach a peer at the loopback address {}",
@@ -67,16 +71,16 @@ impl Writer<'_> {
             }
             CauseKind::PeersSilent(servers) => format!(
                 "{} {} logged nothing since then, and there is no quorum without {}",
-                self.all(servers),
-                agree(servers, "has", "have"),
-                agree(servers, "it", "them")
+                self.joined_with_and(servers),
+                singular_or_plural(servers, "has", "have"),
+                singular_or_plural(servers, "it", "them")
             ),
             CauseKind::Sealed(servers) => self.quorum_lost(servers, "sealed", tense),
             CauseKind::Unreachable { links, voters } => self.unreachable(links, *voters, tense),
             CauseKind::NotJoined(_) => not_joined(tense).to_owned(),
             CauseKind::Ineligible { servers, reason } => self.ineligible(servers, *reason, tense),
             CauseKind::PeersStarting(servers) => {
-                format!("{} {} still starting up", self.all(servers), tense.be(servers))
+                format!("{} {} still starting up", self.joined_with_and(servers), tense.be(servers))
             }
             CauseKind::DiskFailure { fault, quote } => {
                 let problem =
@@ -95,13 +99,17 @@ impl Writer<'_> {
                 self.name(*candidate)
             ),
             CauseKind::SplitVote(servers) => {
-                format!("{} {} competing in the same elections", self.all(servers), tense.pick("are", "were"))
+                format!(
+                    "{} {} competing in the same elections",
+                    self.joined_with_and(servers),
+                    tense.pick("are", "were")
+                )
             }
             CauseKind::NoReplies { candidate, peers } => format!(
                 "{} {} requesting votes, but its log shows no reply from {}",
                 self.name(*candidate),
                 tense.pick("keeps", "kept"),
-                self.any(peers)
+                self.joined_with_or(peers)
             ),
         }
     }
@@ -109,7 +117,7 @@ impl Writer<'_> {
     fn quorum_lost(&self, servers: &Servers, state: &str, tense: Tense) -> String {
         format!(
             "{} {} {state}, which {} no quorum",
-            self.all(servers),
+            self.joined_with_and(servers),
             tense.be(servers),
             tense.pick("leaves", "left")
         )
@@ -148,7 +156,7 @@ impl Writer<'_> {
 
         let distinct: BTreeSet<_> = links.errors.values().collect();
         let peers = match Vec::from_iter(distinct)[..] {
-            [shared] => self.any(&links.to) + &described(shared),
+            [shared] => self.joined_with_or(&links.to) + &described(shared),
             _ => {
                 // The peers without an error come last, so that the last error doesn't seem to apply to them.
                 let mut peers = Vec::from_iter(&links.errors);
@@ -160,7 +168,7 @@ impl Writer<'_> {
                 list(peers.iter().map(String::as_str), "or")
             }
         };
-        format!("{} {} reach {peers}", self.all(&links.from), tense.pick("can't", "couldn't"))
+        format!("{} {} reach {peers}", self.joined_with_and(&links.from), tense.pick("can't", "couldn't"))
     }
 
     pub(super) fn ineligible(&self, servers: &Servers, reason: Ineligibility, tense: Tense) -> String {
@@ -173,24 +181,26 @@ impl Writer<'_> {
                 format!(
                     "{} see {} as a voter",
                     tense.verb(servers, "doesn't", "don't", "didn't"),
-                    agree(servers, "itself", "themselves")
+                    singular_or_plural(servers, "itself", "themselves")
                 )
             }
             Ineligibility::PendingChange => {
                 format!("{} a pending membership change", tense.verb(servers, "has", "have", "had"))
             }
-            Ineligibility::NoQuorum => return format!("{} {cannot} reach a quorum", self.all(servers)),
+            Ineligibility::NoQuorum => {
+                return format!("{} {cannot} reach a quorum", self.joined_with_and(servers));
+            }
         };
 
         format!(
             "{} {problem}, so {} {cannot} start an election",
-            self.all(servers),
-            agree(servers, "it", "they")
+            self.joined_with_and(servers),
+            singular_or_plural(servers, "it", "they")
         )
     }
 
     pub(super) fn rejected(&self, Rejected { voters, candidate, reason }: &Rejected, tense: Tense) -> String {
-        let they = agree(voters, "it", "they");
+        let they = singular_or_plural(voters, "it", "they");
         let have = tense.verb(voters, "has", "have", "had");
         let reason = match reason {
             Some(Rejection::StaleLog) => format!(", whose log {} behind", tense.pick("is", "was")),
@@ -206,6 +216,6 @@ impl Writer<'_> {
         };
 
         let refuse = tense.verb(voters, "refuses", "refuse", "refused");
-        format!("{} {refuse} to vote for {}{reason}", self.all(voters), self.name(*candidate))
+        format!("{} {refuse} to vote for {}{reason}", self.joined_with_and(voters), self.name(*candidate))
     }
 }

@@ -46,11 +46,11 @@ impl Writer<'_> {
     fn clocks(&self, servers: &Servers, peers: &Servers, shift: i64, is_exact: bool) -> String {
         format!(
             "the clocks disagree: the timestamps of {} {} {} {} those of {}, and were shifted to match",
-            self.all(servers),
+            self.joined_with_and(servers),
             if is_exact { "are about" } else { "seem to be at least" },
             duration(shift.unsigned_abs()),
             if shift > 0 { "behind" } else { "ahead of" },
-            if peers.is_empty() { "the others".to_owned() } else { self.all(peers) }
+            if peers.is_empty() { "the others".to_owned() } else { self.joined_with_and(peers) }
         )
     }
 
@@ -61,7 +61,7 @@ impl Writer<'_> {
     fn split_vote(&self, candidates: &Servers, term: u64) -> String {
         format!(
             "{} were candidates at the same time in term {term}, which can split the vote",
-            self.all(candidates)
+            self.joined_with_and(candidates)
         )
     }
 
@@ -86,7 +86,11 @@ impl Writer<'_> {
     fn disk(&self, quote: &Quote, others: &Servers) -> String {
         match others.len() {
             0 => self.logged(quote),
-            _ => format!("{}, and {} logged the same problem", self.logged(quote), self.all(others)),
+            _ => format!(
+                "{}, and {} logged the same problem",
+                self.logged(quote),
+                self.joined_with_and(others)
+            ),
         }
     }
 
@@ -127,7 +131,10 @@ impl Writer<'_> {
                 self.did(server, "started as a separate one-member cluster", at) + ", and elected itself"
             }
             Finding::QuorumSearching(ref servers) => {
-                format!("{} are enough for a quorum, yet each was looking for a leader", self.all(servers))
+                format!(
+                    "{} are enough for a quorum, yet each was looking for a leader",
+                    self.joined_with_and(servers)
+                )
             }
             Finding::Stopped { server, at, has_crashed, ref error } => {
                 self.stopped(server, at, has_crashed, error.as_ref())

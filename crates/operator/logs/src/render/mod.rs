@@ -76,12 +76,12 @@ impl Writer<'_> {
     }
 
     /// Formats servers as "a, b and c".
-    fn all(&self, servers: &BTreeSet<NodeId>) -> String {
+    fn joined_with_and(&self, servers: &BTreeSet<NodeId>) -> String {
         list(servers.iter().map(|server| self.name(*server)), "and")
     }
 
     /// Formats servers as "a, b or c", for use after a negation.
-    fn any(&self, servers: &BTreeSet<NodeId>) -> String {
+    fn joined_with_or(&self, servers: &BTreeSet<NodeId>) -> String {
         list(servers.iter().map(|server| self.name(*server)), "or")
     }
 
@@ -104,7 +104,7 @@ fn list<'a>(items: impl Iterator<Item = &'a str>, conjunction: &str) -> String {
 }
 
 /// Picks the form of a word that agrees with the number of servers.
-fn agree<'a>(servers: &BTreeSet<NodeId>, singular: &'a str, plural: &'a str) -> &'a str {
+fn singular_or_plural<'a>(servers: &BTreeSet<NodeId>, singular: &'a str, plural: &'a str) -> &'a str {
     if servers.len() == 1 { singular } else { plural }
 }
 

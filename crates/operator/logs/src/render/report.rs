@@ -7,7 +7,7 @@ use crate::line::Location;
 use crate::parse::{Part, locate};
 use crate::program::Program;
 use crate::{Logs, Observed, SkippedLine};
-use files::time::{DAY, day_of_year, time_of_day};
+use files::time::{DAY, format_month_and_day, time_of_day};
 use protocol::NodeId;
 use protocol::phrase::counted;
 
@@ -89,8 +89,12 @@ impl Observed {
         let Some(start) = self.local_start() else { return format!("{} ms", milliseconds(elapsed)) };
         let at = start.saturating_add_unsigned(elapsed);
         let end = start.saturating_add_unsigned(self.times.last().copied().unwrap_or(0)).max(at);
-        let is_same_day = day_of_year(start) == day_of_year(end) && end - start < DAY;
-        if is_same_day { time_of_day(at) } else { format!("{} {}", day_of_year(at), time_of_day(at)) }
+        let is_same_day = format_month_and_day(start) == format_month_and_day(end) && end - start < DAY;
+        if is_same_day {
+            time_of_day(at)
+        } else {
+            format!("{} {}", format_month_and_day(at), time_of_day(at))
+        }
     }
 
     /// Returns the first line's local time in microseconds since 1970, or `None` if the logs have no dates.

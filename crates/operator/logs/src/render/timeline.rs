@@ -21,8 +21,8 @@ impl Writer<'_> {
             Milestone::Leader { leader, term, voters } => {
                 let votes = match voters.len() {
                     0 => String::new(),
-                    1 => format!(", with a vote from {}", self.all(voters)),
-                    _ => format!(", with votes from {}", self.all(voters)),
+                    1 => format!(", with a vote from {}", self.joined_with_and(voters)),
+                    _ => format!(", with votes from {}", self.joined_with_and(voters)),
                 };
                 format!("{} is the leader{}{votes}", self.name(*leader), in_term(*term))
             }

@@ -135,6 +135,6 @@ impl Writer<'_> {
     }
 
     fn minority(&self, Minority { servers, count, of }: &Minority) -> String {
-        format!("{count} of {of} voters ({})", self.all(servers))
+        format!("{count} of {of} voters ({})", self.joined_with_and(servers))
     }
 }

@@ -113,7 +113,7 @@ fn shift_one_clock(files: &[File], original: &Observed, rng: &mut TestRng) -> Op
 }
 
 /// Returns true if a diagnosis claims nothing that the original doesn't.
-fn is_no_bolder(original: &Summary, found: &Summary) -> bool {
+fn claims_no_more(original: &Summary, found: &Summary) -> bool {
     let is_leaderless =
         |summary: &Summary| matches!(summary.state.kind, "no-leader" | "leader-without-quorum");
     let longest =
@@ -129,7 +129,7 @@ fn is_no_bolder(original: &Summary, found: &Summary) -> bool {
 
 #[test]
 fn a_wrong_clock_never_invents_a_leader_or_an_outage() {
-    check(shift_one_clock, is_no_bolder);
+    check(shift_one_clock, claims_no_more);
 }
 
 fn shuffled(mut files: Vec<File>, rng: &mut TestRng) -> Vec<File> {
@@ -228,7 +228,7 @@ fn has_no_other_history(original: &Summary, found: &Summary) -> bool {
     let has_same_onset =
         onset(original).zip(onset(found)).is_none_or(|((_, one), (_, other))| (one - other).abs() <= 2);
 
-    has_same_loss && has_same_onset && is_no_bolder(original, found)
+    has_same_loss && has_same_onset && claims_no_more(original, found)
 }
 
 #[test]
@@ -277,6 +277,6 @@ fn a_prefix_never_invents_a_leader_or_an_outage() {
             .iter()
             .any(|server| Some(&server.name) == original.leader.as_ref() && server.id.ends_with(".log"));
         original.servers.len() == found.servers.len()
-            && is_no_bolder(&without_name(original, is_anonymous), &without_name(found, is_anonymous))
+            && claims_no_more(&without_name(original, is_anonymous), &without_name(found, is_anonymous))
     });
 }

@@ -12,7 +12,7 @@ mod values;
 use crate::plan::Plan;
 use crate::systems::{SYSTEMS, Setting, System};
 use protocol::Span;
-use sites::Written;
+use sites::SiteInput;
 use std::ops::RangeInclusive;
 pub(crate) use tokens::{Entry, Key, entries, normalised, words};
 pub(crate) use values::duration;
@@ -68,7 +68,7 @@ pub(crate) fn build(
     for (sites, entries) in layers.iter_mut().zip([base, overrides]) {
         for (line, entry) in entries {
             match entry {
-                Entry::Site(name, count) => sites.push(Written { line, name, count }),
+                Entry::Site(name, count) => sites.push(SiteInput { line, name, count }),
                 Entry::Setting(key, value) => settings.push((line, key, value)),
             }
         }
@@ -110,7 +110,7 @@ impl Builder {
     }
 
     /// Applies the input in dependency order: sites depend on the round trips, and the leader on the sites.
-    fn assemble(&mut self, layers: [Vec<Written>; 2], settings: &[(usize, Key, String)]) {
+    fn assemble(&mut self, layers: [Vec<SiteInput>; 2], settings: &[(usize, Key, String)]) {
         for (line, key, value) in settings.iter().filter(|(_, key, _)| *key != Key::Leader) {
             let result = self.set(*key, value.trim_end_matches(','));
             self.report(*line, result);

@@ -17,20 +17,20 @@ const PLACEHOLDER_ROUND_TRIP: Span = Span::ms(50);
 
 /// A region as the user wrote it.
 #[derive(Clone)]
-pub(super) struct Written {
+pub(super) struct SiteInput {
     pub(super) line: usize,
     pub(super) name: String,
     pub(super) count: Option<String>,
 }
 
-impl Written {
+impl SiteInput {
     fn is_bare_number(&self) -> bool {
         self.count.is_none() && is_number(&self.name)
     }
 
-    fn with_count(&self, number: &Written) -> Option<Written> {
+    fn with_count(&self, number: &SiteInput) -> Option<SiteInput> {
         let fits = self.count.is_none() && !self.is_bare_number() && number.is_bare_number();
-        fits.then(|| Written { count: Some(number.name.clone()), ..self.clone() })
+        fits.then(|| SiteInput { count: Some(number.name.clone()), ..self.clone() })
     }
 
     fn validated(&self) -> Result<Site, String> {
@@ -80,7 +80,7 @@ impl Plan {
 impl Builder {
     /// Adds sites. A region that's already in the plan has its servers replaced, but repeats within `written`
     /// add up.
-    pub(super) fn add_sites(&mut self, written: Vec<Written>) {
+    pub(super) fn add_sites(&mut self, written: Vec<SiteInput>) {
         let mut replaceable = vec![true; self.plan.sites.len()];
         for entry in self.with_counts(written) {
             let Some(site) = self.report(entry.line, entry.validated()) else { continue };
@@ -105,7 +105,7 @@ impl Builder {
     }
 
     /// Reads bare numbers as server counts: `5`, `paris 2 london 1`, or `2 paris 1 london`.
-    fn with_counts(&mut self, written: Vec<Written>) -> Vec<Written> {
+    fn with_counts(&mut self, written: Vec<SiteInput>) -> Vec<SiteInput> {
         let Some(number) = written.iter().find(|entry| entry.is_bare_number()) else { return written };
 
         // Numbers are valid region names, so `1 2 3 rtt=5,6,7` describes three regions.
@@ -114,14 +114,14 @@ impl Builder {
         }
         if written.len() == 1 && self.plan.sites.len() <= 1 {
             let name = self.plan.sites.first().map_or(DEFAULT_REGION, |site| &site.key).to_owned();
-            return vec![Written { line: number.line, name, count: Some(number.name.clone()) }];
+            return vec![SiteInput { line: number.line, name, count: Some(number.name.clone()) }];
         }
 
-        let paired = |name: usize, count: usize| -> Option<Vec<Written>> {
+        let paired = |name: usize, count: usize| -> Option<Vec<SiteInput>> {
             written.chunks(2).map(|pair| pair.get(name)?.with_count(pair.get(count)?)).collect()
         };
         paired(0, 1).or_else(|| paired(1, 0)).unwrap_or_else(|| {
-            let Written { line, name, .. } = number;
+            let SiteInput { line, name, .. } = number;
             let error =
                 format!("it's unclear which region “{name}” belongs to; write it as in virginia={name}");
             self.errors.push((*line, error));

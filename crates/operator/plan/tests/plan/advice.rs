@@ -195,7 +195,7 @@ fn expectations_hold_only_if_the_simulation_shows_it() {
         ),
     ] {
         let file = PlanFile::read(lines, "").expect(lines);
-        let verdicts = file.check(&study(&file.plan.words(), 2_000));
+        let verdicts = file.check(&study(&file.plan.canonical_text(), 2_000));
         assert_eq!(
             verdicts.iter().map(|verdict| verdict.holds).collect::<Vec<_>>(),
             expected,

@@ -6,8 +6,8 @@ use plan::{Plan, PlanFile};
 #[track_caller]
 fn assert_reads_as(cases: &[(&str, &str)]) {
     for (text, canonical) in cases {
-        assert_eq!(read(text).words(), *canonical, "{text}");
-        assert_eq!(read(canonical).words(), *canonical);
+        assert_eq!(read(text).canonical_text(), *canonical, "{text}");
+        assert_eq!(read(canonical).canonical_text(), *canonical);
     }
 }
 
@@ -52,7 +52,7 @@ fn ordinary_spellings_are_accepted() {
     ]);
     for timeout in ["1500", "1500MS", "1500 ms", "1,500ms", "1 500 ms", "1.5 s", "1,5 s", "1.5 seconds"] {
         assert_eq!(
-            read(&format!("etcd timeout={timeout}")).words(),
+            read(&format!("etcd timeout={timeout}")).canonical_text(),
             "etcd/virginia=3/timeout=1.5s",
             "{timeout}"
         );
@@ -69,7 +69,11 @@ fn a_ping_summary_gives_its_average() {
         "rtt=round-trip min/avg/max = 22.9/23.4/24.1 ms",
         "rtt=Minimum = 22ms, Maximum = 24ms, Average = 23.4ms",
     ] {
-        assert_eq!(read(&format!("etcd a=2 b=1 {summary}")).words(), "etcd/a=2,b=1/rtt=23.4", "{summary}");
+        assert_eq!(
+            read(&format!("etcd a=2 b=1 {summary}")).canonical_text(),
+            "etcd/a=2,b=1/rtt=23.4",
+            "{summary}"
+        );
     }
     assert_reads_as(&[
         ("etcd/a,b,c/rtt=10,22.9/23.4/24.1/0.4 ms,30/pause=1s", "etcd/a=1,b=1,c=1/pause=1s/rtt=10,23.4,30"),
@@ -147,8 +151,8 @@ fn a_mistake_is_named_and_leaves_a_valid_plan_to_edit() {
         ("etcd/speed=9s", "nor a setting"),
         ("etcd/Virginia!=3", "isn't a valid region name"),
     ] {
-        assert_contains(&Plan::read(text).map(|plan| plan.words()).expect_err(text), expected);
-        read(&Plan::read_leniently(text).words());
+        assert_contains(&Plan::read(text).map(|plan| plan.canonical_text()).expect_err(text), expected);
+        read(&Plan::read_leniently(text).canonical_text());
     }
 }
 
@@ -156,8 +160,8 @@ fn a_mistake_is_named_and_leaves_a_valid_plan_to_edit() {
 fn every_prefix_of_a_link_leaves_a_valid_plan() {
     let link = "plan/etcd/São%20Paulo=2,us-east-1a=2,dc=1/timeout=1,5s/leads=dc/rtt=1,22.9/23.4/24.1/0.4,3";
     for (end, _) in link.char_indices() {
-        let words = Plan::read_leniently(&link[..end]).words();
-        assert_eq!(read(&words).words(), words);
+        let words = Plan::read_leniently(&link[..end]).canonical_text();
+        assert_eq!(read(&words).canonical_text(), words);
     }
 }
 
@@ -165,8 +169,11 @@ fn every_prefix_of_a_link_leaves_a_valid_plan() {
 fn overrides_replace_the_regions_and_settings_of_a_file_or_link() {
     let file = "system etcd\nplace virginia 2\nplace ireland 1\ntimeout 2s\n";
     let overridden = PlanFile::read(file, "us-east-1=3 paris timeout=3s").expect("it's valid").plan;
-    assert_eq!(overridden.words(), "etcd/virginia=3,ireland=1,paris=1/timeout=3s");
-    assert_eq!(Plan::read_with("etcd/paris=3", "5").map(|plan| plan.words()).as_deref(), Ok("etcd/paris=5"));
+    assert_eq!(overridden.canonical_text(), "etcd/virginia=3,ireland=1,paris=1/timeout=3s");
+    assert_eq!(
+        Plan::read_with("etcd/paris=3", "5").map(|plan| plan.canonical_text()).as_deref(),
+        Ok("etcd/paris=5")
+    );
 }
 
 #[test]
@@ -174,7 +181,7 @@ fn a_file_accepts_the_same_spellings() {
     let text = "\u{feff}plan 1\r\nSystem: Etcd\r\nregion\tHong Kong 2 # two zones\r\nplace dc\r\ntimeout = 1,5 s\r\n\
                 rtt min/avg/max/mdev = 22.9/23.4/24.1/0.4 ms\r\nexpect failover < 3 s\r\nexpect write<200ms\r\n";
     let file = PlanFile::read(text, "").expect("it's valid");
-    assert_eq!(file.plan.words(), "etcd/hong-kong=2,dc=1/timeout=1.5s/rtt=23.4");
+    assert_eq!(file.plan.canonical_text(), "etcd/hong-kong=2,dc=1/timeout=1.5s/rtt=23.4");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Compares the search-free check with the general search on small random histories.
 
-use super::{Conflict, KeyVerdict, judge, unique};
+use super::{Conflict, KeyVerdict, check_calls, unique};
 use check::history::{Call, Response, Verdict, check_linearizable as search};
 use protocol::{Op, Reply};
 use std::sync::Arc;
@@ -130,7 +130,7 @@ fn the_first_bad_response_is_found_with_a_linearization_of_the_earlier_ones() {
     let mut bad_responses = 0;
     for number in 0..HISTORIES / 4 {
         let calls = some_history(None, &mut random);
-        let KeyVerdict::Not(bad_response) = judge(None, &calls, STEPS) else { continue };
+        let KeyVerdict::Not(bad_response) = check_calls(None, &calls, STEPS) else { continue };
         bad_responses += 1;
         let facts = || format!("history {number}: {bad_response:?}\n{calls:#?}");
         let (until, _) = calls[bad_response.call].response.as_ref().expect("the call has a response");

@@ -44,7 +44,7 @@ pub(crate) struct BadResponse {
 
 /// Checks a key's calls within a budget of `steps`. They must be sorted by invocation time, starting at 1 or
 /// later.
-pub(crate) fn judge(first: Option<&Arc<str>>, calls: &[Call], steps: u64) -> KeyVerdict {
+pub(crate) fn check_calls(first: Option<&Arc<str>>, calls: &[Call], steps: u64) -> KeyVerdict {
     let mut steps_left = steps;
     let (mut conflict, mut partial) = match attempt(first, calls, &mut steps_left) {
         Attempt::Linearizable(order) => return KeyVerdict::Linearizable(order),
