@@ -1,7 +1,7 @@
 //! `consensus history`: checks whether a client history is linearizable.
 
 use crate::examples;
-use crate::input::{read_chunks, redirection};
+use crate::input::{read_chunks, wrong_kind_error};
 use crate::output::{print_prose, print_stderr};
 use crate::progress::Progress;
 use files::Kind;
@@ -90,7 +90,11 @@ fn read(file: &str) -> Result<History, String> {
     });
 
     read.and_then(|()| reading.end().map_err(with_file_name)).map_err(|why| {
-        if beginning.is_empty() { why } else { redirection(file, &beginning, Kind::History).unwrap_or(why) }
+        if beginning.is_empty() {
+            why
+        } else {
+            wrong_kind_error(file, &beginning, Kind::History).unwrap_or(why)
+        }
     })
 }
 

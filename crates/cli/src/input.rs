@@ -152,7 +152,7 @@ pub(crate) fn read_chunks(
 
 /// If the start of a file shows that it isn't the expected kind, returns a message suggesting the right
 /// command.
-pub(crate) fn redirection(file: &str, beginning: &[u8], expected: files::Kind) -> Option<String> {
+pub(crate) fn wrong_kind_error(file: &str, beginning: &[u8], expected: files::Kind) -> Option<String> {
     let kind = files::open(file, beginning, usize::MAX).ok()?.kind;
     let kind = (kind != expected).then_some(kind)?;
     kind.wrong_kind_message(file).map(|message| format!("{file}: {message}"))

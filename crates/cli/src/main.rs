@@ -37,7 +37,7 @@ mod unused;
 mod verify;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use output::{print_stderr, visible};
+use output::{escape_controls, print_stderr};
 use std::process::ExitCode;
 use std::sync::LazyLock;
 
@@ -115,7 +115,8 @@ fn main() -> ExitCode {
 
     // Usage errors echo the arguments, so escape any control characters and parse them again.
     let matches = Program::command().try_get_matches().unwrap_or_else(|_| {
-        Program::command().get_matches_from(std::env::args_os().map(|word| visible(&word.to_string_lossy())))
+        Program::command()
+            .get_matches_from(std::env::args_os().map(|word| escape_controls(&word.to_string_lossy())))
     });
     let program = Program::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     unused::warn_about_arguments(&Program::command(), &matches);

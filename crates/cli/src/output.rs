@@ -14,7 +14,7 @@ pub(crate) const WARNING: Style = AnsiColor::Yellow.on_default();
 
 /// Prints text without wrapping, for output that may be parsed or copied.
 pub(crate) fn print(text: &str) {
-    check(writeln!(io::stdout(), "{}", visible(text)));
+    exit_on_error(writeln!(io::stdout(), "{}", escape_controls(text)));
 }
 
 /// Prints serialized JSON, or reports the serialization error.
@@ -32,9 +32,9 @@ pub(crate) fn print_prose(text: &str) {
 
 /// Prints prose with a separate style for each part.
 pub(crate) fn print_styled(parts: &[(Style, &str)]) {
-    let styled = |(style, text): &(Style, &str)| format!("{style}{}{style:#}", visible(text));
+    let styled = |(style, text): &(Style, &str)| format!("{style}{}{style:#}", escape_controls(text));
     let text: String = parts.iter().map(styled).collect();
-    check(writeln!(anstream::stdout(), "{}", wrapped(&text, io::stdout().is_terminal())));
+    exit_on_error(writeln!(anstream::stdout(), "{}", wrapped(&text, io::stdout().is_terminal())));
 }
 
 /// Wraps text to the terminal's width. Continuation lines keep their indentation, and words and URLs are
@@ -59,7 +59,7 @@ fn wrapped(text: &str, is_terminal: bool) -> Cow<'_, str> {
 }
 
 /// Exits on a write error such as a full disk. A closed pipe is ignored.
-fn check(printed: io::Result<()>) {
+fn exit_on_error(printed: io::Result<()>) {
     match printed {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
             eprintln!("standard output: {error}");
@@ -71,11 +71,11 @@ fn check(printed: io::Result<()>) {
 
 /// Prints an error or a status message to standard error.
 pub(crate) fn print_stderr(text: &str) {
-    eprintln!("{}", wrapped(&visible(text), io::stderr().is_terminal()));
+    eprintln!("{}", wrapped(&escape_controls(text), io::stderr().is_terminal()));
 }
 
 /// Escapes control characters, which an untrusted file could use to clear the screen or hide a verdict.
-pub(crate) fn visible(text: &str) -> String {
+pub(crate) fn escape_controls(text: &str) -> String {
     let is_unsafe = |c: char| playground::is_refused(c) && !matches!(c, '\n' | '\t');
     if !text.contains(is_unsafe) {
         return text.to_owned();

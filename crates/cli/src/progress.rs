@@ -3,7 +3,7 @@
 
 #![expect(clippy::disallowed_types, reason = "progress is shown in wall-clock time")]
 
-use crate::output::visible;
+use crate::output::escape_controls;
 use signal_hook::{consts::SIGINT, flag, low_level::emulate_default_handler};
 use std::io::{IsTerminal as _, Write as _, stderr};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -49,7 +49,7 @@ impl Progress {
             let begun = Instant::now();
             let mut line = Line::default();
             while ended.recv_timeout(REFRESH) == Err(RecvTimeoutError::Timeout) {
-                let text = || visible(&text.lock().unwrap_or_else(PoisonError::into_inner));
+                let text = || escape_controls(&text.lock().unwrap_or_else(PoisonError::into_inner));
                 let seconds = begun.elapsed().as_secs();
                 if stop.load(Ordering::Relaxed) {
                     line.is_written = stderr().is_terminal(); // the terminal has echoed `^C`

@@ -37,7 +37,7 @@ struct Shards {
 
 impl Shards {
     /// Adds a line of shard output. Progress lines are ignored.
-    fn take(&mut self, line: &str) -> Result<(), String> {
+    fn add_line(&mut self, line: &str) -> Result<(), String> {
         let value: Value = serde_json::from_str(line).unwrap_or_default();
         if matches!(value["stand"].as_str(), Some("searching" | "shrinking")) {
             return Ok(());
@@ -94,7 +94,7 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
         })?;
         for (number, line) in (1..).zip(String::from_utf8_lossy(&bytes).lines()) {
             if !line.trim().is_empty() {
-                shards.take(line).map_err(|why| format!("{file}:{number}: {why}"))?;
+                shards.add_line(line).map_err(|why| format!("{file}:{number}: {why}"))?;
             }
         }
     }

@@ -1,7 +1,7 @@
 //! `consensus trace`: diagnoses a real cluster from its logs, and checks them against Raft's invariants.
 
 use crate::examples;
-use crate::input::{read_chunks, redirection};
+use crate::input::{read_chunks, wrong_kind_error};
 use crate::output::{print_json, print_prose};
 use crate::progress::Progress;
 use files::Kind;
@@ -66,8 +66,9 @@ pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
         logs.end()?;
     }
 
-    let observed = Observed::of(logs)
-        .map_err(|error| redirection(&arguments.files[order[0]], &first_chunk, Kind::Log).unwrap_or(error))?;
+    let observed = Observed::of(logs).map_err(|error| {
+        wrong_kind_error(&arguments.files[order[0]], &first_chunk, Kind::Log).unwrap_or(error)
+    })?;
     drop(progress);
 
     if arguments.json {
