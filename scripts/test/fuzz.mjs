@@ -77,5 +77,5 @@ async function withoutFuzzer() {
   say(
     "NOT fuzzing: libFuzzer can't be built (it needs a C++ compiler). Testing mutations of the corpus instead",
   );
-  return runTests(["cargo", "test", ...locked, "--test", "rust", "readers"]);
+  return runTests(["cargo", "test", ...locked, "--test", "rust", "parsers"]);
 }

@@ -6,7 +6,7 @@ use scenario::{ProtocolSpecs, parse, print};
 use std::collections::BTreeSet;
 use tests::cases;
 
-fn is_part(c: char) -> bool {
+fn is_word_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '_' | '-')
 }
 
@@ -21,7 +21,7 @@ fn words(line: &str) -> Vec<(usize, &str)> {
             '#' if !quoted => break,
             _ if quoted || !c.is_ascii_alphabetic() => {}
             _ => {
-                while rest.next_if(|(_, c)| is_part(*c)).is_some() {}
+                while rest.next_if(|(_, c)| is_word_character(*c)).is_some() {}
                 let end = rest.peek().map_or(line.len(), |(end, _)| *end);
                 found.push((at, line[at..end].trim_end_matches('-')));
             }
@@ -31,7 +31,7 @@ fn words(line: &str) -> Vec<(usize, &str)> {
 }
 
 /// Returns true for a word that isn't part of the language, such as a key, a value or a unit.
-fn is_own(before: &str, word: &str) -> bool {
+fn is_user_defined(before: &str, word: &str) -> bool {
     let last = before.split_whitespace().next_back().unwrap_or_default();
     let operation = ["set", "get", "append", "cas", "incr", "sync"].iter().any(|word| last.ends_with(word));
     let is_data = before.contains("submit") || before.contains("preset") || before.contains("kv[");
@@ -61,7 +61,7 @@ fn every_word_in_every_lesson_is_offered_as_a_completion() {
                     "beside" => "compare",
                     word => word,
                 };
-                if is_own(before, word) || !seen.insert(context) {
+                if is_user_defined(before, word) || !seen.insert(context) {
                     continue;
                 }
                 let offered = PROTOCOLS.offers(&format!("{above}{before}"));
@@ -145,10 +145,10 @@ fn no_lesson_gets_a_remark() {
 }
 
 /// Advances a run to the point where the user clicks.
-type Go = fn(&mut dyn playground::Run);
+type Advance = fn(&mut dyn playground::Run);
 
 /// Simulates clicks, each of which advances the run and then performs one action. Returns the recorded text.
-fn clicked(source: &str, clicks: &[(Go, &str)]) -> String {
+fn clicked(source: &str, clicks: &[(Advance, &str)]) -> String {
     let mut run = PROTOCOLS.open_text(source).expect("the scenario parses").run;
     for (go, line) in clicks {
         go(run.as_mut());
@@ -161,9 +161,9 @@ const PLAIN: &str = "consensus 1\nprotocol raft\n\n# my own words\nrun 10ms\n";
 
 #[test]
 fn clicks_become_lines_that_a_person_would_write() {
-    let to_leader: Go =
+    let to_leader: Advance =
         |run| while run.frame().nodes.iter().all(|node| node.kind != "leading") && run.step() {};
-    let later: Go = |run| {
+    let later: Advance = |run| {
         run.run(playground::Time(run.at().0 + 700_123));
     };
     let text = clicked(

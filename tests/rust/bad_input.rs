@@ -7,7 +7,7 @@
 use playground::{MAX_EVENTS, Run, Time, info};
 use protocols::PROTOCOLS;
 use std::fmt::Write as _;
-use tests::{hold_to_record, root};
+use tests::{assert_matches_golden, root};
 
 fn fixture() -> String {
     std::fs::read_to_string(root().join("tests/data/narration/22-actions.scenario")).expect("the path exists")
@@ -105,7 +105,7 @@ fn each_invalid_input_has_a_specific_error() {
     for (name, text) in bad_texts() {
         let _ = writeln!(messages, "text: {name}\n=> {}\n", text_refusal(&text));
     }
-    hold_to_record("tests/data/expected/bad-input.txt", &messages, "bad_input");
+    assert_matches_golden("tests/data/expected/bad-input.txt", &messages, "bad_input");
     assert!(!messages.contains("(opened)"), "an invalid input was accepted");
 }
 

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::sync::LazyLock;
 use test_files::list_files;
-use tests::{Case, cases, hold_to_record, root};
+use tests::{Case, assert_matches_golden, cases, root};
 
 const RECORD: &str = "tests/data/expected/captions";
 
@@ -75,7 +75,7 @@ fn moments(run: &mut dyn Run) -> Vec<MomentView> {
 }
 
 /// Returns the filled-in text of every caption with placeholders, up to the end of the script.
-fn looked_up(run: &mut dyn Run) -> Vec<(usize, String)> {
+fn filled_captions(run: &mut dyn Run) -> Vec<(usize, String)> {
     let end = run.ahead_to_script_end();
     run.seek(end);
     run.run(Time(run.at().0 + 1));
@@ -87,7 +87,7 @@ fn looked_up(run: &mut dyn Run) -> Vec<(usize, String)> {
 
 /// Replaces each rule sentence in a caption with the rule's name and values.
 fn with_rules_named(protocol: &str, text: &str) -> String {
-    let named = sentences(text).map(|sentence| match RULES[protocol].speaker(sentence) {
+    let named = sentences(text).map(|sentence| match RULES[protocol].rule_for(sentence) {
         Some(rule) => {
             let words = sentence.split(|c: char| !c.is_alphanumeric());
             let values = words.filter(|word| word.contains(|c: char| c.is_ascii_digit()));
@@ -106,10 +106,10 @@ fn every_caption_matches_its_snapshot() {
             // Writing into a String cannot fail.
             let _ = writeln!(captions, "{:>4} {}", moment.position, with_rules_named(protocol, &moment.text));
         }
-        for (line, text) in looked_up(case.open().run.as_mut()) {
+        for (line, text) in filled_captions(case.open().run.as_mut()) {
             let _ = writeln!(captions, "line {line} {text}");
         }
-        hold_to_record(&format!("{RECORD}/{}.txt", case.name), &captions, "captions");
+        assert_matches_golden(&format!("{RECORD}/{}.txt", case.name), &captions, "captions");
     }
 }
 
@@ -124,12 +124,12 @@ fn every_event_sentence_is_in_a_snapshot() {
         for sentence in captions(story).chain(verdicts) {
             let new =
                 words_in_context(sentence).into_iter().filter(|words| known.insert(words.clone())).count();
-            if new > 0 && RULES[story.protocol.as_str()].speaker(sentence).is_none() {
+            if new > 0 && RULES[story.protocol.as_str()].rule_for(sentence).is_none() {
                 let _ = writeln!(found, "{sentence}.");
             }
         }
     }
-    hold_to_record("tests/data/expected/events.txt", &found, "captions");
+    assert_matches_golden("tests/data/expected/events.txt", &found, "captions");
 }
 
 #[test]

@@ -5,7 +5,7 @@
 use playground::{Comparison, ComparisonSession, Scale, Timeline, lay_beside};
 use protocols::PROTOCOLS;
 use std::fmt::Write;
-use tests::{Case, hold_to_record};
+use tests::{Case, assert_matches_golden};
 
 const FOLDER: &str = "www/lessons";
 const LIVES: &str = "same-failure-three-protocols-the-entry-lives-on";
@@ -88,7 +88,7 @@ fn the_bundled_comparisons_match_their_snapshot() {
     for case in comparisons() {
         found += &format!("{}\n{}\n", case.name, summarise(compared(&case.text).comparison()));
     }
-    hold_to_record("tests/data/expected/comparison.txt", &found, "comparison");
+    assert_matches_golden("tests/data/expected/comparison.txt", &found, "comparison");
 }
 
 #[test]

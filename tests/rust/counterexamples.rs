@@ -9,7 +9,7 @@ use playground::{Run, SearchRequest};
 use protocol::{ProtocolSpec, RuleId, RuleInfo};
 use protocols::{PROTOCOLS, SEARCHABLE};
 use scenario::{Scenario, parse};
-use tests::{Case, broken_by_servers, cases, surprises, with_all_rules};
+use tests::{Case, cases, unexpected_results, violations_by_servers, with_all_rules};
 
 struct Counterexample {
     case: Case,
@@ -50,7 +50,7 @@ fn switching_off_a_rule_violates_its_invariant() {
         let name = &example.case.name;
         let info = example.info();
         let mut run = example.case.open().run;
-        assert_eq!(surprises(run.as_mut()), [""; 0], "{name}");
+        assert_eq!(unexpected_results(run.as_mut()), [""; 0], "{name}");
         let (_, overridden) = firings(run.as_mut(), info.key);
         assert!(overridden > 0, "{name}: {} was never overridden", info.key);
         assert!(!run.expects_violations().is_empty(), "{name}: needs an `expect violation` line");
@@ -64,7 +64,7 @@ fn the_same_schedule_is_safe_with_the_rule_on() {
         let info = example.info();
         let mut run = PROTOCOLS.open(with_all_rules(&example.scenario)).expect("a known protocol").run;
         let (firings, overridden) = firings(run.as_mut(), info.key);
-        assert_eq!(broken_by_servers(run.as_ref()), [], "{name}");
+        assert_eq!(violations_by_servers(run.as_ref()), [], "{name}");
         assert!(firings > 0 && overridden == 0, "{name}: {} never applied", info.key);
     }
 }

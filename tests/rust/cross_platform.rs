@@ -13,8 +13,8 @@ use scenario::link::decode;
 use scenario::{Scenario, parse, print};
 use std::collections::BTreeSet;
 use std::fmt::Write;
-use tests::stories::wild_stories;
-use tests::{hold_to_record, root, summary};
+use tests::stories::unrestricted_stories;
+use tests::{assert_matches_golden, root, summary};
 
 const GENERATED: &str = "tests/data/expected/cross-platform.txt";
 
@@ -23,7 +23,7 @@ fn generated(seed: u8) -> Scenario {
     let config = Config { rng_seed: RngSeed::Fixed(u64::from(seed)), ..Config::default() };
     let random = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32]);
     let mut runner = TestRunner::new_with_rng(config, random);
-    let text = wild_stories(20..60).new_tree(&mut runner).expect("a story").current().text;
+    let text = unrestricted_stories(20..60).new_tree(&mut runner).expect("a story").current().text;
     parse(&text, &PROTOCOLS).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
@@ -77,7 +77,7 @@ fn generated_scenarios_cover_every_action_and_rule_and_match_their_recording() {
         assert_eq!(summary, tests::summary(there.run.as_mut()), "{text}");
         let _ = writeln!(found, "{summary} {link}");
     }
-    hold_to_record(GENERATED, &found, "cross_platform");
+    assert_matches_golden(GENERATED, &found, "cross_platform");
 }
 
 /// Returns each line's keyword, plus its second word where the keyword alone is too general.

@@ -16,7 +16,7 @@ use protocols::PROTOCOLS;
 use scenario::link;
 use std::collections::BTreeSet;
 use std::fmt::Write;
-use tests::{Case, cases, hold_to_record, root, summary_in};
+use tests::{Case, assert_matches_golden, cases, root, summary_with};
 
 const FILE: &str = "tests/data/frozen/links/links.txt";
 const PLACES: &str = "tests/data/frozen/links/places.txt";
@@ -47,21 +47,21 @@ fn frozen() -> Vec<Frozen> {
 
 /// Returns a link's result: a one-line summary of the run and where it opens, followed by the last line of
 /// its trace.
-fn gives(fragment: &str) -> String {
+fn result_of(fragment: &str) -> String {
     let mut opened = PROTOCOLS.open_link(fragment).unwrap_or_else(|error| panic!("{fragment}: {error}"));
     assert_eq!(opened.differs, None, "{fragment}");
     let opens =
         opened.open_at.map_or("start".to_owned(), |open| format!("{} at {} us", open.position, open.at));
     let run = opened.run.as_mut();
-    let summary = summary_in(run, &in_first_words);
+    let summary = summary_with(run, &in_original_format);
     let end = run.ahead_to_script_end();
-    let last = in_first_words(run.lines(end.saturating_sub(1), 1).concat());
+    let last = in_original_format(run.lines(end.saturating_sub(1), 1).concat());
     format!("{summary}, opens at {opens}\n{}", last.trim_end())
 }
 
 /// Converts a trace line to the format in use when the first links were frozen. Events were numbered from 0,
 /// changes didn't name their endpoint, and neither channels nor losses during `deliver all` were mentioned.
-fn in_first_words(line: String) -> String {
+fn in_original_format(line: String) -> String {
     let (number, rest) = line.split_at(5);
     let line = format!("{:>5}{rest}", number.trim().parse::<u32>().expect("a number") - 1);
     let line =
@@ -72,7 +72,7 @@ fn in_first_words(line: String) -> String {
     let line = line.replace("(the channel has closed)", "(the link is cut)");
     let Some((what, changes)) = line.rsplit_once(" -> ") else { return line };
     let mut merged: Vec<String> = Vec::new();
-    for change in changes.split("; ").map(without_place) {
+    for change in changes.split("; ").map(without_endpoint) {
         let send = change.strip_prefix("send ").and_then(|send| send.split_once(" to "));
         match (send, merged.last_mut()) {
             (Some((kind, to)), Some(last)) if last.starts_with(&format!("send {kind} to ")) => {
@@ -86,7 +86,7 @@ fn in_first_words(line: String) -> String {
 
 /// Removes the endpoint from a change, except in `n1 up`. The text after the arrow in a `submit` names a
 /// server rather than a change, so it is kept too.
-fn without_place(change: &str) -> &str {
+fn without_endpoint(change: &str) -> &str {
     const OPERATIONS: [&str; 6] = ["set", "get", "append", "cas", "incr", "sync"];
     let Some((place, rest)) = change.split_once(' ') else { return change };
     let is_place = place.len() > 1 && place[1..].bytes().all(|byte| byte.is_ascii_digit());
@@ -96,7 +96,7 @@ fn without_place(change: &str) -> &str {
 }
 
 /// Creates a link to a scenario in the requested form.
-fn made(case: &Case, form: &str) -> String {
+fn create_link(case: &Case, form: &str) -> String {
     let mut run = case.open().run;
     match form {
         "text" => link::text_fragment(&case.text),
@@ -118,8 +118,8 @@ fn freeze(folder: &str) {
     for case in cases(folder) {
         let name = [&case.name, form.as_str()].join(" ").trim_end().to_owned();
         if !known.contains(&name) {
-            let link = made(&case, &form);
-            let _ = write!(text, "\n\n{name}\n{link}\n{}", gives(&link));
+            let link = create_link(&case, &form);
+            let _ = write!(text, "\n\n{name}\n{link}\n{}", result_of(&link));
         }
     }
     std::fs::write(root().join(FILE), text + "\n").unwrap_or_else(|error| panic!("{error}"));
@@ -134,7 +134,7 @@ fn every_frozen_link_plays_what_it_always_played() {
     let entries = frozen();
     assert!(entries.len() >= 30, "links are never removed");
     for entry in entries {
-        assert_eq!(gives(&entry.link), entry.gave, "{}: {}", entry.name, entry.link);
+        assert_eq!(result_of(&entry.link), entry.gave, "{}: {}", entry.name, entry.link);
     }
 }
 
@@ -219,5 +219,5 @@ fn lists_that_links_index_into_only_grow_at_the_end() {
             writeln!(now, "{name} {}", keys.join(" ")).expect("writing to a string can't fail");
         }
     }
-    hold_to_record(PLACES, &now, "frozen");
+    assert_matches_golden(PLACES, &now, "frozen");
 }

@@ -11,7 +11,7 @@ use sim::{Action, Change, Disk};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use test_files::list_files;
-use tests::{Case, cases, difference, hold_to_record, record, root, summary, surprises};
+use tests::{Case, assert_matches_golden, cases, difference, record, root, summary, unexpected_results};
 
 const FOLDER: &str = "tests/data/behaviours";
 const TRACES: &str = "tests/data/expected/traces";
@@ -37,7 +37,7 @@ fn with_traces() -> (Vec<Case>, Vec<Case>) {
 fn every_scenario_meets_its_expectations() {
     let mut findings = Vec::new();
     for case in cases(FOLDER) {
-        let surprises = surprises(case.open().run.as_mut());
+        let surprises = unexpected_results(case.open().run.as_mut());
         findings.extend(surprises.into_iter().map(|surprise| format!("{}: {surprise}", case.name)));
     }
     assert!(findings.is_empty(), "\n{}", findings.join("\n"));
@@ -72,7 +72,7 @@ fn all_other_scenarios_match_their_recorded_fingerprints() {
         let summary = summary(case.open().run.as_mut());
         found += &format!("{summary} {}\n", case.file());
     }
-    hold_to_record("tests/data/expected/fingerprints.txt", &found, "golden");
+    assert_matches_golden("tests/data/expected/fingerprints.txt", &found, "golden");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use tests::stories::stories;
 
 /// Asserts that both checks agree, and returns whether linearizability was violated. Returns `None` if
 /// there's nothing to check.
-fn has_one_verdict(name: &str, text: &str) -> Option<bool> {
+fn agreed_verdict(name: &str, text: &str) -> Option<bool> {
     let mut run = PROTOCOLS.open_text(text).unwrap_or_else(|error| panic!("{name}: {error}")).run;
     run.ahead_to_script_end();
     if run.spec().promises.iter().all(|invariant| invariant.key != "linearizability") {
@@ -29,7 +29,7 @@ fn has_one_verdict(name: &str, text: &str) -> Option<bool> {
 fn linearizability_violations_show_up_in_exported_histories() {
     let all =
         ["tests/data/counterexamples", "tests/data/behaviours", "tests/data/progress"].map(cases).concat();
-    let verdicts: Vec<bool> = all.iter().filter_map(|case| has_one_verdict(&case.name, &case.text)).collect();
+    let verdicts: Vec<bool> = all.iter().filter_map(|case| agreed_verdict(&case.name, &case.text)).collect();
     let broken = verdicts.iter().filter(|broken| **broken).count();
     assert!(broken >= 5 && verdicts.len() >= 2 * broken, "{broken} of {}", verdicts.len());
 }
@@ -39,6 +39,6 @@ proptest! {
 
     #[test]
     fn both_checks_agree_on_random_runs(story in stories(40)) {
-        has_one_verdict("a story", &story.text);
+        agreed_verdict("a story", &story.text);
     }
 }

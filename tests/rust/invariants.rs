@@ -91,7 +91,7 @@ fn the_witnesses_of_a_violation_can_be_looked_up() {
 }
 
 /// Generates a scenario with duplicated messages for an engine version. `number` seeds everything else.
-fn doubled(protocol: &str, engine: u16, number: u64) -> String {
+fn with_duplicates(protocol: &str, engine: u16, number: u64) -> String {
     let mut random = number.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
     let mut below = |bound: u64| {
         random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -118,7 +118,7 @@ fn doubled(protocol: &str, engine: u16, number: u64) -> String {
 }
 
 /// Returns the invariants that a run violated or left undecided.
-fn faults(run: &mut dyn Run) -> Vec<String> {
+fn violated_or_undecided(run: &mut dyn Run) -> Vec<String> {
     let end = run.ahead_to_script_end();
     run.seek(end);
     let broken =
@@ -128,9 +128,9 @@ fn faults(run: &mut dyn Run) -> Vec<String> {
 }
 
 fn play(protocol: &str, engine: u16, number: u64) -> (String, Vec<String>) {
-    let text = doubled(protocol, engine, number);
+    let text = with_duplicates(protocol, engine, number);
     let mut run = PROTOCOLS.open_text(&text).unwrap_or_else(|error| panic!("{error}\n{text}")).run;
-    let faults = faults(run.as_mut());
+    let faults = violated_or_undecided(run.as_mut());
     (text, faults)
 }
 

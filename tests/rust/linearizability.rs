@@ -83,7 +83,7 @@ fn some_history(number: u64) -> Vec<Call> {
 }
 
 /// Returns the invocations and responses in time order, as (call, is response).
-fn in_time(calls: &[Call]) -> Vec<(usize, bool)> {
+fn events_in_time_order(calls: &[Call]) -> Vec<(usize, bool)> {
     let mut steps: Vec<(u64, usize, bool)> = Vec::new();
     for (place, call) in calls.iter().enumerate() {
         steps.push((call.from, place, false));
@@ -102,7 +102,7 @@ fn reply_of(call: &Call) -> Option<Reply> {
 
 #[cfg(feature = "stateright")]
 mod by_stateright {
-    use super::{Value, in_time, reply_of};
+    use super::{Value, events_in_time_order, reply_of};
     use check::history::Call;
     use protocol::{Op, Reply};
     use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
@@ -124,7 +124,7 @@ mod by_stateright {
 
     pub(super) fn is_linearizable(calls: &[Call]) -> bool {
         let mut tester = LinearizabilityTester::new(Store::default());
-        for (place, is_answer) in in_time(calls) {
+        for (place, is_answer) in events_in_time_order(calls) {
             // Give each operation its own thread, so that only real time constrains their order.
             let recorded = match reply_of(&calls[place]).filter(|_| is_answer) {
                 Some(reply) => tester.on_return(place, reply),
@@ -154,7 +154,7 @@ impl Specification for Spec {
 }
 
 fn by_todc(calls: &[Call]) -> bool {
-    let mut actions: Vec<_> = in_time(calls)
+    let mut actions: Vec<_> = events_in_time_order(calls)
         .into_iter()
         .map(|(place, is_answer)| {
             let operation = (calls[place].op.clone(), reply_of(&calls[place]));

@@ -4,7 +4,7 @@
 use playground::{Run, Time};
 use protocols::PROTOCOLS;
 use scenario::Panel;
-use tests::{cases, root, surprises};
+use tests::{cases, root, unexpected_results};
 
 /// Returns the runs to test: every starting scenario, and a sample of the lessons.
 fn runs() -> Vec<(String, Box<dyn Run>)> {
@@ -67,7 +67,7 @@ fn a_rule_that_is_switched_off_and_on_again_leaves_the_run_as_it_was() {
         run.ahead_to_script_end();
         let again = PROTOCOLS.open_text(&run.text()).unwrap_or_else(|error| panic!("{name}: {error}")).run;
         assert_eq!(
-            surprises(PROTOCOLS.open_text(&again.text()).expect("a valid scenario").run.as_mut()),
+            unexpected_results(PROTOCOLS.open_text(&again.text()).expect("a valid scenario").run.as_mut()),
             [""; 0],
             "{name}"
         );
@@ -95,7 +95,7 @@ fn a_run_without_a_rule_is_shared_without_it() {
     assert!(link.contains("without-one-vote-per-term"), "{link}");
     let mut there = PROTOCOLS.open_link(&link).expect("a valid link").run;
     assert_eq!(there.text(), run.text());
-    assert_eq!(surprises(there.as_mut()), [""; 0], "a wait that times out isn't a failure");
+    assert_eq!(unexpected_results(there.as_mut()), [""; 0], "a wait that times out isn't a failure");
     assert!(run.switch_rule("no-such-rule", false).is_err());
 }
 

@@ -20,8 +20,8 @@ fn open(protocol: &str, settings: &str, lines: &str) -> Opened {
 }
 
 /// Runs the lines and returns any failed expectations and unexpected violations.
-fn surprises(settings: &str, lines: &str) -> Vec<String> {
-    tests::surprises(open("raft", settings, lines).run.as_mut())
+fn unexpected_results(settings: &str, lines: &str) -> Vec<String> {
+    tests::unexpected_results(open("raft", settings, lines).run.as_mut())
 }
 
 fn refused(protocol: &str, settings: &str) -> String {
@@ -51,7 +51,7 @@ fn each_backtracking_strategy_takes_the_documented_number_of_rejections() {
         for server in 1..=7 {
             lines += &format!("expect n{server}.last == 11 and n{server}.commit == 11\n");
         }
-        assert_eq!(surprises(&settings, &lines), [""; 0], "{way}");
+        assert_eq!(unexpected_results(&settings, &lines), [""; 0], "{way}");
     }
 }
 
@@ -120,7 +120,7 @@ restart n2
 expect n2.last == 3 and n2.log[1].term == 1
 expect violations == 0
 ";
-    assert_eq!(surprises(WRITTEN, lines), [""; 0]);
+    assert_eq!(unexpected_results(WRITTEN, lines), [""; 0]);
 }
 
 #[test]
@@ -144,7 +144,7 @@ expect leader == n3
 expect violation leader-completeness
 ";
     let settings = format!("without up-to-date-log\n{WRITTEN}");
-    assert_eq!(surprises(&settings, lines), [""; 0]);
+    assert_eq!(unexpected_results(&settings, lines), [""; 0]);
     // n2 voted for n1 before the run began, and votes again in that term.
     let lines = "fire n3 election
 deliver RequestVote n3->n2
@@ -152,5 +152,5 @@ expect n2.voted_for == n3
 expect violation vote-once-a-term
 ";
     let settings = "without one-vote-per-term\npreset n1 term 1 vote n1\npreset n2 term 1 vote n1";
-    assert_eq!(surprises(settings, lines), [""; 0]);
+    assert_eq!(unexpected_results(settings, lines), [""; 0]);
 }

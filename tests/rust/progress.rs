@@ -2,7 +2,7 @@
 //! could make progress or only appears to. The verdict shown to users must agree with the scenario.
 
 use protocols::PROTOCOLS;
-use tests::{cases, surprises};
+use tests::{cases, unexpected_results};
 
 /// The expected verdict at the end of each scenario, or an empty string if there is no stall.
 const VERDICTS: [(&str, &str); 11] = [
@@ -33,7 +33,7 @@ fn only_stalled_clusters_are_reported() {
     let mut found = Vec::new();
     for case in cases("tests/data/progress") {
         let mut run = case.open().run;
-        assert_eq!(surprises(run.as_mut()), [""; 0], "{}", case.name);
+        assert_eq!(unexpected_results(run.as_mut()), [""; 0], "{}", case.name);
         found.push((case.name, run.stuck().unwrap_or_default()));
     }
     let found: Vec<(&str, &str)> =
@@ -47,7 +47,7 @@ fn a_stall_outlasts_a_client_timeout_until_there_is_a_working_leader() {
                  cut follower.2 -> leader\nsubmit c1 set x=2\nrun 20s\nexpect c1.last == unknown\n";
     let end = |more: &str| {
         let mut run = PROTOCOLS.open_text(&format!("{begin}{more}")).expect("a valid scenario").run;
-        assert_eq!(surprises(run.as_mut()), [""; 0]);
+        assert_eq!(unexpected_results(run.as_mut()), [""; 0]);
         run.stuck()
     };
     assert_eq!(end("").as_deref(), Some("no progress for 20s although n1 and n3 are connected"));

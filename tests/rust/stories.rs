@@ -4,7 +4,7 @@ use playground::frame::ViolationView;
 use playground::{Run, Time};
 use protocols::PROTOCOLS;
 use scenario::{parse, print};
-use tests::{Case, cases, surprises};
+use tests::{Case, cases, unexpected_results};
 
 const STARTS: &str = "www/content/starts";
 
@@ -34,7 +34,7 @@ fn open(text: &str) -> Box<dyn Run> {
 #[test]
 fn every_first_story_meets_its_expectations_and_round_trips_through_text_and_a_link() {
     for case in cases(STARTS) {
-        assert_eq!(surprises(case.open().run.as_mut()), Vec::<String>::new(), "{}", case.name);
+        assert_eq!(unexpected_results(case.open().run.as_mut()), Vec::<String>::new(), "{}", case.name);
         let scenario = parse(&case.text, &PROTOCOLS).unwrap_or_else(|error| panic!("{}: {error}", case.name));
         let words = PROTOCOLS.spec(&scenario.protocol).expect("a parsed protocol is registered");
         assert_eq!(parse(&print(&scenario, words), &PROTOCOLS).as_ref(), Ok(&scenario), "{}", case.name);
@@ -85,7 +85,7 @@ fn without_its_rule_a_first_story_violates_an_invariant_and_can_then_be_resumed(
             case.name,
             playground::title(&frame)
         );
-        assert_eq!(surprises(open(&run.text()).as_mut()), Vec::<String>::new(), "{}", case.name);
+        assert_eq!(unexpected_results(open(&run.text()).as_mut()), Vec::<String>::new(), "{}", case.name);
         run.back_to_story();
         assert!(run.frame().on_story && run.frame().off.is_empty());
         assert_ne!(run.frame().pause.map(|pause| pause.does), Some("without"), "{}: asked again", case.name);

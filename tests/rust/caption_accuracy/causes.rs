@@ -9,7 +9,7 @@ use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use protocols::PROTOCOLS;
 use std::collections::BTreeMap;
-use tests::stories::wild_stories;
+use tests::stories::unrestricted_stories;
 use tests::{cases, is_campaign};
 
 /// Returns the text between `start` and the next delimiter in a trace line.
@@ -115,7 +115,7 @@ impl Findings {
 fn captions_report_waits_and_replies_correctly() {
     let mut findings = Findings::default();
     let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(61), ..Config::default() });
-    let stories = wild_stories(10..60);
+    let stories = unrestricted_stories(10..60);
     for _ in 0..if is_campaign() { 3_000 } else { 120 } {
         let story = stories.new_tree(&mut runner).expect("a story can be generated").current();
         let mut run = PROTOCOLS.open_text(&story.text).unwrap_or_else(|error| panic!("{error}")).run;

@@ -16,7 +16,7 @@ use protocols::PROTOCOLS;
 use sentences::sentences;
 use std::collections::BTreeMap;
 use tests::is_campaign;
-use tests::stories::wild_stories;
+use tests::stories::unrestricted_stories;
 
 /// A claim that a sentence makes about the server it starts with.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -96,7 +96,7 @@ fn claims_about_disks_and_leaders_are_true() {
         rng_seed: RngSeed::Fixed(12),
         ..proptest::test_runner::Config::default()
     });
-    let stories = wild_stories(10..60);
+    let stories = unrestricted_stories(10..60);
     let mut checked: BTreeMap<&str, usize> = BTreeMap::new();
     let mut failures = Vec::new();
     while checked.values().sum::<usize>() < wanted {

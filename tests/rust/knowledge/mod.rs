@@ -129,7 +129,7 @@ const MODEST: [&str; 7] =
     [" whether ", " does not ", " until ", " said ", " knows that it", " it has committed ", " it counts "];
 
 /// Returns the sentences that make a claim about other servers without declaring it in `Rule::claims`.
-fn not_claimed<P: Protocol>() -> Vec<String> {
+fn undeclared_claims<P: Protocol>() -> Vec<String> {
     let mut found = BTreeSet::new();
     for firing in P::sample_firings() {
         let text = firing.sentence(NodeId(9)).replace("n't", " not");
@@ -143,8 +143,12 @@ fn not_claimed<P: Protocol>() -> Vec<String> {
 
 #[test]
 fn every_claim_about_other_servers_is_declared() {
-    let all =
-        [not_claimed::<Raft>(), not_claimed::<Paxos>(), not_claimed::<MultiPaxos>(), not_claimed::<Zab>()];
+    let all = [
+        undeclared_claims::<Raft>(),
+        undeclared_claims::<Paxos>(),
+        undeclared_claims::<MultiPaxos>(),
+        undeclared_claims::<Zab>(),
+    ];
     assert_eq!(
         all.concat(),
         [""; 0],

@@ -59,7 +59,7 @@ impl Truth {
     }
 
     /// Truncates a log after an index.
-    fn cut(&self, end: End, index: Index) -> End {
+    fn truncated(&self, end: End, index: Index) -> End {
         let mut end = end;
         while end.0 > index
             && let Some((_, before)) = self.entries.get(&end)
@@ -141,7 +141,7 @@ impl Observer for Truth {
         let end = self.servers[node.slot()].log;
         match fact {
             Fact::Appended { index, term, hash, content } => {
-                let before = self.cut(end, index - 1);
+                let before = self.truncated(end, index - 1);
                 self.entries.entry((index, hash)).or_insert((term.number, before));
                 let server = &mut self.servers[node.slot()];
                 server.log = (index, hash);
@@ -149,9 +149,9 @@ impl Observer for Truth {
                 server.held_proposals.insert((index, term));
                 server.pending.push((index, term, content));
             }
-            Fact::Truncated { from } => self.servers[node.slot()].log = self.cut(end, from - 1),
+            Fact::Truncated { from } => self.servers[node.slot()].log = self.truncated(end, from - 1),
             Fact::Restored { index, hash } => {
-                if self.cut(end, index) != (index, hash) {
+                if self.truncated(end, index) != (index, hash) {
                     self.servers[node.slot()].log = (index, hash);
                 }
                 let held: Vec<End> = self.log((index, hash)).map(|(end, _)| end).collect();

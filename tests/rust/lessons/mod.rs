@@ -9,7 +9,7 @@ use playground::Time;
 use protocols::PROTOCOLS;
 use scenario::{Line, Scenario, limits, link, parse, print};
 use test_files::list_files;
-use tests::{Case, cases, record, root, surprises};
+use tests::{Case, cases, record, root, unexpected_results};
 
 const FOLDER: &str = "www/lessons";
 
@@ -25,7 +25,7 @@ const MAX_ON_A_BUTTON: usize = 33;
 fn every_lesson_passes_its_expectations() {
     let mut findings = Vec::new();
     for case in cases(FOLDER) {
-        let surprises = surprises(case.open().run.as_mut());
+        let surprises = unexpected_results(case.open().run.as_mut());
         findings.extend(surprises.into_iter().map(|surprise| format!("{}: {surprise}", case.name)));
     }
     assert!(findings.is_empty(), "\n{}", findings.join("\n"));
@@ -36,7 +36,7 @@ fn every_lesson_passes_its_expectations() {
 #[test]
 fn every_caveat_has_a_run_that_needs_it() {
     for case in cases("tests/rust/lessons/caveats") {
-        assert_eq!(surprises(case.open().run.as_mut()), [""; 0], "{}", case.name);
+        assert_eq!(unexpected_results(case.open().run.as_mut()), [""; 0], "{}", case.name);
     }
 }
 
@@ -64,7 +64,7 @@ fn playing_out_a_wrong_answer_violates_an_invariant() {
             let mut opened =
                 PROTOCOLS.open_text(&text).unwrap_or_else(|error| panic!("{}: {error}", case.name));
             let name = format!("{}, {words}", case.name);
-            assert_eq!(surprises(opened.run.as_mut()), [""; 0], "{name}");
+            assert_eq!(unexpected_results(opened.run.as_mut()), [""; 0], "{name}");
             assert!(!opened.run.violations().is_empty(), "{name}: no invariant is violated");
             assert!(opened.run.scenario().title.contains("(what if)"), "{name}: the title isn't marked");
             assert_eq!(lesson.violations(), [], "{name}: the lesson itself must not violate anything");
@@ -229,7 +229,7 @@ fn every_example_in_the_docs_passes() {
             let scenario = example.split("```").next().unwrap_or_default();
             let mut opened =
                 PROTOCOLS.open_text(scenario).unwrap_or_else(|error| panic!("{path:?}: {error}"));
-            assert_eq!(surprises(opened.run.as_mut()), [""; 0], "{path:?}:\n{scenario}");
+            assert_eq!(unexpected_results(opened.run.as_mut()), [""; 0], "{path:?}:\n{scenario}");
             examples += 1;
         }
     }

@@ -31,7 +31,7 @@ struct Handled<M> {
 }
 
 /// A watcher that redelivers messages.
-struct Twice<P: Protocol> {
+struct Redeliverer<P: Protocol> {
     setup: Setup,
     handled: BTreeMap<NodeId, Vec<Handled<P::Message>>>,
     /// The server that is handling a message.
@@ -40,7 +40,7 @@ struct Twice<P: Protocol> {
     changes: Vec<String>,
 }
 
-impl<P: Protocol> Observer for Twice<P> {
+impl<P: Protocol> Observer for Redeliverer<P> {
     const RULES: bool = false;
     const FACTS: bool = false;
     fn rule(&mut self, _: NodeId, _: Firing) {}
@@ -48,14 +48,14 @@ impl<P: Protocol> Observer for Twice<P> {
 }
 
 /// The state that a duplicate must not change, whether or not the original was accepted.
-fn office(status: Status) -> impl PartialEq {
+fn stable_state(status: Status) -> impl PartialEq {
     (status.term, status.role, status.leader)
 }
 
-impl<P: Protocol> Twice<P> {
+impl<P: Protocol> Redeliverer<P> {
     /// Delivers a message to a clone of its recipient. Returns true if the clone replies without rejecting
     /// it.
-    fn hand(&mut self, sim: &Sim<P>, to: NodeId, place: usize, is_late: bool) -> bool {
+    fn deliver_to_clone(&mut self, sim: &Sim<P>, to: NodeId, place: usize, is_late: bool) -> bool {
         let Handled { from, message, is_taken } = &self.handled[&to][place];
         let machine = &sim.machines()[to.slot()];
         let Some(before) = &machine.core else { return false };
@@ -78,7 +78,7 @@ impl<P: Protocol> Twice<P> {
         let may_stand = message.label() == "TimeoutNow";
         // A RequestVote that was ignored while the leader seemed alive counts once the leader has gone quiet.
         let was_ignored = message.label() == "RequestVote" && after.status().term > before.status().term;
-        let keeps_office = office(before.status()) == office(after.status());
+        let keeps_office = stable_state(before.status()) == stable_state(after.status());
         if !(is_same || may_be_news && (may_stand || was_ignored || keeps_office)) {
             let label = message.label();
             let when = if is_late { "late" } else { "at once" };
@@ -92,7 +92,7 @@ impl<P: Protocol> Twice<P> {
     }
 }
 
-impl<P: Protocol> Watch<P> for Twice<P> {
+impl<P: Protocol> Watch<P> for Redeliverer<P> {
     fn booted(&mut self, node: NodeId) {
         self.handled.remove(&node);
     }
@@ -110,14 +110,14 @@ impl<P: Protocol> Watch<P> for Twice<P> {
     fn end(&mut self, _: &Event, sim: &Sim<P>) {
         let Some(to) = self.busy.take() else { return };
         let last = self.handled[&to].len() - 1;
-        let is_taken = self.hand(sim, to, last, false);
+        let is_taken = self.deliver_to_clone(sim, to, last, false);
         // Skip late duplicates if the server has no leader, because an old message may legitimately give it
         // one. Skip them for FIFO channels too, which never deliver out of order.
         let status = sim.machines()[to.slot()].core.as_deref().map(Protocol::status).unwrap_or_default();
         let has_leader = status.leader.is_some() || sim.spec().key == Paxos::SPEC.key;
         if has_leader && !sim.spec().is_fifo() {
             for place in last.saturating_sub(LATE)..last {
-                self.hand(sim, to, place, true);
+                self.deliver_to_clone(sim, to, place, true);
             }
         }
         if let Some(handled) = self.handled.get_mut(&to).and_then(|all| all.last_mut()) {
@@ -129,7 +129,7 @@ impl<P: Protocol> Watch<P> for Twice<P> {
 /// Plays a scenario and returns the changes caused by duplicates.
 fn play(story: &Story) -> Vec<String> {
     let scenario = parse(&story.text, &PROTOCOLS).unwrap_or_else(|error| panic!("{error}\n{}", story.text));
-    let mut twice = Twice::<AnyNode> {
+    let mut twice = Redeliverer::<AnyNode> {
         setup: scenario.config.setup(),
         handled: BTreeMap::new(),
         busy: None,

@@ -16,8 +16,8 @@ use proptest::test_runner::{RngSeed, TestRunner};
 use protocols::PROTOCOLS;
 use std::cell::RefCell;
 use std::fmt::Write;
-use tests::broken_by_servers;
 use tests::stories::{Story, action, stories};
+use tests::violations_by_servers;
 
 /// One millisecond, in microseconds.
 const MILLISECOND: u64 = 1_000;
@@ -78,7 +78,7 @@ fn moves(protocol: &'static str, servers: u8) -> impl Strategy<Value = Move> {
 }
 
 /// Returns everything that a user could see or save of the run.
-fn seen(run: &mut dyn Run) -> String {
+fn visible_state(run: &mut dyn Run) -> String {
     let mut text = String::new();
     // Writing into a String cannot fail.
     let _ = write!(text, "{:?}\n{}\n{:?}\n{:?}", run.frame(), run.text(), run.branches(), run.at());
@@ -86,10 +86,10 @@ fn seen(run: &mut dyn Run) -> String {
 }
 
 fn act(run: &mut dyn Run, line: &str) -> Result<(), TestCaseError> {
-    let before = seen(run);
+    let before = visible_state(run);
     if let Err(error) = run.act(line) {
         prop_assert!(!error.is_empty());
-        prop_assert_eq!(before, seen(run), "a rejected action changed the run: {}", line);
+        prop_assert_eq!(before, visible_state(run), "a rejected action changed the run: {}", line);
     }
     Ok(())
 }
@@ -126,7 +126,7 @@ fn make(run: &mut dyn Run, chosen: &Move) -> Result<(), TestCaseError> {
 }
 
 /// Generates a story and a sequence of user actions in it.
-fn visits(most: usize) -> impl Strategy<Value = (Story, Vec<Move>)> {
+fn stories_with_moves(most: usize) -> impl Strategy<Value = (Story, Vec<Move>)> {
     stories(12).prop_flat_map(move |story| {
         let moves = proptest::collection::vec(moves(story.protocol, story.servers), 1..most);
         (Just(story), moves)
@@ -134,7 +134,7 @@ fn visits(most: usize) -> impl Strategy<Value = (Story, Vec<Move>)> {
 }
 
 /// Returns the rules that applied in a run, whether they allowed or refused something.
-fn rules_that_spoke(run: &mut dyn Run) -> Vec<&'static str> {
+fn applied_rules(run: &mut dyn Run) -> Vec<&'static str> {
     let end = run.ahead_to_script_end();
     run.seek(end);
     run.rules().iter().filter(|rule| rule.held + rule.refused > 0).map(|rule| rule.key).collect()
@@ -167,9 +167,9 @@ fn random_runs_exercise_the_rules_and_violate_no_invariant() {
     let has_fixed_seed = config.rng_seed != RngSeed::Random;
     let played = TestRunner::new(config).run(&stories(60), |story| {
         let mut run = open(&story.text);
-        let spoke = rules_that_spoke(run.as_mut());
+        let spoke = applied_rules(run.as_mut());
         silent.borrow_mut().retain(|key| !spoke.contains(key));
-        prop_assert_eq!(broken_by_servers(run.as_ref()), vec![], "{}", story.text);
+        prop_assert_eq!(violations_by_servers(run.as_ref()), vec![], "{}", story.text);
         prop_assert_eq!(run.failures(), vec![], "{}", story.text);
         Ok(())
     });
@@ -236,7 +236,7 @@ proptest! {
     }
 
     #[test]
-    fn user_actions_replay_identically_from_text_and_from_a_link((story, moves) in visits(12)) {
+    fn user_actions_replay_identically_from_text_and_from_a_link((story, moves) in stories_with_moves(12)) {
         let mut run = open(&story.text);
         for chosen in &moves {
             make(run.as_mut(), chosen)?;
@@ -252,7 +252,7 @@ proptest! {
     }
 
     #[test]
-    fn a_link_to_a_moment_opens_there((story, moves) in visits(8)) {
+    fn a_link_to_a_moment_opens_there((story, moves) in stories_with_moves(8)) {
         let mut run = open(&story.text);
         for chosen in &moves {
             make(run.as_mut(), chosen)?;

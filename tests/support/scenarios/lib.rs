@@ -4,7 +4,7 @@
 #[doc = include_str!("../../../docs/library.md")]
 struct LibraryManual;
 
-pub mod readers;
+pub mod parsers;
 #[cfg(feature = "stories")]
 pub mod stories;
 
@@ -118,11 +118,11 @@ fn outcome(run: &mut dyn Run, end: u32) -> String {
 /// The fingerprint changes when the events do, and the checksum also changes when their wording does. The
 /// checksum is 32-bit FNV-1a, which the JavaScript tests compute too.
 pub fn summary(run: &mut dyn Run) -> String {
-    summary_in(run, &|line| line)
+    summary_with(run, &|line| line)
 }
 
 /// Like [`summary`], but passes each trace line through `words` first.
-pub fn summary_in(run: &mut dyn Run, words: &dyn Fn(String) -> String) -> String {
+pub fn summary_with(run: &mut dyn Run, words: &dyn Fn(String) -> String) -> String {
     let end = run.ahead_to_script_end();
     let lines = run.lines(0, end).into_iter().map(words);
     let bytes = lines.flat_map(|line| (line.trim_end().to_owned() + "\n").into_bytes());
@@ -134,7 +134,7 @@ pub fn summary_in(run: &mut dyn Run, words: &dyn Fn(String) -> String) -> String
 ///
 /// # Panics
 /// If they differ.
-pub fn hold_to_record(file: &str, found: &str, test: &str) {
+pub fn assert_matches_golden(file: &str, found: &str, test: &str) {
     let path = root().join(file);
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         std::fs::write(&path, found).unwrap_or_else(|error| panic!("{file}: {error}"));
@@ -163,7 +163,7 @@ pub fn with_all_rules(scenario: &Scenario) -> Scenario {
 
 /// Returns the run's deviations from its scenario: failed expectations, unexpected invariant violations, and
 /// expected violations that didn't occur.
-pub fn surprises(run: &mut dyn Run) -> Vec<String> {
+pub fn unexpected_results(run: &mut dyn Run) -> Vec<String> {
     run.ahead_to_script_end();
     let expected = run.expects_violations();
     let failures =
@@ -176,7 +176,7 @@ pub fn surprises(run: &mut dyn Run) -> Vec<String> {
 }
 
 /// Returns the violations so far, except those caused by disk damage, which no protocol can prevent.
-pub fn broken_by_servers(run: &dyn Run) -> Vec<(&'static str, String, String)> {
+pub fn violations_by_servers(run: &dyn Run) -> Vec<(&'static str, String, String)> {
     run.violations().into_iter().filter(|(.., words)| !words.contains("a damaged ")).collect()
 }
 

@@ -288,11 +288,13 @@ pub fn stories(longest: usize) -> impl Strategy<Value = Story> {
 }
 
 /// Generates unrestricted scenarios, in which rules may be off, links may differ and disks may be wiped.
-pub fn wild_stories(lengths: Range<usize>) -> impl Strategy<Value = Story> {
+pub fn unrestricted_stories(lengths: Range<usize>) -> impl Strategy<Value = Story> {
     header(9).prop_flat_map(move |settings| {
-        let lines =
-            proptest::collection::vec(wild_line(settings.protocol, settings.servers), lengths.clone());
-        (wild_settings(settings.protocol, settings.servers), lines)
+        let lines = proptest::collection::vec(
+            unrestricted_line(settings.protocol, settings.servers),
+            lengths.clone(),
+        );
+        (unrestricted_settings(settings.protocol, settings.servers), lines)
             .prop_map(move |(wild, lines)| settings.story(&wild, &lines))
     })
 }
@@ -308,7 +310,7 @@ fn rules(protocol: &str) -> Vec<&'static str> {
     words(protocol).rules.iter().filter(|rule| !rule.is_extra()).map(|rule| rule.key).collect()
 }
 
-fn wild_settings(protocol: &'static str, servers: u8) -> impl Strategy<Value = String> {
+fn unrestricted_settings(protocol: &'static str, servers: u8) -> impl Strategy<Value = String> {
     let keys = rules(protocol);
     let off = proptest::sample::subsequence(keys, 0..=16)
         .prop_map(|keys| keys.iter().map(|key| format!("without {key}\n")).collect::<String>());
@@ -321,7 +323,7 @@ fn wild_settings(protocol: &'static str, servers: u8) -> impl Strategy<Value = S
         .prop_map(|(off, links, clients)| off + &links + &clients)
 }
 
-fn wild_line(protocol: &'static str, servers: u8) -> impl Strategy<Value = String> {
+fn unrestricted_line(protocol: &'static str, servers: u8) -> impl Strategy<Value = String> {
     let condition =
         (1..=servers, 1u8..4).prop_map(|(n, index)| format!("n{n}.commit >= {index} or leaders == 1"));
     prop_oneof![

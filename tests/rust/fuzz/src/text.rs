@@ -2,4 +2,4 @@
 
 #![no_main]
 
-libfuzzer_sys::fuzz_target!(|input: &[u8]| tests::readers::try_text(input));
+libfuzzer_sys::fuzz_target!(|input: &[u8]| tests::parsers::try_text(input));

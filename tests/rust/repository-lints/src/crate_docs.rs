@@ -1,7 +1,7 @@
 //! Checks that every crate starts with docs that explain its purpose, its main idea and what it leaves out.
 
 use crate::crates::{FOLDERS, manifests, protocols};
-use crate::sources::{none, pattern, read};
+use crate::sources::{assert_no_findings, pattern, read};
 
 /// Returns the path of a crate's root file and its leading `//!` lines.
 fn crate_docs(name: &str) -> (String, Vec<String>) {
@@ -18,7 +18,7 @@ fn every_crate_begins_with_a_description() {
     let undescribed =
         manifests().into_keys().map(|name| crate_docs(&name)).filter(|(_, lines)| lines.is_empty());
     let findings: Vec<String> = undescribed.map(|(path, _)| format!("{path}:1: no `//!` comment")).collect();
-    none(
+    assert_no_findings(
         &findings,
         "explain what the crate is for, its main idea, and where a newcomer should start reading",
     );
@@ -30,7 +30,7 @@ fn every_protocol_says_what_it_left_out() {
     let silent = |name: &String| !crate_docs(name).1.iter().any(|line| heading.is_match(line));
     let findings: Vec<String> =
         protocols().into_iter().filter(silent).map(|name| format!("{}:1", crate_docs(&name).0)).collect();
-    none(
+    assert_no_findings(
         &findings,
         "add a `# Not implemented` section to the crate docs, listing the parts of the paper that aren't implemented",
     );

@@ -2,7 +2,7 @@
 //! or floating-point rounding. Hash maps and wall clocks are banned in `clippy.toml`.
 
 use crate::crates::{engine, is_source_of};
-use crate::sources::{Source, is_comment, none, pattern, sources};
+use crate::sources::{Source, assert_no_findings, is_comment, pattern, sources};
 
 /// A comment that permits a float on the same line or the next one. The reason follows the marker.
 const ALLOWED: &str = "// tidy: float ";
@@ -29,13 +29,13 @@ fn findings(words: &str, allows_floats: bool) -> Vec<String> {
 #[test]
 fn the_engine_has_no_unseeded_randomness() {
     let found = findings(r"\bthread_rng\b|\bOsRng\b|\bgetrandom\b", false);
-    none(&found, "take randomness from a stream keyed by the seed");
+    assert_no_findings(&found, "take randomness from a stream keyed by the seed");
 }
 
 #[test]
 fn the_engine_has_no_floats() {
     let found = findings(r"\b(f32|f64)\b|\d_?f(32|64)\b", true);
-    none(
+    assert_no_findings(
         &found,
         "use integer units (microseconds, millionths), or end the line with `// tidy: float ` and the reason",
     );

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::crates::FOLDERS;
-use crate::sources::{is_in, none, paths, pattern, read, sources};
+use crate::sources::{assert_no_findings, is_in, paths, pattern, read, sources};
 
 #[test]
 fn the_readme_maps_every_folder() {
@@ -12,7 +12,7 @@ fn the_readme_maps_every_folder() {
         paths().iter().filter_map(|path| path.split_once('/')).map(|(folder, _)| folder.to_owned()).collect();
     let unnamed = folders.iter().filter(|folder| !readme.contains(&format!("`{folder}/`")));
     let findings: Vec<String> = unnamed.map(|folder| format!("README.md:1: no `{folder}/`")).collect();
-    none(&findings, "describe the folder in the repository layout in README.md");
+    assert_no_findings(&findings, "describe the folder in the repository layout in README.md");
 }
 
 #[test]
@@ -20,7 +20,7 @@ fn the_architecture_names_every_crate() {
     let text = read("ARCHITECTURE.md").expect("ARCHITECTURE.md exists");
     let unnamed = FOLDERS.values().filter(|folder| !text.contains(&format!("`{folder}`")));
     let findings: Vec<String> = unnamed.map(|folder| format!("ARCHITECTURE.md:1: no `{folder}`")).collect();
-    none(&findings, "add the crate to the code map in ARCHITECTURE.md");
+    assert_no_findings(&findings, "add the crate to the code map in ARCHITECTURE.md");
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn every_npm_command_in_the_documents_exists() {
         let missing = asked.filter(|(_, found)| !package.contains(&format!("\"{}\": \"", &found[1])));
         findings.extend(missing.map(|(n, found)| source.at(n, format!("`{}`", &found[0]))));
     }
-    none(&findings, "correct the name, or add the script to package.json");
+    assert_no_findings(&findings, "correct the name, or add the script to package.json");
 }
 
 /// The package isn't published, so anyone could register its name.
@@ -46,7 +46,7 @@ fn no_command_fetches_this_project_from_a_registry() {
         let lines = source.lines().filter(|(_, line)| fetches.is_match(line));
         findings.extend(lines.map(|(n, line)| source.at(n, format!("`{}`", line.trim()))));
     }
-    none(&findings, "name the tarball or the clone, as docs/install.md does");
+    assert_no_findings(&findings, "name the tarball or the clone, as docs/install.md does");
 }
 
 /// Returns a test for whether a path is a file or a folder of the repository.
@@ -71,7 +71,7 @@ fn every_local_link_in_the_documents_resolves() {
             links.filter(|(_, found)| found.get(1).is_some_and(|to| !exists(&source.resolve(to.as_str()))));
         findings.extend(dead.map(|(n, found)| source.at(n, format!("`{}`", &found[1]))));
     }
-    none(&findings, "fix the link, or add the missing file");
+    assert_no_findings(&findings, "fix the link, or add the missing file");
 }
 
 /// The pages in `docs` are exempt, because they also name files that the user creates.
@@ -88,5 +88,5 @@ fn every_path_in_the_guides_to_the_code_exists() {
         let missing = named.filter(|(_, found)| !exists(&found[1]) && !is_built(&found[1]));
         findings.extend(missing.map(|(n, found)| source.at(n, &found[0])));
     }
-    none(&findings, "correct the path");
+    assert_no_findings(&findings, "correct the path");
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::imports::{imported_paths, is_shipped};
 use crate::products::is_composition_point;
-use crate::sources::{none, paths, read, sources};
+use crate::sources::{assert_no_findings, paths, read, sources};
 
 /// The only modules allowed at the top of `www`: the one that other sites load by URL, and the one that names
 /// the workers' files.
@@ -74,7 +74,7 @@ fn modules_of_the_page_import_from_lower_layers_only() {
         let upward = imported_paths(&source).into_iter().filter(|(_, path)| is_forbidden(path));
         findings.extend(upward.map(|(n, path)| source.at(n, format!("`{path}` isn't in a lower layer"))));
     }
-    none(
+    assert_no_findings(
         &findings,
         "pass it in as an argument, use an event, or move the code to a lower layer (see ARCHITECTURE.md)",
     );
@@ -90,7 +90,10 @@ fn shipped_code_does_not_import_build_scripts_or_test_support() {
         let unshipped = imported_paths(&source).into_iter().filter(|(_, path)| is_unshipped(path));
         findings.extend(unshipped.map(|(n, path)| source.at(n, format!("`{path}`"))));
     }
-    none(&findings, "move the shared code into one of the page's layers, and import it from there");
+    assert_no_findings(
+        &findings,
+        "move the shared code into one of the page's layers, and import it from there",
+    );
 }
 
 #[test]
@@ -110,7 +113,7 @@ fn only_entry_modules_are_at_the_top_of_www() {
         .filter(|path| !ENTRIES.contains(&path.as_str()))
         .map(|path| format!("{path}:1: this module isn't in a folder"))
         .collect();
-    none(&findings, "move it into the folder of its layer");
+    assert_no_findings(&findings, "move it into the folder of its layer");
 }
 
 #[test]

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use crate::crates::{FOLDERS, is_source_of};
-use crate::sources::{Source, none, pattern, read, sources};
+use crate::sources::{Source, assert_no_findings, pattern, read, sources};
 
 const CRATE: &str = "playground";
 
 /// Returns the line of `ARCHITECTURE.md` that lists the crate's modules, from the top layer down.
-fn drawn() -> String {
+fn documented_layers() -> String {
     let text = read("ARCHITECTURE.md").expect("ARCHITECTURE.md exists");
     let folder = format!("{}/src", FOLDERS[CRATE]);
     let mut lines = text.lines().skip_while(|line| *line != folder);
@@ -17,7 +17,7 @@ fn drawn() -> String {
 
 /// Returns each module's layer number, counting from the top.
 fn layers() -> BTreeMap<String, usize> {
-    let drawn = drawn();
+    let drawn = documented_layers();
     let layer = |(depth, names): (usize, &str)| {
         names.split(',').map(|name| (name.trim().to_owned(), depth)).collect::<Vec<_>>()
     };
@@ -52,7 +52,7 @@ fn playground_modules_only_use_lower_layers() {
     let mut findings: Vec<String> =
         unplaced.map(|source| source.at(1, "isn't assigned to a layer")).collect();
     findings.extend(files.iter().flat_map(|source| upward(source, &layers)));
-    none(
+    assert_no_findings(
         &findings,
         "import the item from its own module, and move it to a layer below its users (see ARCHITECTURE.md)",
     );
@@ -61,5 +61,5 @@ fn playground_modules_only_use_lower_layers() {
 #[test]
 fn the_playground_docs_list_the_same_layers() {
     let docs = read(&format!("{}/src/lib.rs", FOLDERS[CRATE])).expect("the crate has a root");
-    assert!(docs.contains(&format!("//! {}\n", drawn())), "copy the layers from ARCHITECTURE.md");
+    assert!(docs.contains(&format!("//! {}\n", documented_layers())), "copy the layers from ARCHITECTURE.md");
 }

@@ -1,6 +1,6 @@
 //! Catches leftovers from development: to-do markers, disabled tests, local paths and symbolic links.
 
-use crate::sources::{Source, is_in, none, paths, pattern, root, sources};
+use crate::sources::{Source, assert_no_findings, is_in, paths, pattern, root, sources};
 
 const TEXT: [&str; 12] =
     [".rs", ".js", ".mjs", ".html", ".css", ".md", ".toml", ".json", ".svg", ".txt", ".scenario", "run"];
@@ -24,7 +24,10 @@ fn hits(accepts: impl Fn(&str) -> bool, words: &str) -> Vec<String> {
 
 #[test]
 fn sources_have_no_todo_markers() {
-    none(&hits(is_text, r"\b(TODO|FIXME|XXX|HACK)\b"), "do it now, or open an issue and remove the marker");
+    assert_no_findings(
+        &hits(is_text, r"\b(TODO|FIXME|XXX|HACK)\b"),
+        "do it now, or open an issue and remove the marker",
+    );
 }
 
 #[test]
@@ -35,27 +38,39 @@ fn only_slow_tests_and_campaigns_are_ignored() {
 
     let mut disabled = hits(is_other, r"#\[ignore.*");
     disabled.retain(|hit| !hit.contains(SLOW));
-    none(&disabled, &format!("fix or remove the test, or mark it `{SLOW}` if it belongs in the slow tier"));
+    assert_no_findings(
+        &disabled,
+        &format!("fix or remove the test, or mark it `{SLOW}` if it belongs in the slow tier"),
+    );
 
-    none(&hits(is_campaign, &regex::escape(SLOW)), "move the test, because the slow tier skips campaigns.rs");
+    assert_no_findings(
+        &hits(is_campaign, &regex::escape(SLOW)),
+        "move the test, because the slow tier skips campaigns.rs",
+    );
 }
 
 /// Biome's `noSkippedTests` misses `test.todo`, and Playwright tests that have tags.
 #[test]
 fn no_test_is_skipped_in_javascript() {
     let scripts = |path: &str| is_in(path, "", &[".test.js", ".spec.js"]);
-    none(&hits(scripts, r"\b(test|it|describe)\.(skip|fixme|todo)\("), "fix or remove the test");
+    assert_no_findings(
+        &hits(scripts, r"\b(test|it|describe)\.(skip|fixme|todo)\("),
+        "fix or remove the test",
+    );
 }
 
 #[test]
 fn sources_have_no_machine_specific_paths() {
     let found = hits(is_text, r#"(^|[\s"'(=`:])/(work|root|home|Users)\b/?"#);
-    none(&found, "use paths relative to the repository root");
+    assert_no_findings(&found, "use paths relative to the repository root");
 }
 
 #[test]
 fn no_file_is_a_symbolic_link() {
     let links = paths().into_iter().filter(|path| root().join(path).is_symlink());
     let findings: Vec<String> = links.map(|path| format!("{path}:1: a symbolic link")).collect();
-    none(&findings, "refer to the file itself, because Git for Windows checks a link out as a text file");
+    assert_no_findings(
+        &findings,
+        "refer to the file itself, because Git for Windows checks a link out as a text file",
+    );
 }

@@ -6,9 +6,9 @@
 
 #![cfg(test)]
 
-mod arrows;
 mod crate_docs;
 mod crates;
+mod dependencies;
 mod determinism;
 mod documents;
 mod folders;
@@ -17,6 +17,6 @@ mod layers;
 mod leftovers;
 mod page;
 mod products;
+mod protocol_terms;
 mod sizes;
 mod sources;
-mod words;

@@ -3,7 +3,7 @@
 
 use regex::Regex;
 
-use crate::sources::{is_comment, is_page, none, pattern, sources};
+use crate::sources::{assert_no_findings, is_comment, is_page, pattern, sources};
 
 fn forbidden() -> Regex {
     pattern(
@@ -20,7 +20,7 @@ fn the_page_never_parses_text_as_html_and_never_runs_it() {
         let hits = source.lines().filter_map(|(n, line)| Some((n, forbidden.find(line)?)));
         findings.extend(hits.map(|(n, hit)| source.at(n, format!("`{}`", hit.as_str()))));
     }
-    none(&findings, "set textContent, or write a Lit template with the text as a value");
+    assert_no_findings(&findings, "set textContent, or write a Lit template with the text as a value");
 }
 
 #[test]
@@ -31,7 +31,7 @@ fn the_page_has_no_unseeded_randomness() {
         let hits = source.lines().filter(|(_, line)| !is_comment(line) && random.is_match(line));
         findings.extend(hits.map(|(n, _)| source.at(n, "unseeded randomness")));
     }
-    none(
+    assert_no_findings(
         &findings,
         "all randomness must come from the seed: derive the value from the run, or use a counter",
     );
@@ -51,7 +51,7 @@ fn the_page_is_unsettled_while_a_module_loads() {
         let hits = code.filter(|(_, line)| import.captures_iter(line).any(is_bare));
         findings.extend(hits.map(|(n, _)| source.at(n, "`settled` wouldn't wait for this import")));
     }
-    none(&findings, "write `track(import(…))`, with `track` from www/ui/pending.js");
+    assert_no_findings(&findings, "write `track(import(…))`, with `track` from www/ui/pending.js");
 }
 
 /// The files that may start or stop the playback clock: those that perform actions, and the elements that
@@ -73,7 +73,7 @@ fn only_the_clock_owners_control_playback() {
         let hits = source.lines().filter(|(_, line)| controls_clock.is_match(line));
         findings.extend(hits.map(|(n, _)| source.at(n, "this file may not start or stop the clock")));
     }
-    none(
+    assert_no_findings(
         &findings,
         "use `presenter.actAndPlay` to act, `player.playTo` to play up to a position, or `player.hold` to pause",
     );
@@ -93,7 +93,7 @@ fn text_has_one_of_four_sizes() {
         let hits = source.lines().filter(|(_, line)| size.is_match(&known.replace_all(line, "")));
         findings.extend(hits.map(|(n, line)| source.at(n, format!("`{}`", line.trim()))));
     }
-    none(
+    assert_no_findings(
         &findings,
         "use var(--s1) to var(--s4), for notes, body text, buttons and the headline (see www/ui/colour.js)",
     );

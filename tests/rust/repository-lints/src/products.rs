@@ -2,7 +2,7 @@
 
 use crate::crates::{FOLDERS, manifests};
 use crate::imports::{imported_paths, is_shipped};
-use crate::sources::{none, sources};
+use crate::sources::{assert_no_findings, sources};
 
 /// The names of the side products' folders, in both `crates` and `www`.
 const SIDE_PRODUCTS: [&str; 2] = ["workshop", "operator"];
@@ -33,7 +33,7 @@ fn only_composition_points_import_a_side_product() {
         let forbidden = imported_paths(&source).into_iter().filter(|(_, path)| !may_use(&source.path, path));
         findings.extend(forbidden.map(|(n, path)| source.at(n, format!("`{path}`"))));
     }
-    none(&findings, ADVICE);
+    assert_no_findings(&findings, ADVICE);
 }
 
 /// Unlike the arrows in `ARCHITECTURE.md`, this rule covers a crate's tests too.
@@ -49,7 +49,7 @@ fn only_the_cli_depends_on_a_side_product() {
             dependencies.filter_map(|used| FOLDERS.get(used)).filter(|used| !may_use(&path, used));
         findings.extend(forbidden.map(|used| format!("{path}:1: `{used}`")));
     }
-    none(&findings, ADVICE);
+    assert_no_findings(&findings, ADVICE);
 }
 
 #[test]

@@ -120,7 +120,7 @@ pub(crate) fn pattern(text: &str) -> Regex {
 
 /// Asserts that there are no findings. The failure message lists them all, followed by the advice.
 #[track_caller]
-pub(crate) fn none(findings: &[String], advice: &str) {
+pub(crate) fn assert_no_findings(findings: &[String], advice: &str) {
     let mut report = String::new();
     for finding in findings {
         let _ = write!(report, "\n  {finding}");

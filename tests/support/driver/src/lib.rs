@@ -93,7 +93,7 @@ pub fn with_and_without<P: Protocol, C: Deref<Target = Cluster<P>>>(
 ) -> [C; 2] {
     let with = play(&[]);
     let without = play(&[rule]);
-    assert_eq!(with.broken(), [""; 0], "with the rule");
+    assert_eq!(with.violated_invariants(), [""; 0], "with the rule");
     let mut firings = without.watch.0.firings.iter().map(|(_, firing)| firing);
     let is_off = firings.any(|firing| firing.rule == rule && firing.verdict == Verdict::Overridden);
     assert!(is_off, "{} was never overridden", P::SPEC.rule(rule).key);
@@ -253,7 +253,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Restores a cut link in both directions.
-    pub fn mend(&mut self, a: u8, b: u8) {
+    pub fn restore_link(&mut self, a: u8, b: u8) {
         self.act(&Action::Mend { a: Place::Server(target(a)), b: Place::Server(target(b)) });
     }
 
@@ -281,7 +281,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Makes exactly these servers' disks slow, so that they only write when the test calls
     /// [`Cluster::sync`].
-    pub fn slow(&mut self, nodes: &[u8]) {
+    pub fn set_slow_disks(&mut self, nodes: &[u8]) {
         self.slow = nodes.to_vec();
     }
 
@@ -333,7 +333,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Returns true if the last input started or restarted the timer.
-    pub fn has_set(&self, node: u8, timer: TimerId) -> bool {
+    pub fn has_set_timer(&self, node: u8, timer: TimerId) -> bool {
         let slot = NodeId(node).slot();
         let index = usize::from(timer.0);
         let after = self.sim.machines()[slot].timers[index];
@@ -408,12 +408,12 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Returns true if a rule has ever had this verdict on a server.
-    pub fn said(&self, node: u8, rule: RuleId, verdict: Verdict) -> bool {
+    pub fn has_verdict(&self, node: u8, rule: RuleId, verdict: Verdict) -> bool {
         self.firings(node, rule).any(|firing| firing.verdict == verdict)
     }
 
     /// Returns the keys of the violated invariants.
-    pub fn broken(&self) -> Vec<&'static str> {
+    pub fn violated_invariants(&self) -> Vec<&'static str> {
         self.watch.1.violations().iter().map(|violation| violation.promise).collect()
     }
 }

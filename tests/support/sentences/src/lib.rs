@@ -77,7 +77,7 @@ impl Rules {
     }
 
     /// Returns the rule that produces this sentence, if there is one.
-    pub fn speaker(&self, sentence: &str) -> Option<&str> {
+    pub fn rule_for(&self, sentence: &str) -> Option<&str> {
         let words = words_in_context(sentence);
         let says = |known: &BTreeSet<String>| words.iter().all(|words| known.contains(words));
         self.0.iter().find(|(_, known)| says(known)).map(|(rule, _)| rule.as_str())

@@ -14,7 +14,7 @@ fn value(letter: char) -> Value {
 #[test]
 fn a_proposers_own_promise_counts_once_it_is_on_disk() {
     let mut cluster = Cluster::new(1, &[], &[]);
-    cluster.slow(&[1]);
+    cluster.set_slow_disks(&[1]);
     cluster.ask(1, 'A');
     assert_eq!(cluster.role(1), "Preparing");
     cluster.sync(1);
@@ -85,7 +85,7 @@ fn an_acceptor_restarts_with_its_promise_and_its_proposal() {
     cluster.crash(2);
     cluster.restart(2);
     assert_eq!(cluster.node(2).durable(), before);
-    assert!(cluster.said(2, rules::PROMISE_SURVIVES_CRASH, Verdict::Held));
+    assert!(cluster.has_verdict(2, rules::PROMISE_SURVIVES_CRASH, Verdict::Held));
     assert_eq!(
         cluster.sentences(2, rules::ACCEPTED_SURVIVES_CRASH),
         ["n2 still remembers that it accepted 1.1"]
@@ -122,7 +122,7 @@ fn an_acceptor_that_cannot_read_its_proposal_promises_nothing_until_it_accepts_a
     cluster.ask(3, 'B');
     cluster.deliver("Prepare", 3, 2);
     assert_eq!(cluster.between(2, 3), [""; 0]);
-    assert!(cluster.said(2, rules::REPORT_WHAT_CAN_BE_READ, Verdict::Refused));
+    assert!(cluster.has_verdict(2, rules::REPORT_WHAT_CAN_BE_READ, Verdict::Refused));
     // n1 has also accepted A, and reports it to n3.
     cluster.prepare(3, &[1]);
     cluster.deliver("Accept", 3, 2);
@@ -133,7 +133,7 @@ fn an_acceptor_that_cannot_read_its_proposal_promises_nothing_until_it_accepts_a
     );
     cluster.restart(2);
     assert!(cluster.node(2).durable().accepted.is_some());
-    assert_eq!(cluster.broken(), [""; 0]);
+    assert_eq!(cluster.violated_invariants(), [""; 0]);
 }
 
 #[test]

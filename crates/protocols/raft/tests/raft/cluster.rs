@@ -129,7 +129,7 @@ impl Cluster {
     }
 
     pub(crate) fn assert_invariants_hold(&self) {
-        assert_eq!(self.broken(), [""; 0]);
+        assert_eq!(self.violated_invariants(), [""; 0]);
     }
 
     // Driving the cluster.

@@ -44,11 +44,11 @@ fn asking_for_pre_votes_changes_nothing_but_the_role() {
     let mut cluster = Cluster::new(3, &[("pre-vote", 1)], &[]);
     cluster.timeout(1);
     assert_eq!((cluster.role(1), cluster.term(1), cluster.voted_for(1)), ("PreCandidate", 0, None));
-    assert!(cluster.has_set(1, ELECTION));
+    assert!(cluster.has_set_timer(1, ELECTION));
     assert_eq!(cluster.view(1).note, "1 pre-vote, needs 2 of 3");
     cluster.deliver("PreVote", 1, 2);
     assert_eq!((cluster.term(2), cluster.voted_for(2)), (0, None));
-    assert!(!cluster.has_set(2, ELECTION), "a pre-vote doesn't restart the timer");
+    assert!(!cluster.has_set_timer(2, ELECTION), "a pre-vote doesn't restart the timer");
     cluster.deliver("PreVoteReply", 2, 1);
     assert_eq!((cluster.role(1), cluster.term(1)), ("Candidate", 1));
     let text = cluster.sentence(1, rules::MORE_THAN_HALF);

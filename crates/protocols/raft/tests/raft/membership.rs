@@ -51,7 +51,7 @@ fn a_learner_that_is_slow_in_every_round_is_abandoned() {
     cluster.deliver("AppendEntries", 1, 4);
     cluster.deliver("AppendEntriesReply", 4, 1);
     for round in 1..=10 {
-        assert!(!cluster.said(1, rules::GIVE_UP_ADDING, Verdict::Held), "round {round}");
+        assert!(!cluster.has_verdict(1, rules::GIVE_UP_ADDING, Verdict::Held), "round {round}");
         cluster.wait(Span::ms(400));
         cluster.write(1, "more");
         cluster.deliver("AppendEntries", 1, 4);
@@ -86,7 +86,7 @@ fn a_leader_makes_one_change_at_a_time() {
     let mut cluster = Cluster::new(5, &[], &[]);
     cluster.elect(1, &[2, 3], 1);
     cluster.remove(1, 5);
-    assert!(cluster.said(1, rules::COMMIT_BEFORE_CHANGE, Verdict::Refused));
+    assert!(cluster.has_verdict(1, rules::COMMIT_BEFORE_CHANGE, Verdict::Refused));
     assert_eq!(cluster.members(1), "n1 n2 n3 n4 n5");
     cluster.write(1, "a");
     cluster.deliver_all();
@@ -94,7 +94,7 @@ fn a_leader_makes_one_change_at_a_time() {
     cluster.remove(1, 4);
     cluster.remove(1, 3);
     cluster.lose_all();
-    assert!(cluster.said(1, rules::ONE_CHANGE_AT_A_TIME, Verdict::Held));
+    assert!(cluster.has_verdict(1, rules::ONE_CHANGE_AT_A_TIME, Verdict::Held));
     cluster.heartbeat(1);
     cluster.deliver_all();
     assert_eq!(cluster.members(1), "n1 n2");

@@ -43,7 +43,7 @@ fn without_timeouts_nobody_starts_an_election() {
         cluster
     });
     assert_eq!((with.role(1), without.role(1)), ("Candidate", "Follower"));
-    assert!(without.has_set(1, ELECTION), "it keeps waiting");
+    assert!(without.has_set_timer(1, ELECTION), "it keeps waiting");
 }
 
 #[test]
@@ -67,8 +67,8 @@ fn without_the_rule_a_heartbeat_does_not_restart_the_timer() {
         cluster.deliver("AppendEntries", 1, 2);
         cluster
     });
-    assert!(with.has_set(2, ELECTION));
-    assert!(!without.has_set(2, ELECTION));
+    assert!(with.has_set_timer(2, ELECTION));
+    assert!(!without.has_set_timer(2, ELECTION));
 }
 
 #[test]
@@ -79,8 +79,8 @@ fn without_the_rule_a_granted_vote_does_not_restart_the_timer() {
         cluster.deliver("RequestVote", 1, 2);
         cluster
     });
-    assert!(with.has_set(2, ELECTION));
-    assert!(!without.has_set(2, ELECTION));
+    assert!(with.has_set_timer(2, ELECTION));
+    assert!(!without.has_set_timer(2, ELECTION));
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn a_leader_without_heartbeats_goes_silent() {
     });
     assert_eq!((with.role(1), without.role(1)), ("Leader", "Leader"));
     assert_eq!((with.network().len(), without.network().len()), (2, 0));
-    assert!(!without.has_set(1, HEARTBEAT));
+    assert!(!without.has_set_timer(1, HEARTBEAT));
 }
 
 #[test]
@@ -424,7 +424,7 @@ const STEPS_DOWN: &[(&str, i64)] = &[("step-down-on-slow-disk", 1)];
 fn leader_with_stalled_disk(options: &[(&str, i64)], off: &[RuleId]) -> Cluster {
     let mut cluster = Cluster::new(3, options, off);
     cluster.elect(1, &[2, 3], 1);
-    cluster.slow(&[1]);
+    cluster.set_slow_disks(&[1]);
     cluster
 }
 

@@ -67,7 +67,7 @@ fn different_messages_have_different_digests() {
 #[test]
 fn a_view_shows_what_is_durable() {
     let mut cluster = Cluster::new(3, &[], &[]);
-    cluster.slow(&[1, 2, 3]);
+    cluster.set_slow_disks(&[1, 2, 3]);
     cluster.timeout(1);
     let durable = |cluster: &Cluster, key: &str| {
         cluster.view(1).facts.into_iter().find(|fact| fact.key == key).map(|fact| (fact.value, fact.durable))

@@ -112,7 +112,7 @@ fn with_next_zxid_check_a_gap_makes_a_follower_leave() {
     cluster.deliver(1, 3);
     cluster.request(3, command('B'));
     cluster.deliver_all();
-    assert!(cluster.said(1, rules::NEXT_ZXID_ONLY, Verdict::Refused));
+    assert!(cluster.has_verdict(1, rules::NEXT_ZXID_ONLY, Verdict::Refused));
 }
 
 // Phase 2.
@@ -128,7 +128,7 @@ fn a_follower_truncates_what_the_leader_lacks_and_then_catches_up() {
     cluster.restart(3);
     cluster.join(&[1, 2, 3]);
     cluster.deliver_all();
-    assert!(cluster.said(2, rules::TRUNCATE_WHAT_THE_LEADER_LACKS, Verdict::Held));
+    assert!(cluster.has_verdict(2, rules::TRUNCATE_WHAT_THE_LEADER_LACKS, Verdict::Held));
     assert_eq!(cluster.disk(3).history, cluster.node(3).history);
 }
 

@@ -39,7 +39,7 @@ impl Cluster {
     pub(super) fn join(&mut self, nodes: &[u8]) {
         for (index, a) in nodes.iter().enumerate() {
             for b in &nodes[index + 1..] {
-                self.mend(*a, *b);
+                self.restore_link(*a, *b);
             }
         }
     }

@@ -9,9 +9,9 @@ fn a_vote_from_an_earlier_round_is_answered_but_not_counted() {
     let mut cluster = Cluster::led_by_last(&[], &[], &[2, 3]);
     cluster.cut(2, 3);
     assert_eq!((cluster.node(2).logical_clock, cluster.node(1).logical_clock), (2, 1));
-    cluster.mend(1, 2);
+    cluster.restore_link(1, 2);
     assert_eq!(cluster.deliver(1, 2), "vote n1");
-    assert!(cluster.said(2, rules::VOTES_OF_THIS_ROUND_ONLY, Verdict::Refused));
+    assert!(cluster.has_verdict(2, rules::VOTES_OF_THIS_ROUND_ONLY, Verdict::Refused));
     assert_eq!(cluster.between(2, 1).len(), 2, "its own vote, once for the channel and once for the answer");
     cluster.deliver(2, 1);
     assert_eq!((cluster.node(1).logical_clock, cluster.node(1).vote.leader), (2, NodeId(2)));
@@ -20,12 +20,12 @@ fn a_vote_from_an_earlier_round_is_answered_but_not_counted() {
 #[test]
 fn a_latecomer_joins_the_leader_that_a_quorum_follows() {
     let mut cluster = Cluster::led_by_last(&[], &[], &[1, 2]);
-    cluster.mend(2, 3);
+    cluster.restore_link(2, 3);
     cluster.deliver(3, 2);
     cluster.deliver(2, 3);
     assert_eq!(cluster.role(3), "Looking", "the leader's own word is not enough");
-    assert!(cluster.said(3, rules::JOIN_WHOM_A_QUORUM_FOLLOWS, Verdict::Refused));
-    cluster.mend(1, 3);
+    assert!(cluster.has_verdict(3, rules::JOIN_WHOM_A_QUORUM_FOLLOWS, Verdict::Refused));
+    cluster.restore_link(1, 3);
     cluster.deliver_all();
     assert_eq!((cluster.role(2), cluster.role(3)), ("Leading", "Following"));
 }
@@ -33,7 +33,7 @@ fn a_latecomer_joins_the_leader_that_a_quorum_follows() {
 #[test]
 fn a_looking_server_resends_its_vote() {
     let mut cluster = Cluster::new(3, &[], &[]);
-    cluster.mend(1, 2);
+    cluster.restore_link(1, 2);
     cluster.deliver_all();
     assert!(cluster.fire(1, "notification"));
     assert_eq!(cluster.between(1, 2), ["vote n2"]);
@@ -68,7 +68,7 @@ fn a_changed_vote_says_whether_the_epoch_the_zxid_or_the_id_decided() {
         "n1 changes its vote from n1 to n2, because the epochs and zxids tie and the larger id wins."
     );
     cluster.cut(1, 2);
-    cluster.mend(1, 3);
+    cluster.restore_link(1, 3);
     cluster.deliver_all();
     assert_eq!(
         last_sentence(&cluster, 3, rules::ADOPT_A_BETTER_VOTE),

@@ -104,7 +104,7 @@ fn without_leader_restarts_timer_heartbeats_do_not_delay_an_election() {
         cluster.deliver("Heartbeat", 1, 3);
         cluster
     });
-    assert_eq!(runs.map(|cluster| cluster.has_set(3, ELECTION)), [true, false]);
+    assert_eq!(runs.map(|cluster| cluster.has_set_timer(3, ELECTION)), [true, false]);
 }
 
 #[test]

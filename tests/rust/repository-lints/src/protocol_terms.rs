@@ -5,7 +5,7 @@
 use regex::Regex;
 
 use crate::crates::{is_source_of, neutral};
-use crate::sources::{Source, is_comment, is_page, none, pattern, sources};
+use crate::sources::{Source, assert_no_findings, is_comment, is_page, pattern, sources};
 
 /// Protocol-specific terms. Ordinary English words such as prepare, promise and accept only count when
 /// they're used as message names: see [`message_in_rust`] and [`message_in_quotes`].
@@ -51,7 +51,7 @@ fn the_simulator_and_its_dependents_use_no_protocol_terms() {
     let message = message_in_rust();
     let findings: Vec<String> =
         sources(is_neutral).iter().flat_map(|source| protocol_terms(source, &word, &message)).collect();
-    none(&findings, ADVICE);
+    assert_no_findings(&findings, ADVICE);
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn the_page_uses_no_protocol_terms() {
     let is_neutral = |path: &str| is_page(path) && !exempt.iter().any(|start| path.starts_with(start));
     let findings: Vec<String> =
         sources(is_neutral).iter().flat_map(|source| protocol_terms(source, &word, &message)).collect();
-    none(&findings, ADVICE);
+    assert_no_findings(&findings, ADVICE);
 }
 
 #[test]

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::crates::manifests;
-use crate::sources::{none, read};
+use crate::sources::{assert_no_findings, read};
 
 type Arrows = BTreeMap<String, BTreeSet<String>>;
 
 /// Parses the allowed dependencies from lines such as `check, scenario → sim` in `ARCHITECTURE.md`.
-fn drawn() -> Arrows {
+fn documented_dependencies() -> Arrows {
     let text = read("ARCHITECTURE.md").expect("ARCHITECTURE.md exists");
     let mut arrows = Arrows::new();
     // A line with several arrows describes the layers within a crate, so skip it.
@@ -28,7 +28,7 @@ fn names(list: &str) -> Vec<String> {
 }
 
 /// Returns the workspace crates that each crate's manifest depends on.
-fn written() -> Arrows {
+fn manifest_dependencies() -> Arrows {
     let manifests = manifests();
     let ours: BTreeSet<&String> = manifests.keys().collect();
     manifests.iter().map(|(name, manifest)| (name.clone(), dependencies(manifest, &ours))).collect()
@@ -43,16 +43,16 @@ fn dependencies(manifest: &toml::Table, ours: &BTreeSet<&String>) -> BTreeSet<St
 
 #[test]
 fn crates_only_have_the_documented_dependencies() {
-    let drawn = drawn();
+    let drawn = documented_dependencies();
     let mut findings = Vec::new();
-    for (name, uses) in written() {
+    for (name, uses) in manifest_dependencies() {
         let allowed = drawn.get(&name).cloned().unwrap_or_default();
         let forbidden = uses
             .difference(&allowed)
             .map(|used| format!("crates/…/{name}/Cargo.toml:1: `{name}` may not use `{used}`"));
         findings.extend(forbidden);
     }
-    none(
+    assert_no_findings(
         &findings,
         "remove the dependency, or move the code to a crate that is allowed to have it (see ARCHITECTURE.md)",
     );
@@ -60,16 +60,19 @@ fn crates_only_have_the_documented_dependencies() {
 
 #[test]
 fn every_crate_has_its_dependencies_documented() {
-    let drawn = drawn();
-    let missing = written().into_iter().filter(|(name, _)| !drawn.contains_key(name));
+    let drawn = documented_dependencies();
+    let missing = manifest_dependencies().into_iter().filter(|(name, _)| !drawn.contains_key(name));
     let findings: Vec<String> =
         missing.map(|(name, _)| format!("crates/…/{name}/Cargo.toml:1: no arrow from `{name}`")).collect();
-    none(&findings, "list the crate's dependencies in ARCHITECTURE.md, or write `name → nothing`");
+    assert_no_findings(
+        &findings,
+        "list the crate's dependencies in ARCHITECTURE.md, or write `name → nothing`",
+    );
 }
 
 #[test]
 fn the_documented_dependencies_have_no_cycles() {
-    let drawn = drawn();
+    let drawn = documented_dependencies();
     let reaches = |from: &str| {
         let mut seen = BTreeSet::new();
         let mut next = vec![from.to_owned()];
@@ -81,5 +84,8 @@ fn the_documented_dependencies_have_no_cycles() {
         seen
     };
     let cycles: Vec<String> = drawn.keys().filter(|name| reaches(name).contains(*name)).cloned().collect();
-    none(&cycles, "these crates form a dependency cycle in ARCHITECTURE.md: remove or reverse an arrow");
+    assert_no_findings(
+        &cycles,
+        "these crates form a dependency cycle in ARCHITECTURE.md: remove or reverse an arrow",
+    );
 }

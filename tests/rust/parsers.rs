@@ -6,7 +6,7 @@
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use test_files::list_files;
-use tests::readers::{try_link, try_text, with_check};
+use tests::parsers::{try_link, try_text, with_checksum};
 use tests::{cases, root};
 
 /// Returns the seed inputs for a fuzz target.
@@ -85,5 +85,5 @@ fn the_decoder_handles_mutated_links() {
 #[test]
 fn the_test_helper_computes_link_checksums_correctly() {
     let link = "11rijINLU_Z63Xb0KirxkbSjwtCI";
-    assert_eq!(with_check(&link[..link.len() - 3]), link);
+    assert_eq!(with_checksum(&link[..link.len() - 3]), link);
 }

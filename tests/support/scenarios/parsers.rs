@@ -1,6 +1,6 @@
 //! The fuzzed properties, which must hold for any input to the scenario and link parsers.
 //!
-//! `tests/rust/readers.rs` checks them against the corpus and seeded mutations of it on every test run. The
+//! `tests/rust/parsers.rs` checks them against the corpus and seeded mutations of it on every test run. The
 //! targets in `tests/rust/fuzz` use libFuzzer for coverage-guided search.
 
 use protocol::Digest;
@@ -40,11 +40,11 @@ fn sealed(bytes: &[u8]) -> String {
     const SIGNS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let as_sign = |byte: &u8| if SIGNS.contains(byte) { *byte } else { SIGNS[usize::from(byte % 64)] };
     let body: String = bytes.iter().map(|byte| char::from(as_sign(byte))).collect();
-    with_check(&format!("11{body}00000"))
+    with_checksum(&format!("11{body}00000"))
 }
 
 /// Appends the three-digit checksum that detects a truncated or edited link.
-pub fn with_check(body: &str) -> String {
+pub fn with_checksum(body: &str) -> String {
     const DIGITS: &[u8; 62] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
     let mut digest = Digest::default();
     digest.text(body);
