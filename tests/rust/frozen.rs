@@ -127,7 +127,7 @@ fn freeze(folder: &str) {
 
 #[test]
 #[ignore = "slow"]
-fn every_frozen_link_plays_what_it_always_played() {
+fn every_frozen_link_still_plays_the_same_run() {
     if let Some(folder) = std::env::var_os("FREEZE") {
         freeze(&folder.to_string_lossy());
     }

@@ -132,7 +132,7 @@ fn a_parsed_trace_gives_the_same_frames_as_the_run() {
 }
 
 #[test]
-fn a_silent_leader_is_no_longer_drawn_as_leader_once_the_others_miss_it() {
+fn a_silent_leader_is_no_longer_drawn_as_leader_once_the_others_report_losing_it() {
     let spec = PROTOCOLS.spec("raft").expect("it is there");
     let lost = "08:00:01 ab01 became leader at term 2\n08:01:00 cd02 became candidate at term 3\n";
     for (then, role) in [

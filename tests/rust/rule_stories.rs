@@ -61,7 +61,7 @@ fn every_rule_has_exactly_one_short_line() {
 }
 
 #[test]
-fn an_event_lights_the_checks_that_passed_and_the_one_that_refused() {
+fn an_event_highlights_the_checks_that_passed_and_the_one_that_refused() {
     let mut run = open(
         "consensus 1\nprotocol raft\nfire n1 election\nfire n3 election\ndeliver RequestVote n1->n2\n\
          deliver RequestVote n3->n2\ndeliver RequestVoteReply n2->n1\ndeliver AppendEntries n1->n2\n",

@@ -169,7 +169,7 @@ fn overreaching<P: Protocol>() -> Vec<String> {
 }
 
 #[test]
-fn no_rule_speaks_as_if_a_server_saw_another() {
+fn no_rule_sentence_implies_that_a_server_can_see_inside_another() {
     let all = [
         overreaching::<Raft>(),
         overreaching::<Paxos>(),

@@ -100,7 +100,7 @@ fn every_lesson_has_a_title_and_a_file_name_that_works_as_an_address() {
 }
 
 #[test]
-fn every_lesson_can_be_read_aloud() {
+fn every_lesson_has_short_captions_that_end_in_punctuation() {
     for case in cases(FOLDER) {
         let scenario = parse(&case.text, &PROTOCOLS).unwrap_or_else(|error| panic!("{}: {error}", case.name));
         let captions = scenario.lines.iter().filter_map(|line| match line {
@@ -184,7 +184,7 @@ fn every_lesson_is_the_same_after_printing() {
 
 #[test]
 #[ignore = "slow"]
-fn every_lesson_fits_a_link_that_plays_the_same() {
+fn every_lesson_fits_in_a_link_that_replays_identically() {
     for case in cases(FOLDER) {
         let mut here = case.open();
         let code = here.run.link(false).unwrap_or_else(|error| panic!("{}: {error}", case.name));

@@ -88,7 +88,7 @@ fn only_a_solution_to_the_students_own_variant_passes() {
 }
 
 #[test]
-fn accents_may_be_stored_in_either_way() {
+fn accents_may_be_composed_or_decomposed() {
     assert_eq!(assigned("Jos\u{e9}", &[]), assigned("Jose\u{301}", &[]));
 }
 
@@ -185,7 +185,7 @@ fn spaces_after_the_commas_are_ignored() {
 }
 
 #[test]
-fn a_quizs_averages_are_not_graded() {
+fn the_averages_row_of_a_quiz_export_is_not_graded() {
     let list = format!(
         "Last name,First name,Grade/10.00,Response 1\nNg,Di,Not yet graded,{GAME}\n\
          -,Group average,,\nOverall average,,-,\n"
@@ -248,7 +248,7 @@ fn the_first_line_of_a_list_without_a_header_is_a_student() {
 }
 
 #[test]
-fn a_variant_is_credited_to_whatever_in_its_row_it_was_assigned_to() {
+fn a_variant_may_have_been_assigned_to_any_identifier_in_its_row() {
     let whole = solution("Ann;Lee;20417");
     let number = solution("20418");
     let list =
@@ -262,7 +262,7 @@ fn a_variant_is_credited_to_whatever_in_its_row_it_was_assigned_to() {
 }
 
 #[test]
-fn a_differently_spelled_name_is_told_from_a_copied_link() {
+fn a_differently_spelled_name_is_distinguished_from_a_copied_link() {
     let link = solution("Zoë Miller");
     let numbered = solution("20417");
     let spellings = ["Miller Zoë", "Zoe Miller", "Zoë M. Miller", "Z. Miller", "Zoë Millre"];

@@ -466,7 +466,7 @@ mod tests {
     }
 
     #[test]
-    fn otherwise_servers_with_their_own_lines_come_first() {
+    fn unnumbered_servers_with_their_own_lines_come_first() {
         assert_eq!(numbered(&["8e9e05", "a1"]), ["a1", "8e9e05"]);
         assert_eq!(numbered(&["n1", "m1"]), ["m1", "n1"], "both would be number 1");
         assert_eq!(numbered(&["14", "15"]), ["15", "14"], "13 more servers would have to be invented");

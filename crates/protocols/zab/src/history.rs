@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_in_the_zxids_starts_a_new_run() {
+    fn a_gap_in_the_zxids_starts_a_new_segment() {
         let history = of(&[(1, 1), (1, 3)]);
         assert_eq!((history.zxid_at(1), history.zxid_at(2)), (zxid(1, 1), zxid(1, 3)));
         assert_eq!(history.floor(zxid(1, 2)), 1);

@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_reads_the_same_in_every_style() {
+    fn a_log_is_parsed_the_same_in_every_representation() {
         let plain = hashes(r#"[{"t":1,"c":@}]"#, "t");
         assert_eq!(plain.len(), 1);
         assert_ne!(hashes(r#"[{"t":2,"c":@}]"#, "t"), plain);

@@ -115,7 +115,7 @@ fn renaming_a_run_does_not_change_its_owner() {
 }
 
 #[test]
-fn a_puzzle_that_computes_with_its_values_keeps_them() {
+fn values_are_not_renamed_if_the_puzzle_computes_with_them() {
     let text = "consensus 1\nprotocol raft\nuntil leader within 2s\nsubmit c1 set n=1\nrun 500ms\n\
                 goal \"Count to 2.\" until leader.kv[n] == 2 within 1 moves\nsubmit c1 incr n\nrun 500ms\n";
     let variant = variant_of(text, SECRET, "Ann");

@@ -224,7 +224,7 @@ fn a_retry_is_the_same_operation_and_executing_it_twice_is_reported() {
 }
 
 #[test]
-fn an_open_write_excuses_an_old_value_only_if_it_may_have_put_it_there() {
+fn an_open_write_only_explains_an_old_value_that_it_could_have_written() {
     let cases = [
         ("set x=3", false),
         ("set x=1", true),
@@ -307,7 +307,7 @@ fn a_long_history_that_the_log_never_explains_is_checked_incrementally() {
 }
 
 #[test]
-fn at_one_server_a_client_reads_nothing_older_than_it_read_there() {
+fn reads_at_one_server_are_monotonic() {
     let mut clients = Clients::of(&LOCAL_READS);
     clients.completes(1, "set x=1", STORED);
     clients.completes(1, "set x=2", STORED);
@@ -327,7 +327,7 @@ fn at_one_server_a_client_reads_nothing_older_than_it_read_there() {
 }
 
 #[test]
-fn at_one_server_a_client_reads_what_it_wrote_there() {
+fn a_client_reads_its_own_writes_at_one_server() {
     let mut clients = Clients::of(&LOCAL_READS);
     clients.completes(1, "set x=1", STORED);
     clients.completes(1, "set y=1", STORED);

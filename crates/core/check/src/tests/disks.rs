@@ -77,7 +77,7 @@ fn committing_an_entry_on_one_disk_also_violates_commit_on_quorum() {
 }
 
 #[test]
-fn a_committed_entry_that_leaves_a_majority_of_disks_breaks_quorum_durability() {
+fn a_committed_entry_that_is_no_longer_on_a_majority_of_disks_violates_quorum_durability() {
     let mut run = one_entry();
     run.syncs(1);
     run.syncs(2);
@@ -128,7 +128,7 @@ fn committed(engine: u16) -> Run {
 }
 
 #[test]
-fn a_damaged_copy_that_the_majority_needs_breaks_quorum_durability_and_is_named() {
+fn damage_to_a_copy_that_the_majority_needs_is_reported_as_violating_quorum_durability() {
     let mut run = committed(4);
     run.event().on_lost(NodeId(2), Some(1));
     run.event().on_lost(NodeId(2), Some(1));
@@ -140,7 +140,7 @@ fn a_damaged_copy_that_the_majority_needs_breaks_quorum_durability_and_is_named(
 }
 
 #[test]
-fn a_commit_that_counts_a_damaged_copy_breaks_the_commit_rule_too() {
+fn counting_a_damaged_copy_also_violates_the_commit_rule() {
     let mut run = one_entry();
     run.checker = run.checker.with_disks(4);
     run.syncs(1);
@@ -152,7 +152,7 @@ fn a_commit_that_counts_a_damaged_copy_breaks_the_commit_rule_too() {
 }
 
 #[test]
-fn damage_is_no_violation_if_a_majority_remains_or_the_engine_is_older() {
+fn damage_is_not_a_violation_if_a_majority_remains_or_the_engine_is_older() {
     let mut run = committed(4);
     run.appends(3, 1, 1);
     run.syncs(3);

@@ -14,7 +14,7 @@ fn committed() -> Run {
 }
 
 #[test]
-fn the_same_content_at_an_index_keeps_state_machine_safety_and_a_restart_applies_it_again() {
+fn applying_the_same_entry_on_another_server_or_after_a_restart_is_valid() {
     let mut run = committed();
     run.applies(1, 1, 1);
     run.applies(2, 1, 1);
@@ -23,7 +23,7 @@ fn the_same_content_at_an_index_keeps_state_machine_safety_and_a_restart_applies
 }
 
 #[test]
-fn two_contents_at_an_index_break_state_machine_safety() {
+fn applying_different_entries_at_one_index_violates_state_machine_safety() {
     let mut run = committed();
     run.applies(1, 1, 1);
     run.applies(3, 1, 2);
@@ -34,7 +34,7 @@ fn two_contents_at_an_index_break_state_machine_safety() {
 }
 
 #[test]
-fn a_server_that_applies_another_content_after_a_crash_breaks_state_machine_safety() {
+fn applying_a_different_entry_after_a_crash_violates_state_machine_safety() {
     let mut run = committed();
     run.applies(1, 1, 1);
     run.applies(1, 1, 2);

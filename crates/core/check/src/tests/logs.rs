@@ -25,7 +25,7 @@ fn a_follower_may_replace_entries_and_a_leader_may_append() {
 }
 
 #[test]
-fn a_leader_that_removes_its_own_entry_breaks_leader_append_only() {
+fn a_leader_that_removes_its_own_entry_violates_leader_append_only() {
     let mut run = two_entries();
     run.truncates(1, 2);
     run.assert_violation(
@@ -35,7 +35,7 @@ fn a_leader_that_removes_its_own_entry_breaks_leader_append_only() {
 }
 
 #[test]
-fn a_leader_that_overwrites_its_own_entry_breaks_leader_append_only() {
+fn a_leader_that_overwrites_its_own_entry_violates_leader_append_only() {
     let mut run = two_entries();
     run.logs[0].truncate(1);
     run.appends(1, 1, 3);
@@ -64,7 +64,7 @@ fn the_same_entries_in_two_logs_match() {
 }
 
 #[test]
-fn one_index_and_term_with_two_contents_break_log_matching() {
+fn different_entries_with_the_same_index_and_term_violate_log_matching() {
     let mut run = two_entries();
     run.appends(3, 1, 3);
     run.assert_violation(
@@ -83,7 +83,7 @@ fn log_matching_also_applies_to_entries_that_no_longer_exist() {
 }
 
 #[test]
-fn entries_with_the_same_end_but_another_beginning_break_log_matching() {
+fn the_same_entry_after_different_prefixes_violates_log_matching() {
     let mut run = Run::of(&LOGS, 3);
     run.appends(1, 1, 1);
     run.appends(1, 2, 2);
@@ -170,7 +170,7 @@ fn a_leader_of_an_earlier_term_need_not_have_what_a_later_one_committed() {
 }
 
 #[test]
-fn a_commit_that_a_later_leader_lacks_breaks_leader_completeness_when_it_is_counted() {
+fn committing_an_entry_that_a_later_leader_lacks_violates_leader_completeness() {
     let mut run = two_entries();
     run.enters(3, term(2));
     run.leads(3, 2);
@@ -195,7 +195,7 @@ fn the_commit_index_may_grow_within_the_log_and_restart_after_a_crash() {
 }
 
 #[test]
-fn a_commit_that_falls_breaks_commit_never_goes_back() {
+fn lowering_the_commit_index_is_a_violation() {
     let mut run = two_entries();
     run.commits(2, 2, false);
     run.commits(2, 1, false);
@@ -206,7 +206,7 @@ fn a_commit_that_falls_breaks_commit_never_goes_back() {
 }
 
 #[test]
-fn a_commit_past_the_log_breaks_commit_never_goes_back() {
+fn a_commit_index_past_the_end_of_the_log_is_a_violation() {
     let mut run = two_entries();
     run.commits(3, 2, false);
     run.assert_violation(
@@ -216,7 +216,7 @@ fn a_commit_past_the_log_breaks_commit_never_goes_back() {
 }
 
 #[test]
-fn an_entry_applied_before_it_is_committed_breaks_commit_never_goes_back() {
+fn applying_an_uncommitted_entry_is_a_violation() {
     let mut run = two_entries();
     run.commits(2, 1, false);
     run.applies(2, 1, 1);
@@ -228,7 +228,7 @@ fn an_entry_applied_before_it_is_committed_breaks_commit_never_goes_back() {
 }
 
 #[test]
-fn a_committed_entry_that_is_removed_breaks_commit_never_goes_back() {
+fn removing_a_committed_entry_is_a_violation() {
     let mut run = two_entries();
     run.commits(2, 2, false);
     run.truncates(2, 2);
@@ -319,7 +319,7 @@ fn restoring_an_older_snapshot_lowers_the_commit_index() {
 }
 
 #[test]
-fn a_snapshot_of_other_entries_breaks_state_machine_safety() {
+fn a_snapshot_of_different_entries_violates_state_machine_safety() {
     let mut run = two_applied();
     run.appends(3, 2, 3);
     run.restores(3, 3, 2);

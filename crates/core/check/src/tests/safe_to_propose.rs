@@ -55,7 +55,7 @@ fn a_promise_that_is_not_on_disk_does_not_block_the_earlier_ballot() {
 }
 
 #[test]
-fn a_proposal_against_what_a_majority_has_accepted_is_not_safe() {
+fn a_proposal_that_conflicts_with_a_chosen_value_is_not_safe() {
     let mut run = proposed();
     run.accepts(2, ballot(1, 1), 1);
     run.syncs_slots(2);

@@ -11,7 +11,7 @@ impl Run {
 }
 
 #[test]
-fn a_majority_in_one_ballot_chooses() {
+fn a_value_is_chosen_once_a_majority_accepts_it_in_one_ballot() {
     let mut run = Run::of(&SLOTS, 3);
     run.accepts_durably(1, ballot(1, 1), 1);
     assert!(run.checker.chosen().is_empty());
@@ -26,7 +26,7 @@ fn a_majority_in_one_ballot_chooses() {
 }
 
 #[test]
-fn two_acceptances_in_two_ballots_choose_nothing() {
+fn acceptances_in_different_ballots_do_not_add_up_to_a_majority() {
     let mut run = Run::of(&SLOTS, 3);
     run.accepts_durably(1, ballot(1, 1), 1);
     run.accepts_durably(2, ballot(2, 2), 1);
@@ -46,7 +46,7 @@ fn the_same_content_may_be_chosen_again_in_a_later_ballot() {
 }
 
 #[test]
-fn two_contents_chosen_for_one_slot_break_agreement() {
+fn choosing_two_values_for_one_slot_violates_agreement() {
     let mut run = Run::of(&SLOTS, 3);
     (1..=2).for_each(|node| run.accepts_durably(node, ballot(1, 1), 1));
     (2..=3).for_each(|node| run.accepts_durably(node, ballot(2, 2), 2));
@@ -109,7 +109,7 @@ fn applying_a_value_on_only_one_disk_violates_learned_is_chosen() {
 }
 
 #[test]
-fn two_servers_that_apply_different_contents_break_agreement() {
+fn two_servers_that_apply_different_values_violate_agreement() {
     let mut run = Run::of(&SLOTS, 3);
     run.applies(1, 1, 1);
     run.applies(2, 1, 2);
@@ -120,7 +120,7 @@ fn two_servers_that_apply_different_contents_break_agreement() {
 }
 
 #[test]
-fn a_ballot_may_propose_its_value_again_and_another_ballot_another_value() {
+fn a_ballot_may_repeat_its_value_and_another_ballot_may_propose_a_different_one() {
     let mut run = Run::of(&SLOTS, 3);
     run.proposes(1, ballot(1, 1), 1);
     run.proposes(1, ballot(1, 1), 1);
@@ -141,7 +141,7 @@ fn two_values_in_one_ballot_are_reported() {
 }
 
 #[test]
-fn a_chosen_value_that_nobody_asked_for_breaks_validity() {
+fn choosing_a_value_that_no_client_submitted_violates_validity() {
     let mut run = Run::of(&SLOTS, 3);
     (1..=2).for_each(|node| run.accepts_durably(node, ballot(1, 1), 9));
     run.assert_violation(

@@ -13,7 +13,7 @@ fn one_leader_per_term_is_valid_even_if_reported_twice() {
 }
 
 #[test]
-fn two_leaders_of_a_term_break_election_safety() {
+fn two_leaders_in_one_term_violate_election_safety() {
     let mut run = Run::of(&LOGS, 3);
     run.leads(1, 1);
     run.leads(2, 2);
@@ -34,7 +34,7 @@ fn terms_with_different_owners_are_distinct() {
 }
 
 #[test]
-fn a_vote_may_be_repeated_and_another_term_has_another_vote() {
+fn a_server_may_repeat_its_vote_and_vote_differently_in_another_term() {
     let mut run = Run::of(&LOGS, 3);
     run.votes(2, term(1), 1);
     run.votes(2, term(1), 1);
@@ -45,7 +45,7 @@ fn a_vote_may_be_repeated_and_another_term_has_another_vote() {
 }
 
 #[test]
-fn a_second_vote_in_a_term_breaks_vote_once() {
+fn voting_for_two_candidates_in_one_term_is_a_violation() {
     let mut run = Run::of(&LOGS, 3);
     run.votes(2, term(1), 1);
     run.votes(2, term(1), 3);
@@ -56,7 +56,7 @@ fn a_second_vote_in_a_term_breaks_vote_once() {
 }
 
 #[test]
-fn a_vote_on_disk_binds_after_a_crash() {
+fn a_vote_on_disk_is_binding_after_a_crash() {
     let mut run = Run::of(&LOGS, 3);
     run.votes(2, term(1), 1);
     run.syncs(2);
@@ -98,7 +98,7 @@ fn a_wiped_server_is_not_bound_by_its_old_votes() {
 }
 
 #[test]
-fn terms_that_rise_keep_a_promise() {
+fn moving_to_a_higher_term_is_valid() {
     let mut run = Run::of(&SLOTS, 3);
     run.enters(1, ballot(1, 1));
     run.votes(1, ballot(1, 1), 1);
@@ -109,7 +109,7 @@ fn terms_that_rise_keep_a_promise() {
 }
 
 #[test]
-fn a_term_that_falls_breaks_a_promise() {
+fn moving_to_a_lower_term_is_a_violation() {
     let mut run = Run::of(&SLOTS, 3);
     run.enters(2, ballot(3, 1));
     run.enters(2, ballot(2, 3));
@@ -120,7 +120,7 @@ fn a_term_that_falls_breaks_a_promise() {
 }
 
 #[test]
-fn support_for_a_lower_term_breaks_a_promise() {
+fn supporting_a_term_below_the_promised_one_is_a_violation() {
     let mut run = Run::of(&SLOTS, 3);
     run.enters(2, ballot(3, 1));
     run.votes(2, ballot(2, 3), 3);
@@ -128,7 +128,7 @@ fn support_for_a_lower_term_breaks_a_promise() {
 }
 
 #[test]
-fn a_promise_on_disk_binds_after_a_crash_and_one_in_memory_does_not() {
+fn a_promise_on_disk_is_binding_after_a_crash_but_one_in_memory_is_not() {
     let mut run = Run::of(&SLOTS, 3);
     run.enters(2, ballot(2, 1));
     run.event().on_wrote(NodeId(2), |_| true, None);

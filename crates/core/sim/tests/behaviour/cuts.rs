@@ -46,7 +46,7 @@ fn a_cut_loses_messages_in_flight_even_if_the_link_is_restored() {
 }
 
 #[test]
-fn a_message_sent_into_a_cut_gets_half_way() {
+fn a_message_sent_on_a_cut_link_is_lost_halfway() {
     let mut run = DatagramHarness::new(|_| {});
     run.act(cut(server(1), server(2), false));
     run.act(fire(1, TICK));

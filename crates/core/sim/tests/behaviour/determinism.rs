@@ -32,7 +32,7 @@ fn the_same_seed_gives_the_same_run_over_fifo_channels() {
 }
 
 #[test]
-fn another_seed_gives_another_run() {
+fn a_different_seed_gives_a_different_run() {
     let mut runs = [1, 2].map(|seed| {
         DatagramHarness::new(|config| {
             busy(config);

@@ -194,7 +194,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 150, ..ProptestConfig::default() })]
 
     #[test]
-    fn any_actions_replay_the_same(seed in 0u64..1_000, disk in disk(), script in script()) {
+    fn random_actions_replay_identically(seed in 0u64..1_000, disk in disk(), script in script()) {
         let one = play::<false>(seed, disk, &script, false);
         let two = play::<false>(seed, disk, &script, true);
         prop_assert_eq!(&one.lines.0, &two.lines.0);
@@ -203,7 +203,7 @@ proptest! {
     }
 
     #[test]
-    fn any_actions_replay_the_same_over_fifo_channels(seed in 0u64..1_000, disk in disk(), script in script()) {
+    fn random_actions_replay_identically_over_fifo_channels(seed in 0u64..1_000, disk in disk(), script in script()) {
         let one = play::<true>(seed, disk, &script, false);
         let two = play::<true>(seed, disk, &script, true);
         prop_assert_eq!(&one.lines.0, &two.lines.0);

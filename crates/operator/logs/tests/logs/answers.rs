@@ -77,7 +77,7 @@ fn every_case_has_the_expected_answer() {
 }
 
 #[test]
-fn no_case_is_accused_of_a_violation_or_only_partly_understood() {
+fn no_case_is_reported_as_a_violation_or_as_partly_understood() {
     for case in cases() {
         let observed = case.analyse();
         assert_eq!(

@@ -253,7 +253,7 @@ fn a_leader_whose_log_goes_on_is_not_declared_lost() {
 }
 
 #[test]
-fn a_restarted_server_does_not_date_a_leader_that_it_only_discovers() {
+fn discovering_a_leader_after_a_restart_does_not_give_the_time_of_its_election() {
     let log = "08:00:01 a1 became leader at term 2\n08:09:00 starting an etcd server\n\
                08:09:01 raft.node: a1 elected leader a2 at term 7";
     assert_eq!(answer(&[log]), "a2 has been the leader in term 7 since 08:09:01.000 or earlier.");

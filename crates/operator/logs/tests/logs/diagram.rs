@@ -58,7 +58,7 @@ fn a_leader_that_was_killed_does_not_step_down_when_it_starts() {
 }
 
 #[test]
-fn a_sealed_start_is_not_a_stop() {
+fn vault_starting_sealed_is_not_shown_as_a_shutdown() {
     assert_eq!(
         history(&["08:00:00 ==> Vault server started!\n08:00:09 [INFO]  core: vault is unsealed"]),
         ["up idle"]

@@ -90,7 +90,7 @@ fn a_follower_may_name_the_leader_first_in_a_shared_file() {
 }
 
 #[test]
-fn a_failed_start_is_a_crash_even_if_the_server_closes_in_good_order() {
+fn a_failed_start_is_a_crash_even_if_the_server_shuts_down_cleanly() {
     let failing = |id: &str, error: &str| {
         etcd(id)
             + "08:01:00.100 starting an etcd server\n08:01:00.200 closing etcd server\n"
@@ -179,7 +179,7 @@ fn stack_frames_are_not_listed_as_errors() {
 }
 
 #[test]
-fn one_log_does_not_vouch_for_the_time_in_which_its_server_was_away() {
+fn one_log_is_not_evidence_for_the_period_in_which_its_server_was_away() {
     let names_leader = |time: &str| {
         zookeeper(time, 3, "Notification: my state:LOOKING; n.sid:2, n.state:LEADING, n.leader:2,")
             + &zookeeper(time, 3, "Peer state changed: following - broadcast")
@@ -240,7 +240,7 @@ fn a_critical_error_in_etcds_text_log_is_a_crash() {
 }
 
 #[test]
-fn a_failed_start_does_not_take_the_time_of_the_previous_process() {
+fn a_failed_start_does_not_inherit_the_timestamp_of_the_previous_process() {
     let log = "08:00:02.100 [INFO]  nomad.raft: entering leader state: leader=\"Node at 10.9.0.1:4647 [Leader]\"\n\
                ==> Starting Nomad agent...\n\
                ==> Error starting agent: server setup failed: read-only file system\n\

@@ -189,7 +189,7 @@ fn a_follower_deletes_only_what_conflicts() {
 }
 
 #[test]
-fn logs_that_agree_in_an_entry_agree_before_it() {
+fn logs_that_share_an_entry_match_up_to_that_entry() {
     let log = |server: &str, first: u64| {
         format!(
             r#"{{"server":"{server}","currentTerm":3,"entries":[{{"index":1,"term":{first}}},{{"index":2,"term":3}}]}}"#

@@ -15,7 +15,7 @@ fn segments(logs: &[&str], scale: Scale) -> Vec<[u64; 4]> {
 }
 
 #[test]
-fn a_vanished_leaders_lane_ends_with_its_log_and_not_when_it_is_missed() {
+fn a_vanished_leaders_lane_ends_with_its_log_and_not_when_the_others_notice() {
     let logs = [
         "08:00:00 ab01 became leader at term 2\n08:00:02 compacted",
         "08:01:10 cd02 became candidate at term 5\n08:01:20 cd02 became leader at term 5",

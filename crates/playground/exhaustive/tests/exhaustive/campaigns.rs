@@ -9,7 +9,7 @@ use raft::Raft;
 /// Every schedule with three servers, two terms, two commands and one crash.
 #[test]
 #[ignore = "about ten minutes: npm run verify:full"]
-fn correct_raft_breaks_nothing_in_any_schedule_of_two_terms_two_commands_and_a_crash() {
+fn correct_raft_is_safe_in_every_schedule_of_two_terms_two_commands_and_a_crash() {
     let spec = SearchSpec { off: RuleSet::default(), config: None, seed: 1, runs: 0..1, promise: None };
     let bounds = Bounds { bytes: 14 << 30, ..Bounds::default() };
     let mut search = ExhaustiveSearch::<Raft, AnyNode>::new(&spec, &bounds).expect("the search is supported");

@@ -95,7 +95,7 @@ fn campaigns() -> Vec<(Bounds, u64)> {
 }
 
 #[test]
-fn correct_raft_breaks_nothing_in_any_schedule() {
+fn correct_raft_is_safe_in_every_schedule() {
     for (bounds, states) in campaigns() {
         let (extent, found) = sweep::<Raft>(&[], bounds);
         println!("{extent:?}");
@@ -107,7 +107,7 @@ fn correct_raft_breaks_nothing_in_any_schedule() {
 /// A third server joins two others, with one snapshot and one client command. Under `npm run verify:full`, a
 /// fourth joins three.
 #[test]
-fn correct_raft_breaks_nothing_while_a_server_joins() {
+fn correct_raft_is_safe_while_a_server_joins() {
     let is_full = std::env::var("CAMPAIGN").is_ok_and(|campaign| campaign == "full");
     let (servers, commands, states) = if is_full { (4, 0, 1_970_348) } else { (3, 1, 60_662) };
     let members = NodeSet::of((1..servers).map(NodeId));
@@ -121,7 +121,7 @@ fn correct_raft_breaks_nothing_while_a_server_joins() {
 }
 
 #[test]
-fn correct_paxos_breaks_nothing_and_uses_no_symmetry() {
+fn correct_paxos_is_safe_and_is_searched_without_symmetry_reduction() {
     let (extent, found) = sweep::<Paxos>(&[], Bounds { terms: 1, commands: 1, ..Bounds::default() });
     assert!(found.is_none(), "{found:?}");
     assert_eq!((extent.verdict, extent.names), (Verdict::Complete, 1), "ballots are ordered by their owners");
@@ -155,7 +155,7 @@ fn no_random_manual_schedule_is_shorter_than_the_counterexample() {
 }
 
 #[test]
-fn a_missing_paxos_rule_is_found() {
+fn disabling_a_paxos_rule_gives_a_counterexample() {
     let (extent, found) =
         sweep::<Paxos>(&["promise-higher-only"], Bounds { crashes: 0, ..Bounds::default() });
     let found = found.unwrap_or_else(|| panic!("{extent:?}"));

@@ -124,7 +124,7 @@ fn is_unsafe<P: Protocol>(sizes: [i64; 2]) -> bool {
 }
 
 #[test]
-fn a_search_only_breaks_flexible_quorums_that_need_not_overlap() {
+fn flexible_quorums_only_have_a_counterexample_if_they_need_not_overlap() {
     for sizes in [[4, 1], [3, 2], [2, 3], [1, 4], [2, 2]] {
         let expected = sizes[0] + sizes[1] <= 4;
         assert_eq!([is_unsafe::<Paxos>(sizes), is_unsafe::<MultiPaxos>(sizes)], [expected; 2], "{sizes:?}");
@@ -161,24 +161,24 @@ fn assert_every_safety_rule_is_needed<P: Protocol>() {
 
 #[test]
 #[ignore = "a minute: npm run verify:full"]
-fn every_safety_rule_of_raft_is_found() {
+fn disabling_any_raft_safety_rule_gives_a_counterexample() {
     assert_every_safety_rule_is_needed::<Raft>();
 }
 
 #[test]
 #[ignore = "a minute: npm run verify:full"]
-fn every_safety_rule_of_paxos_is_found() {
+fn disabling_any_paxos_safety_rule_gives_a_counterexample() {
     assert_every_safety_rule_is_needed::<Paxos>();
 }
 
 #[test]
 #[ignore = "a minute: npm run verify:full"]
-fn every_safety_rule_of_multi_paxos_is_found() {
+fn disabling_any_multi_paxos_safety_rule_gives_a_counterexample() {
     assert_every_safety_rule_is_needed::<MultiPaxos>();
 }
 
 #[test]
 #[ignore = "a minute: npm run verify:full"]
-fn every_safety_rule_of_zab_is_found() {
+fn disabling_any_zab_safety_rule_gives_a_counterexample() {
     assert_every_safety_rule_is_needed::<Zab>();
 }

@@ -32,7 +32,7 @@ fn percent(moment: &FutureView) -> u32 {
 }
 
 #[test]
-fn figure_8_jumps_at_the_commit_that_the_paper_forbids() {
+fn the_risk_in_figure_8_jumps_at_the_commit_that_the_paper_forbids() {
     let (mut futures, view) = play(FIGURE_8, 2);
     assert_eq!(view.question, "If the leader crashed now, would data be lost?");
     let fault = view.fault.expect("the rule would have refused");

@@ -83,14 +83,14 @@ fn heartbeats_do_not_displace_the_acknowledgements_that_a_step_stops_at() {
 }
 
 #[test]
-fn a_look_reaches_back_to_the_last_stop_that_an_event_has_followed() {
+fn a_look_includes_messages_since_the_last_stop_that_was_followed_by_an_event() {
     let look = "caption \"Later.\"\nlook message RequestVote n1->*";
     assert_eq!(looked_after(&format!("stop\n{look}")).len(), 4);
     assert_eq!(looked_after(&format!("stop\ndeliver RequestVote n1->n5\n{look}")), ["n1->n5 delivered"]);
 }
 
 #[test]
-fn the_spotlight_goes_out_when_the_run_moves_on() {
+fn highlights_are_cleared_when_the_run_moves_on() {
     let at_stop = |rest: &str| {
         let mut run = open(&format!("run 1s\ncaption \"Here.\"\nlook n1\n{rest}"));
         run.seek_line(2);
@@ -126,7 +126,7 @@ fn servers_that_vote_in_a_joint_configuration_are_not_learners() {
 }
 
 #[test]
-fn an_entry_behind_a_doomed_one_is_doomed_too() {
+fn an_entry_after_a_doomed_one_is_doomed_too() {
     let frame = at_end(
         "clients 3\noption no-op off\nhold timers\nfire n1 election\ndeliver all\npartition n1 c1 c2 | n2 n3 c3\n\
          submit c1 -> n1 set x=1\nsubmit c2 -> n1 set y=1\ndeliver all\nfire n2 election\ndeliver all\n\
@@ -139,7 +139,7 @@ fn an_entry_behind_a_doomed_one_is_doomed_too() {
 }
 
 #[test]
-fn a_zab_server_is_elected_until_it_leads() {
+fn a_zab_winner_is_shown_as_elected_until_it_starts_leading() {
     let mut run =
         PROTOCOLS.open_text("consensus 1\nprotocol zab\n").unwrap_or_else(|error| panic!("{error}")).run;
     let mut elected = None;

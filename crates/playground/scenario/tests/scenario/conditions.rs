@@ -92,7 +92,7 @@ fn evaluate(text: &str) -> Result<bool, String> {
 }
 
 #[test]
-fn these_conditions_hold() {
+fn true_conditions_of_every_kind_evaluate_to_true() {
     for text in [
         "leader",
         "leader == n1",
@@ -209,7 +209,7 @@ fn stalled_compares_durations_and_needs_parentheses() {
 }
 
 #[test]
-fn one_decisive_operand_settles_and_and_or() {
+fn one_decisive_operand_settles_a_conjunction_or_disjunction() {
     assert_eq!(evaluate("follower.2.term == 3 and false"), Ok(false));
     assert_eq!(evaluate("follower.2.term == 3 or true"), Ok(true));
     assert!(

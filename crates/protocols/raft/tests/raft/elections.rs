@@ -7,7 +7,7 @@ use raft::{Message, RequestVoteReply, rules};
 // Raft §5.1, dissertation §6.2: a server that sees a newer term stops leading and has no leader to redirect
 // clients to.
 #[test]
-fn a_newer_term_ends_heartbeats_and_hints() {
+fn a_newer_term_stops_heartbeats_and_clears_the_leader_hint() {
     let mut cluster = Cluster::new(3, &[], &[]);
     cluster.elect(1, &[2], 1);
     cluster.heartbeat(1);
@@ -60,7 +60,7 @@ fn asking_for_pre_votes_changes_nothing_but_the_role() {
 
 // A cluster of one is its own majority.
 #[test]
-fn a_single_server_needs_no_answers() {
+fn a_single_server_leads_without_any_replies_or_quorum_check() {
     let mut cluster = Cluster::new(1, &[("check-quorum", 1)], &[]);
     cluster.timeout(1);
     assert_eq!((cluster.role(1), cluster.timer(1, ELECTION)), ("Leader", None));

@@ -251,7 +251,7 @@ fn a_removed_leader_that_does_not_step_down_keeps_leading() {
 }
 
 #[test]
-fn a_server_that_ignores_strangers_keeps_a_new_member_from_leading() {
+fn a_server_that_ignores_unknown_servers_keeps_a_new_member_from_leading() {
     let [with, without] = with_and_without(rules::ANSWER_STRANGERS, |off| {
         let mut cluster = cluster_with_leader(4, &[1, 2, 3], off);
         cluster.add(1, 4);
@@ -323,7 +323,7 @@ fn without_newer_terms_nobody_is_ever_elected() {
 }
 
 #[test]
-fn a_follower_that_gets_no_snapshot_stays_behind() {
+fn a_follower_stays_behind_if_it_is_not_sent_a_snapshot() {
     let [with, without] = with_and_without(rules::SEND_SNAPSHOT, |off| {
         let mut cluster = lagging(&[], off);
         (0..3).for_each(|_| cluster.replicate(1, 3));

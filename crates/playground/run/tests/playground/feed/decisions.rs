@@ -202,7 +202,7 @@ fn a_stale_read_is_explained_by_what_its_server_had_not_applied() {
 }
 
 #[test]
-fn a_switched_rule_or_option_leaves_a_mark() {
+fn a_switched_rule_or_option_appears_in_the_feed() {
     let mut run = played("raft\nservers 5\noption pre-vote on", "run 1s");
     run.switch_rule("more-than-half", false).expect("a rule of Raft");
     let events = run.feed(0, usize::MAX).events;
@@ -236,7 +236,7 @@ fn the_hint_for_an_untouched_cluster_is_not_part_of_the_headline() {
 }
 
 #[test]
-fn why_answers_a_caption_that_comes_before_its_events() {
+fn a_caption_that_precedes_its_events_still_has_a_why_answer() {
     let mut run = open(
         "consensus 1\nprotocol raft\nseed 10\noption no-op off\nwithout up-to-date-log\n\
          until leader == n1 within 2s\nrun 10ms\n\

@@ -100,7 +100,7 @@ fn the_headline_says_when_a_run_has_reached_a_limit() {
 }
 
 #[test]
-fn a_server_that_restarts_with_a_long_log_is_still_seen_to_discard_its_end() {
+fn discarded_entries_are_still_reported_after_a_restart_with_a_long_log() {
     let writes = "submit c1 -> n1 set x=1\nrun 300ms\n".repeat(40);
     let script = format!(
         "fire n1 election\nrun 100ms\n{writes}partition n1 c1 | n2 n3\nsubmit c1 -> n1 set x=2\nrun 50ms\ncrash n1

@@ -21,7 +21,7 @@ fn a_re_elected_leader_is_not_said_to_have_stepped_down() {
 }
 
 #[test]
-fn nothing_follows_the_reply_to_a_client() {
+fn the_headline_ends_with_the_reply_to_a_client() {
     for (protocol, script) in [
         ("multi-paxos", "submit c1 -> follower.1 set x=1"),
         ("zab", "submit c1 -> leader set x=1\ncrash leader\nrestart last-crashed"),
@@ -32,7 +32,7 @@ fn nothing_follows_the_reply_to_a_client() {
 }
 
 #[test]
-fn the_headline_has_no_keys_of_rules() {
+fn the_headline_contains_no_rule_keys() {
     let one = "zab\nwithout accepted-epoch-survives-crash";
     let said = headline(played(one, "run 1s").as_mut());
     assert!(said.contains("yet. Try it with a server that crashes and restarts."), "{said}");
@@ -42,7 +42,7 @@ fn the_headline_has_no_keys_of_rules() {
 }
 
 #[test]
-fn a_crashed_server_starts_no_election() {
+fn a_crashed_server_is_not_said_to_start_an_election() {
     let script = "run 1500ms\npartition n1\nrun 1s\ncrash n1\nrun 2s\ncrash leader\nrun 1s";
     let mut said = rows(played("zab\nservers 5\nseed 16", script).as_mut(), KeyEventKind::Election);
     said.retain(|row| row.contains("stopped following"));
@@ -56,7 +56,7 @@ fn a_crashed_server_starts_no_election() {
 }
 
 #[test]
-fn a_zab_server_does_not_redirect_because_it_is_a_follower() {
+fn a_zab_redirect_is_not_blamed_on_the_server_being_a_follower() {
     let script = "run 1500ms\npartition leader follower.1\nsubmit c1 -> leader set x=1\nrun 2s";
     let said = rows(played("zab\nservers 5\nclients 2", script).as_mut(), KeyEventKind::Retried);
     assert!(said.iter().any(|row| row == "c1 was redirected from n2 to n4."), "{said:?}");
@@ -78,7 +78,7 @@ fn an_election_is_blamed_on_the_crash_and_not_on_other_links() {
 }
 
 #[test]
-fn a_link_to_a_crashed_server_explains_nothing() {
+fn a_cut_link_to_a_crashed_server_is_not_given_as_a_cause() {
     let script = "fire n1 election\nrun 200ms\ncut n1 <-> n3\ncrash n1\nrun 2s\ncrash n2\nrun 1s";
     let mut run = played("raft", script);
     for kind in [KeyEventKind::Elected, KeyEventKind::Stalled] {
@@ -88,7 +88,7 @@ fn a_link_to_a_crashed_server_explains_nothing() {
 }
 
 #[test]
-fn a_split_vote_comes_without_a_forecast() {
+fn a_split_vote_is_reported_without_predicting_the_next_election() {
     let script = "fire n1 election\nfire n2 election\nfire n3 election\ndisk n2 hangs\ndisk n3 hangs";
     let mut run = played("raft", script);
     let events = run.feed(0, usize::MAX).events;
