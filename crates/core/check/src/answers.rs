@@ -46,6 +46,7 @@ impl Suspect {
 pub(crate) struct Searches(Arc<Mutex<BTreeMap<u64, (Verdict, u64)>>>);
 
 impl Searches {
+    /// Returns the cached verdict on a history, or searches for one within `budget`.
     fn verdict(&self, first: Option<Arc<str>>, calls: &[Call], budget: &mut u64) -> Verdict {
         let history = Digest::of((&first, calls, *budget));
         let cache = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
@@ -199,8 +200,8 @@ impl Checker {
     }
 
     /// Runs a longer search, of at most `budget` steps, for each key on which the short search gave up. Keys
-    /// that are still undecided are reported by [`Checker::undecided_reason`]. Call this at the end of a run, and
-    /// whenever something depends on the verdict.
+    /// that are still undecided are reported by [`Checker::undecided_reason`]. Call this at the end of a run,
+    /// and whenever something depends on the verdict.
     pub fn resume_searches(&mut self, budget: &mut u64) {
         for slot in 0..self.clients.suspects.len() {
             let suspect = self.clients.suspects[slot].clone();

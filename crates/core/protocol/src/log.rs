@@ -180,14 +180,14 @@ impl Log {
         indices.filter_map(|index| self.entry(index).map(|entry| (index, entry)))
     }
 
-    /// Whether the log has a cached state machine.
+    /// Whether the log has a cached state machine for [`Log::led_to`]. This has nothing to do with leadership.
     #[inline]
     pub fn has_led(&self) -> bool {
         self.cached.get().is_some()
     }
 
-    /// Returns the most advanced cached state machine that matches this log and doesn't go beyond index
-    /// `max`, along with its last applied index.
+    /// Returns the cached state machine that applying this log led to, along with its last applied index. It
+    /// picks the most advanced one that still matches the log and doesn't go beyond index `max`.
     pub fn led_to(&self, max: Index) -> Option<(Index, &StateMachine)> {
         let last = self.cached.get();
         let both = last.into_iter().chain(last.and_then(|last| last.before.get()));

@@ -1,6 +1,6 @@
 //! The replicated state machine: a key-value store that executes each command at most once.
 //!
-//! A client that gets no reply has to retry, so the same command can end up in the log twice. The store
+//! A client that doesn't get a reply has to retry, so the same command can end up in the log twice. The store
 //! detects this by remembering each client's last command and its result (Raft §8, dissertation §6.3).
 
 use crate::table::Lookup;

@@ -304,7 +304,7 @@ fn settled<P: Protocol>(
     envelopes
 }
 
-/// See [`OverApproximation::relative_renamings`].
+/// Builds the table for [`OverApproximation::relative_renamings`].
 fn relative_renamings(names: &[Names]) -> Vec<u8> {
     let servers = |names: &Names| (1..=12).map(NodeId).map(|node| names.node(node)).collect::<Vec<_>>();
     let undone_and_done = |first: &Names, second: &Names| {

@@ -207,6 +207,7 @@ impl<P: Protocol> Cluster<P> {
         done
     }
 
+    /// Makes a move if it is possible, and returns whether it was made.
     fn try_move(&mut self, step: &Move) -> bool {
         if let Move::Wait(span) = step {
             return self.clock != Clock::Still && self.wait(*span);

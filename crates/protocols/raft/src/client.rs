@@ -1,7 +1,7 @@
 //! Client interaction (Raft §8).
 //!
 //! Only the leader accepts commands; other servers redirect the client. The leader replies once a command has
-//! been committed and applied. A client that gets no reply sends its command again, so the leader also has to
+//! been committed and applied. A client that doesn't get a reply resends its command, so the leader also has to
 //! recognise retries and make sure that each command takes effect only once.
 
 use crate::node::Fx;

@@ -138,7 +138,7 @@
 //!   write took effect.
 //! * **COMMIT covers all earlier transactions.** ZooKeeper expects exactly the next one, and shuts the server
 //!   down otherwise.
-//! * **UPTODATE names the latest commit**, and a follower gets no COMMIT until it has acknowledged NEWLEADER.
+//! * **UPTODATE names the latest commit**, and a follower isn't sent a COMMIT until it has acknowledged NEWLEADER.
 //!   ZooKeeper sends each COMMIT to a synchronizing follower too, and its UPTODATE has no zxid.
 //! * **A client presents its last zxid when it changes servers.** ZooKeeper checks it on every new
 //!   connection, but clients here have no connections. The server that last answered a client can't be behind

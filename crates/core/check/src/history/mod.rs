@@ -4,10 +4,10 @@
 //! with each operation taking effect between its invocation and its response.
 //!
 //! Each operation accesses one key, and a history is linearizable if and only if the history of every key is
-//! (Herlihy and Wing 1990), so [`check_linearizable`] checks one key at a time. It uses the search of Wing and Gong (1993)
-//! with the memoization of Lowe (2017), which visits each combination of linearized operations and current
-//! value only once. The search can still take exponential time, so it has a step budget and may return
-//! [`Verdict::Unknown`].
+//! (Herlihy and Wing 1990), so [`check_linearizable`] checks one key at a time. It uses the search of Wing
+//! and Gong (1993) with the memoization of Lowe (2017), which visits each combination of linearized
+//! operations and current value only once. The search can still take exponential time, so it has a step
+//! budget and may return [`Verdict::Unknown`].
 //!
 //! Histories may come from any key-value store, so the length of a value isn't limited.
 //!

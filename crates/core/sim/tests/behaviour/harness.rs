@@ -63,7 +63,9 @@ pub(crate) struct Harness<const F: bool> {
     pub(crate) lines: Lines,
 }
 
+/// A cluster whose messages may arrive in any order.
 pub(crate) type DatagramHarness = Harness<false>;
+/// A cluster whose servers are connected by FIFO channels.
 pub(crate) type FifoHarness = Harness<true>;
 
 /// A link with a fixed latency.

@@ -321,7 +321,7 @@ impl<'a> Tally<'a> {
             return Some(start);
         }
 
-        // A server that the leader or one of its followers takes for a stranger is in another cluster.
+        // A server is in another cluster if the leader or a follower reports a cluster mismatch with it.
         let is_insider = |reporter: &NodeId| {
             context
                 .leaderships

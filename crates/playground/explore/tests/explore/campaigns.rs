@@ -40,7 +40,7 @@ fn print_line(line: &str) {
     }
 }
 
-/// Runs a campaign and reports its coverage.
+/// Runs a campaign with every rule on and reports its coverage.
 fn run_campaign<P: Protocol>() -> Tally {
     let name = P::SPEC.name;
     let runs = if is_full() { MANY } else { FEW };

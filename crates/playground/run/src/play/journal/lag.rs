@@ -31,7 +31,8 @@ pub(super) fn lag_timeout(spec: &ProtocolSpec, config: &Config) -> Span {
 }
 
 impl Journal {
-    /// Returns the servers that have been behind a leader for [`Journal::lag_timeout`] without making any progress.
+    /// Returns the servers that have been behind a leader for [`Journal::lag_timeout`] without making any
+    /// progress.
     pub(crate) fn stuck_behind(&self, leader: NodeId) -> NodeSet {
         let is_stuck =
             |server: &&ServerState| server.lag.is_some_and(|lag| lag.is_stuck && lag.leader == leader);
