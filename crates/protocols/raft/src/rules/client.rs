@@ -97,7 +97,7 @@ pub(super) const RUN_EACH_COMMAND_ONCE: RuleInfo = RuleInfo {
             for a retry when it applies an entry, since a command can be logged twice.",
     source: "Raft (extended version) §8; dissertation §6.3",
     promise: "linearizability",
-    when_off: "A client that gets no reply sends its command again, and the command can take effect twice.",
+    when_off: "A client that times out sends its command again, and the command can take effect twice.",
     needs: "a client that retries a command",
     shape: Shape { impatient_clients: true, ..Shape::ANY },
     held_grade: Grade::Notable,

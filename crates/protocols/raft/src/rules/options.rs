@@ -108,8 +108,8 @@ pub(super) const IGNORE_CANDIDATES_WHILE_LED: RuleInfo = RuleInfo {
     key: "ignore-candidates-while-led",
     words: "A server that has just heard from a leader ignores candidates and their terms.",
     source: "Raft §6; dissertation §4.2.3",
-    when_off: "A removed server keeps forcing the leader to step down. It gets no heartbeats, so it starts \
-               one election after another, each in a newer term.",
+    when_off: "A removed server keeps forcing the leader to step down. It doesn't get heartbeats, so it \
+               starts one election after another, each in a newer term.",
     needs: "the `leader-stickiness` option",
     enabled_by: &[Enabler::on("leader-stickiness")],
     shape: Shape { options: &[("leader-stickiness", 1)], ..Shape::ANY },
