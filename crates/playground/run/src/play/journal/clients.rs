@@ -56,7 +56,7 @@ impl Journal {
             if !command.op().writes() || !matches!(outcome, Outcome::Done(_)) {
                 let is_timeout = matches!(cx.seen.what, Some(What::Waited(_))) && !last.is_rejected;
                 self.push(Happening::Answered { command, server, outcome, sent: last.sent, is_timeout });
-            } else if last.doubted.is_some() && !self.is_told_by_commit(operation) {
+            } else if last.doubted.is_some() && !self.is_reported_by_commit(operation) {
                 self.push(Happening::RetrySucceeded {
                     command,
                     server,
@@ -99,7 +99,7 @@ impl Journal {
     }
 
     /// Whether a write's only commit was reported as that of its retry, so that the answer would add nothing.
-    fn is_told_by_commit(&self, write: &Operation) -> bool {
+    fn is_reported_by_commit(&self, write: &Operation) -> bool {
         let since = self.events.iter().rev().take_while(|event| event.moment.position > write.invoked_in);
         let commits = since.filter_map(|event| match &event.what {
             Happening::Committed { entry, is_retry, .. } if entry.is_for(&write.command) => Some(*is_retry),
