@@ -82,16 +82,7 @@ impl Writer<'_> {
             CauseKind::PeersStarting(servers) => {
                 format!("{} {} still starting up", self.joined_with_and(servers), tense.be(servers))
             }
-            CauseKind::DiskFailure { fault, quote } => {
-                let problem =
-                    if *fault == DiskFault::Full { "ran low on disk space" } else { "hit a storage error" };
-                format!(
-                    "{} {problem} at {}{}",
-                    self.name(quote.server),
-                    self.when(quote.at),
-                    parenthesised(Some(quote))
-                )
-            }
+            CauseKind::DiskFailure { fault, quote } => self.disk_failure(*fault, quote),
             CauseKind::Rejected(rejected) => self.rejected(rejected, tense),
             CauseKind::StaleLease { voter, candidate } => format!(
                 "{} was looking for a leader itself, but rejected {} on behalf of its old leader",
@@ -112,6 +103,16 @@ impl Writer<'_> {
                 self.joined_with_or(peers)
             ),
         }
+    }
+
+    fn disk_failure(&self, fault: DiskFault, quote: &Quote) -> String {
+        let problem = if fault == DiskFault::Full { "ran low on disk space" } else { "hit a storage error" };
+        format!(
+            "{} {problem} at {}{}",
+            self.name(quote.server),
+            self.when(quote.at),
+            parenthesised(Some(quote))
+        )
     }
 
     fn quorum_lost(&self, servers: &Servers, state: &str, tense: Tense) -> String {
