@@ -306,9 +306,8 @@ fn describe_coverage(request: &SearchRequest, progress: &Progress) -> String {
         request.search.seed, tried.schedules, tried.events
     );
 
-    let keys: Vec<&str> = request.search.off.iter().map(|rule| request.spec().rule(rule).key).collect();
-    if !keys.is_empty() {
-        words += &format!("; {} would have applied {} times", keys.join(", "), tried.overridden);
+    if request.search.off.iter().next().is_some() {
+        words += &format!("; a rule that is off would have applied {} times", tried.overridden);
     }
 
     let needs: Vec<&str> = request.search.off.iter().map(|rule| request.spec().rule(rule).needs).collect();

@@ -40,7 +40,8 @@ fn name(all: &[Scenario], id: usize, spec: &ProtocolSpec) -> String {
     if let Some(rule) =
         scenario.config.off.iter().find(|rule| others().any(|other| !other.config.off.has(*rule)))
     {
-        return format!("{} off", spec.rule(rule).key);
+        let requirement = spec.rule(rule).words.split(". ").next().unwrap_or_default();
+        return format!("Rule off: {}", requirement.trim_end_matches('.'));
     }
 
     let own = actions(scenario);
