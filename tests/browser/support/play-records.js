@@ -7,9 +7,9 @@ const OF_SEVERAL = /^beside .*\n|\b(multi-paxos|paxos|raft|zab)(?=\()/gm;
 
 /** Runs in the page. */
 async function playInPage(source, events) {
-  const { host } = document.querySelector("consensus-app").engine;
+  const { host } = document.querySelector("consensus-app").connection;
   const asked = [source, ["differs"], ["seek", [events]], ["lines", [0, events]], ["fingerprint"], ["free"]];
-  const unusedRunId = 77; // any ID other than that of the run on screen
+  const unusedRunId = 0; // the page numbers its runs from 1
   const [, differs, , lines, fingerprint] = await host.call(unusedRunId, asked);
   return { differs: differs ?? "", lines: lines.map((line) => line.trimEnd()), fingerprint };
 }

@@ -113,8 +113,8 @@ test("a story is fetched in advance, and the user can still go back before its s
   const run = story("CD");
   const [info, last] = [run.info(), run.frame()];
   const { storyStart } = historyOf(run);
-  const engine = { do: async (method, ...args) => run[method](...args) };
-  const player = { info, engine, frame: last, visited: { steps: storyStart + 1 } };
+  const remote = { do: async (method, ...args) => run[method](...args) };
+  const player = { info, run: remote, frame: last, visited: { steps: storyStart + 1 } };
   const survey = { steps: [{ frame: last }] };
   const source = Object.assign(new DiagramSource(), { storyEnd: storyEndOf(player, survey) });
 
