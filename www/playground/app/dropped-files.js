@@ -27,5 +27,5 @@ export async function openDropped(page, files, to) {
 
   to.signal.throwIfAborted();
   scenarioText.dropped = { text };
-  await sandbox.reveal("text");
+  page.reportErrors(sandbox.reveal("text")); // this navigates if a presentation covers the sandbox
 }

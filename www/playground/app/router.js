@@ -51,7 +51,7 @@ export class Router {
 
   /**
    * Starts a navigation, and cancels the previous one. Call it at the press, before waiting for anything.
-   * @param {(to: Navigation) => unknown} work
+   * @param {(to: Navigation) => unknown} work mustn't wait for another navigation, which would be waiting for it
    * @param {Entry} [entry]
    * @returns {Promise<boolean>} false if it was overtaken, or if it failed, in which case the page shows why
    */
