@@ -23,7 +23,7 @@ test("Share exports the current moment as a picture with a custom caption", asyn
   const saving = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save the picture as SVG" }).click();
   const file = await saving;
-  expect(file.suggestedFilename()).toBe("figure-8-committing-entries-from-earlier-terms.svg");
+  expect(file.suggestedFilename()).toBe("figure-8-the-commit-rule.svg");
   const svg = await readFile(await file.path(), "utf8");
   expect(svg).toMatch(/^<svg .*Three of five have it\. Is it safe\?.*<\/svg>\n$/s);
   expect(svg).toContain(">b=2</text>");

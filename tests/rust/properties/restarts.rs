@@ -37,7 +37,14 @@ fn reusing_state_does_not_change_the_run() {
             run.seek(end);
             let spoke: Vec<_> =
                 run.rules().into_iter().map(|rule| (rule.key, rule.held, rule.refused)).collect();
-            (run.fingerprint(end), run.moments(end - 2_000, end), spoke, run.violations(), run.frame().checks)
+
+            // The captions may differ, because they omit general statements when a rule is off.
+            let moments: Vec<_> = run
+                .moments(end - 2_000, end)
+                .into_iter()
+                .map(|moment| (moment.position, moment.at, moment.grade))
+                .collect();
+            (run.fingerprint(end), moments, spoke, run.violations(), run.frame().checks)
         };
         assert_eq!(trace(""), trace(&format!("without {rule}\n")), "{protocol}");
     }
