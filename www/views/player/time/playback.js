@@ -58,7 +58,7 @@ export class Playback {
    */
   async tick(ms) {
     this.#pendingMs = Math.min(this.#pendingMs + ms, MAX_FRAME_MS);
-    if (!this.clock.isRunning || this.#busy || !this.run.frame) return;
+    if (!this.player.moving || this.#busy || !this.run.frame) return;
 
     const elapsedMs = this.#pendingMs * this.player.speed;
     this.#pendingMs = 0;
@@ -78,7 +78,7 @@ export class Playback {
   /** @param {number} ms */
   async #tickTime(ms) {
     await this.#lookAhead();
-    if (!this.clock.isRunning) return;
+    if (!this.player.moving) return;
 
     const goal = this.#timeAfter(ms);
     if (this.#advanceClock(goal)) return;
