@@ -3,8 +3,9 @@
 import { isManual } from "../../engine/manual-mode.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { proceed, toStep } from "../../views/player/controls.js";
-import { inSteps, storyOf, withActions } from "../../views/player/story/key-steps.js";
+import { withActions } from "../../views/player/story/key-steps.js";
 import { onlyChangesView, stepAt } from "../../views/player/story/story.js";
+import { figureChooser } from "./step-tables.js";
 
 /** @import { Feed, Frame, KeyEvent, TimelineWindow } from "../../engine/types" */
 /** @import { Figure } from "./figure.js" */
@@ -42,7 +43,8 @@ export class FigureSteps {
     if (this.hasStory || !this.canFindEvents) return;
 
     const { events, actions } = await this.lookAhead();
-    this.events = inSteps(storyOf(withActions(events, actions))).map((step) => step[step.length - 1]);
+    const story = figureChooser.storyOf(withActions(events, actions));
+    this.events = figureChooser.inSteps(story).map((step) => step[step.length - 1]);
     this.isScripted = actions.length > 0;
   }
 

@@ -1,8 +1,8 @@
 // The events between a run's key events, such as a vote that is granted or an entry that is stored. Any of them can
 // be a step, and the proposal uses a few to show how its ending came about.
 
-import { authorActionsOf, fits } from "../../../views/player/story/key-steps.js";
 import { record } from "../transcript/record.js";
+import { shareChooser } from "./step-tables.js";
 
 /** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
 /** @import { Scratch } from "./script.js" */
@@ -68,7 +68,7 @@ export function withDetails(selected, details) {
   };
 
   // A story about a single action also shows how its election or commit works.
-  const acts = authorActionsOf(selected).length;
+  const acts = shareChooser.authorActionsOf(selected).length;
   const last = selected.at(-1);
   const added = selected
     .slice(1)
@@ -81,5 +81,5 @@ export function withDetails(selected, details) {
   if (acts === 1 && last?.kind === "committed")
     added.push(...oneOfEachCause(last.position, Infinity).slice(-AFTER_COMMIT));
 
-  return fits([...selected, ...added]) ? [...selected, ...added] : selected;
+  return shareChooser.fits([...selected, ...added]) ? [...selected, ...added] : selected;
 }

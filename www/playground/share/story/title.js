@@ -1,8 +1,9 @@
 // Proposes a story's title, which names the run's faults and what came of them.
 
 import { decidesOneValue } from "../../../engine/terms.js";
-import { authorActionsOf, isFault, isWrite, keywordOf } from "../../../views/player/story/key-steps.js";
+import { isWrite, keywordOf } from "../../../views/player/story/key-steps.js";
 import { leadershipsOf } from "../../../views/timeline/track-model.js";
+import { isFault, shareChooser } from "./step-tables.js";
 
 /** @import { Info, TimelineWindow } from "../../../engine/types" */
 /** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
@@ -61,7 +62,7 @@ function outcomesOf(events, window, isSingleValue) {
   );
 
   // The first election only sets the scene for whatever the author did afterwards.
-  const actedAt = authorActionsOf(events).at(0)?.position ?? 0;
+  const actedAt = shareChooser.authorActionsOf(events).at(0)?.position ?? 0;
   const election = elections.findLast(({ position }, n) => n > 0 || position > actedAt);
 
   /** @type {[event: StoryEvent | undefined, name: string][]} */

@@ -1,7 +1,8 @@
 // Proposes a step's caption: its event's own sentence, with at most one more that adds something.
 
 import { sentencesOf } from "../../../ui/format.js";
-import { isFault, keywordOf } from "../../../views/player/story/key-steps.js";
+import { keywordOf } from "../../../views/player/story/key-steps.js";
+import { isFault } from "./step-tables.js";
 
 /** @import { Feed } from "../../../engine/types" */
 /** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
