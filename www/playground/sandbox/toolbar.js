@@ -6,7 +6,6 @@ import { live } from "lit/directives/live.js";
 import { leadersOf } from "../../engine/leaders.js";
 import { nextValue } from "../../engine/next-value.js";
 import { decidesOneValue, termsOf } from "../../engine/terms.js";
-import { commandOf } from "../../engine/typed-command.js";
 import { BaseElement, define, html, nothing, onSend } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
 import { nameOf, templateWithNames } from "../../ui/names.js";
@@ -93,7 +92,7 @@ export class Toolbar extends BaseElement {
     const isDone = await this.owner?.actOn((frame) => {
       const target = server ?? this.leaderIn(frame) ?? reachableServer(frame);
       const client = clientFor(frame, target);
-      return client ? [["submit", [client, target, commandOf(command || `set x=${nextValue(frame)}`)]]] : [];
+      return client ? [["submit", [client, target, command || `set x=${nextValue(frame)}`]]] : [];
     });
     if (!isDone && this.typed === offered) this.typed = typed;
   }

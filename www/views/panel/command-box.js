@@ -1,6 +1,5 @@
 // The form for sending a command from a client.
 
-import { commandOf } from "../../engine/typed-command.js";
 import { BaseElement, css, define, html, onSend } from "../../ui/element.js";
 import { withNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
@@ -77,7 +76,7 @@ export class CommandBox extends BaseElement {
     const detail = {
       client: this.client,
       target: read("target") || null,
-      command: commandOf(read("command")),
+      command: read("command"),
     };
 
     if (detail.command) this.bubble("command", detail);

@@ -1,6 +1,6 @@
 //! Parses actions, such as `crash n1` or `submit c1 set x=1`.
 
-use super::cursor::excerpt;
+use super::cursor::{excerpt, is_quote};
 use super::endpoint::ENDPOINT;
 use super::error::ParseResult;
 use super::header::names_links;
@@ -176,16 +176,14 @@ impl Parser<'_> {
 
         let at = self.cursor.here();
         self.cursor.offer(OPERATIONS);
+        if self.is_bare_write() {
+            return self.write();
+        }
+
         let Some(word) = self.cursor.word() else { return Err(self.cursor.unexpected(EXPECTED)) };
         // Articles write commands in capitals, as in `SET key=value`.
         Ok(match word.to_ascii_lowercase().as_str() {
-            "set" => {
-                let key = self.key()?;
-                if !self.cursor.eat("=") {
-                    return Err(self.cursor.unexpected("`=` and the value"));
-                }
-                Op::Set { key, value: self.op_text("the value")? }
-            }
+            "set" => self.write()?,
             "get" => Op::Get { key: self.key()? },
             "append" => Op::Append { key: self.key()?, value: self.op_text("the text to append")? },
             "cas" => {
@@ -200,6 +198,30 @@ impl Parser<'_> {
                 return Err(self.cursor.error(at, message, EXPECTED));
             }
         })
+    }
+
+    /// Whether a write without its `set` comes next, such as `x=5`. That is how logs and sentences show one. A key that
+    /// needs quotes counts too, so that the error is about the key.
+    fn is_bare_write(&self) -> bool {
+        let mut ahead = self.cursor;
+        match ahead.quoted() {
+            Ok(Some(_)) => ahead.is_next("="),
+            Ok(None) => {
+                let key = ahead.up_to('=').trim_end();
+                let is_one_word = !key.contains(|c: char| c.is_whitespace() || is_quote(c));
+                !key.is_empty() && is_one_word && ahead.is_next("=")
+            }
+            Err(_) => false,
+        }
+    }
+
+    /// Parses `key=value`.
+    fn write(&mut self) -> ParseResult<Op> {
+        let key = self.key()?;
+        if !self.cursor.eat("=") {
+            return Err(self.cursor.unexpected("`=` and the value"));
+        }
+        Ok(Op::Set { key, value: self.op_text("the value")? })
     }
 
     fn key(&mut self) -> ParseResult<Arc<str>> {

@@ -311,6 +311,11 @@ pub(crate) fn is_unquoted(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.' | '/' | ':' | '+' | '@')
 }
 
+/// Returns true if the character can start a string.
+pub(super) fn is_quote(c: char) -> bool {
+    c == '"' || CURLY.contains(&c) || GUILLEMETS.contains(&c) || SINGLE.contains(&c)
+}
+
 /// Shortens user input for quoting in an error message.
 pub(crate) fn excerpt(text: &str) -> String {
     match text.char_indices().nth(MAX_EXCERPT) {

@@ -21,6 +21,11 @@ fn alternative_notations_parse_to_the_same_scenario() {
             "expect n1.term >= 2 and n1.term <= 3 and leader != n2",
         ),
         ("submit c1 SET Key=Value", "submit c1 set Key=Value"),
+        ("submit c1 x=5", "submit c1 set x=5"),
+        ("submit c1 -> n2 total = 5", "submit c1 -> n2 set total=5"),
+        ("submit c1 set=5", "submit c1 set set=5"),
+        ("submit c1 \"a b\"=\"c d\"", "submit c1 set \"a b\"=\"c d\""),
+        ("preset n1 term 1 log 1[x=1]", "preset n1 term 1 log 1[set x=1]"),
         ("cut n1 → n2", "cut n1 -> n2"),
         ("cut n1↔n2", "cut n1 <-> n2"),
         ("partition n1, n2 | n3, n4,n5", "partition n1 n2 | n3 n4 n5"),
@@ -62,6 +67,8 @@ fn only_the_standard_keywords_are_offered() {
 fn alternative_notations_do_not_change_existing_syntax() {
     for (typed, meant) in [
         ("submit c1 append x //a", "submit c1 append x \"//a\""),
+        ("submit c1 append x \"a=b\"", "submit c1 append \"x\" \"a=b\""),
+        ("submit c1 get\"a=b\"", "submit c1 get \"a=b\""),
         ("submit c1 set x=http://a", "submit c1 set x=\"http://a\""),
         ("caption \"he said “hi” and 'ho'\"", "caption \"he said “hi” and 'ho'\""),
         ("deliver AppendEntries n1->n2 #2", "deliver AppendEntries n1 -> n2 #2"),
