@@ -181,18 +181,9 @@ export class ConsensusPlayground extends Base {
     await (await this.load()).opener.fromLink(link);
   }
 
-  /**
-   * @template T
-   * @param {(figure: Figure) => T} use called once a run is open
-   */
-  async #withRun(use) {
-    const figure = await this.load();
-    await figure.opener.whenOpen();
-    return use(figure);
-  }
-
   async play() {
-    await this.#withRun(({ player }) => player.move(() => player.play()));
+    const figure = await this.load();
+    await figure.inOrder(() => figure.player.play());
   }
 
   async halt() {
@@ -201,7 +192,7 @@ export class ConsensusPlayground extends Base {
 
   /** Plays to the next step. Resolves to false if there is none. */
   async next() {
-    return this.#withRun(({ steps }) => steps.next());
+    return (await this.load()).next();
   }
 
   /**
@@ -209,7 +200,8 @@ export class ConsensusPlayground extends Base {
    * @param {number} step starting at 1
    */
   async goToStep(step) {
-    await this.#withRun(({ steps }) => steps.goToNumber(step));
+    const figure = await this.load();
+    await figure.inOrder((cursor) => figure.steps.goToNumber(cursor, step));
   }
 
   /**
@@ -217,7 +209,8 @@ export class ConsensusPlayground extends Base {
    * @param {string | null} target
    */
   async highlight(target) {
-    await this.#withRun(({ player, picture }) => player.move(() => picture.highlight(target)));
+    const figure = await this.load();
+    await figure.inOrder(() => figure.picture.highlight(target));
   }
 }
 

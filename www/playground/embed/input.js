@@ -67,8 +67,8 @@ export class FigureInput {
   go(kind) {
     const { player, presenter, steps, opener, cameFrom } = this.figure;
     this.figure.story.autoplay = false;
-    if (kind === "event") return this.figure.reportErrors(player.caughtUp().then(() => steps.next()));
-    if (kind === "rewind") return this.figure.reportErrors(steps.goTo(0));
+    if (kind === "event") return this.figure.reportErrors(this.figure.next());
+    if (kind === "rewind") return this.figure.reportErrors(player.move((cursor) => steps.goTo(cursor, 0)));
     if (kind !== "return" || !cameFrom) return this.figure.reportErrors(presenter.performOffer(kind));
     return this.figure.reportErrors(opener.openNext(cameFrom.source).then(() => this.toStep(cameFrom.line)));
   }
@@ -96,7 +96,7 @@ export class FigureInput {
     const { player, steps } = this.figure;
     this.figure.story.autoplay = false;
     return this.figure.reportErrors(
-      steps.hasStory ? player.move((cursor) => toStep(cursor, line)) : steps.goTo(line),
+      player.move((cursor) => (steps.hasStory ? toStep(cursor, line) : steps.goTo(cursor, line))),
     );
   }
 }

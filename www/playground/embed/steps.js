@@ -2,13 +2,20 @@
 
 import { isManual } from "../../engine/manual-mode.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
-import { proceed, toStep } from "../../views/player/controls.js";
+import { toStep } from "../../views/player/controls.js";
 import { withActions } from "../../views/player/story/key-steps.js";
 import { onlyChangesView, stepAt } from "../../views/player/story/story.js";
 import { figureChooser } from "./step-tables.js";
 
 /** @import { Feed, Frame, KeyEvent, TimelineWindow } from "../../engine/types" */
+/** @import { Cursor } from "../../views/player/cursor.js" */
 /** @import { Figure } from "./figure.js" */
+
+/**
+ * A move that has started. `arrival` resolves once it's over, to false if there was no step to go to. It's wrapped so
+ * that the move's turn ends without waiting for playback.
+ * @typedef {{ arrival: boolean | Promise<boolean> }} Departure
+ */
 
 /** How far the run is simulated beyond the cursor to find its key events, in microseconds. */
 const HORIZON = 30_000_000;
@@ -105,47 +112,52 @@ export class FigureSteps {
 
   /**
    * Jumps to a step.
+   * @param {Cursor} cursor
    * @param {number} index
    */
-  async goTo(index) {
-    const { player, story } = this.figure;
-    await player.move(async (cursor) => {
-      if (this.hasStory) await toStep(cursor, story.steps[index].line);
-      else await cursor.seekMoment(this.events[index]);
-      story.update(cursor.frame); // the caller may ask for the next step before this one is drawn
-    });
+  async goTo(cursor, index) {
+    const { story } = this.figure;
+    if (this.hasStory) await toStep(cursor, story.steps[index].line);
+    else await cursor.seekMoment(this.events[index]);
   }
 
-  /** @param {number} step the host page's number for a step, starting at 1 */
-  async goToNumber(step) {
+  /**
+   * @param {Cursor} cursor
+   * @param {number} step the host page's number for a step, starting at 1
+   */
+  async goToNumber(cursor, step) {
     const { length } = this.list;
     if (length === 0) throw new Error("This run doesn't have any steps.");
     if (!Number.isInteger(step) || step < 1 || step > length)
       throw new Error(`There is no step ${String(step)}: pass a whole number from 1 to ${length}.`);
 
     this.figure.story.autoplay = false;
-    await this.goTo(step - 1);
+    await this.goTo(cursor, step - 1);
   }
 
   /**
-   * Plays to the next step. If the last call is still on its way there, it jumps instead.
-   * @returns {Promise<boolean>} false if there is no further step
+   * Starts playing to the next step. If the last call is still on its way there, it jumps instead.
+   * @param {Cursor} cursor
+   * @returns {Promise<Departure>}
    */
-  async next() {
-    const { player, story } = this.figure;
+  async startNext(cursor) {
+    const { story } = this.figure;
     story.autoplay = false;
-    if (player.frame) story.update(player.frame);
-    if (this.followsEvents) return this.toNextEvent();
-    if (!this.hasStory) return Boolean(await player.move((cursor) => cursor.next()));
-    if (this.isAtEnd) return false;
+    if (this.followsEvents) return this.#startNextEvent(cursor);
+    if (!this.hasStory) return { arrival: Boolean(await cursor.next()) };
+    if (this.isAtEnd) return { arrival: false };
 
     const index = Math.min(story.now + 1, story.steps.length - 1);
     const isLast = index === story.now;
     const { pause } = story;
     const jumps = this.hasLeftSteps || this.skipsPlayback || (pause !== null && onlyChangesView(pause));
-    if (jumps && (!isLast || this.hasLeftSteps)) await this.goTo(index);
-    else await this.playToStep(index, isLast);
-    return true;
+    if (jumps && (!isLast || this.hasLeftSteps)) {
+      await this.goTo(cursor, index);
+      return { arrival: true };
+    }
+
+    if (pause) await Promise.all([cursor.locateNextSteps(), cursor.passPause()]);
+    return { arrival: this.#playToStep(index, isLast).then(() => true) };
   }
 
   /** True if a step should appear at once, because nobody would want to watch the way there. */
@@ -158,35 +170,40 @@ export class FigureSteps {
    * @param {number} index
    * @param {boolean} isLast true to play what follows the story's last step
    */
-  async playToStep(index, isLast) {
+  async #playToStep(index, isLast) {
     const { player, story } = this.figure;
     const hasReached = (/** @type {Frame} */ { line, pause }) => stepAt(story.steps, line, pause) >= index;
     const isThere = (/** @type {Frame} */ frame) =>
       frame.pause !== null || frame.scriptDone || (!isLast && !story.steps[index].waits && hasReached(frame));
 
-    if (player.frame?.pause) await proceed(player);
     const hasArrived = player.frame !== null && (isThere(player.frame) || (await player.playTo(isThere)));
     if (!hasArrived || !player.frame) return;
 
     // A caption without a pause has no exact end, and a step may have several pauses.
-    if (!isLast && !(player.frame.pause && hasReached(player.frame))) await this.goTo(index);
+    if (!isLast && !(player.frame.pause && hasReached(player.frame)))
+      await player.move((cursor) => this.goTo(cursor, index));
   }
 
-  async toNextEvent() {
+  /**
+   * @param {Cursor} cursor
+   * @returns {Promise<Departure>}
+   */
+  async #startNextEvent(cursor) {
     const { player, run } = this.figure;
     const jumps = this.skipsPlayback;
-    const position = player.frame?.position ?? 0;
+    const { position } = cursor.frame;
     const events = this.hasLeftSteps ? (await this.lookAhead()).events : this.events;
     const event = events.find((one) => one.position > position);
-    if (!event || !player.frame) {
+    if (!event) {
       this.end = { revision: run.revision, position };
       this.figure.stopTime();
       player.changed();
-      return false;
+      return { arrival: false };
     }
 
-    if (jumps || (await player.playToMoment(event))) await player.move((cursor) => cursor.seekMoment(event));
-    return true;
+    if (!jumps) return { arrival: player.playToMoment(event).then(() => true) };
+    await cursor.seekMoment(event);
+    return { arrival: true };
   }
 
   /** Returns to the previous key event, or to the start. */

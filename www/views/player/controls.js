@@ -77,14 +77,9 @@ async function playFromGoal(player) {
  * @param {Player} player
  */
 export function proceed(player) {
-  const { line, does } = player.frame?.pause ?? {};
+  const line = player.frame?.pause?.line;
   // A quick double press must not skip the next pause.
-  const isHere = () => player.frame?.pause?.line === line;
-
-  // If the story's next action is due right now, the next frame should show it.
-  const runsDue = player.scale === "time" && !["back", "without", "restore"].includes(does ?? "");
-
-  return player.playFrom((cursor) => (isHere() ? cursor.proceed({ runsDue }) : cursor.go()));
+  return player.playFrom((cursor) => (cursor.frame.pause?.line === line ? cursor.passPause() : cursor.go()));
 }
 
 /**

@@ -2,6 +2,7 @@
 // two moves never overlap, however many calls each one takes.
 
 import { previewLines } from "./story/preview.js";
+import { linesAfter } from "./time/story-pace.js";
 
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Frame, Info } from "../../engine/types" */
@@ -120,9 +121,16 @@ export class Cursor {
     return this.jump(["toStory"]);
   }
 
-  /** Passes the story's pause, and optionally runs what is due at that same time. */
-  proceed({ runsDue = false } = {}) {
-    return runsDue ? this.jump(["proceed"], ["run", [this.frame.at]]) : this.jump(["proceed"]);
+  /** Passes the story's pause, and stays at the same event. */
+  proceed() {
+    return this.jump(["proceed"]);
+  }
+
+  /** Passes the story's pause. If its next action is due right now, the next frame shows it. */
+  passPause() {
+    const { pause, at } = this.frame;
+    const runsDue = this.run.scale === "time" && !["back", "without", "restore"].includes(pause?.does ?? "");
+    return runsDue ? this.jump(["proceed"], ["run", [at]]) : this.proceed();
   }
 
   /**
@@ -150,6 +158,15 @@ export class Cursor {
   async last() {
     await this.seekMoment({ at: this.run.visited.time, position: this.run.visited.steps });
     if (this.info.byHand) await this.runTo(this.frame.at);
+  }
+
+  /**
+   * At a story's pause, finds the steps up to the next one, so that playback can be paced to reach them. It needn't
+   * be awaited before the move that passes the pause, which saves a round trip.
+   */
+  async locateNextSteps() {
+    const { pause } = this.frame;
+    if (pause) await this.locateLines(linesAfter(this.info.story, pause.line));
   }
 
   /**
