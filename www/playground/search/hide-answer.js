@@ -83,7 +83,15 @@ function redactResult(method, result, describe) {
       // The rows for actions include those that name the rule that is off.
       const visible = (/** @type {Feed["events"]} */ events) =>
         events.filter(({ kind }) => kind !== "violation" && kind !== "action");
-      const headline = { ...feed.headline, title: "", titleParts: [], body: [], hint: "", dormant: [] };
+      const headline = {
+        ...feed.headline,
+        title: "",
+        titleParts: [],
+        body: [],
+        sentences: [],
+        hint: "",
+        dormant: [],
+      };
       return { ...feed, headline, events: visible(feed.events), later: visible(feed.later) };
     }
     case "stepCard":

@@ -6,6 +6,7 @@
 mod claims;
 mod decisions;
 mod headlines;
+mod partitions;
 mod recovery;
 mod relevance;
 mod reports;

@@ -12,6 +12,7 @@ mod discard;
 mod election;
 mod lag;
 mod leaders;
+mod network;
 mod progress;
 mod quorum;
 mod survivor;
@@ -310,12 +311,13 @@ impl<'a> Draft<'a> {
             self.body.remove(last);
         }
 
+        let sentences: Vec<Sentence> = self.body.into_iter().map(|(sentence, _)| sentence).collect();
         let mut body = Sentence::new();
-        for (sentence, _) in self.body {
+        for sentence in &sentences {
             if !body.is_empty() {
                 append(&mut body, " ".part());
             }
-            sentence.into_iter().for_each(|part| append(&mut body, part));
+            sentence.iter().for_each(|part| append(&mut body, part.clone()));
         }
 
         HeadlineView {
@@ -323,6 +325,7 @@ impl<'a> Draft<'a> {
             title: text_of(&self.title),
             title_parts: self.title,
             body,
+            sentences,
             hint: self.hint.to_owned(),
             dormant: self
                 .narrator

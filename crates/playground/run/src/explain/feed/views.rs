@@ -165,6 +165,8 @@ pub struct HeadlineView {
     pub title_parts: Vec<SentencePart>,
     /// The details, including any change of leader, discarded entry or retry since the last action.
     pub body: Vec<SentencePart>,
+    /// The same details sentence by sentence, for a view that only has room for the first few.
+    pub sentences: Vec<Vec<SentencePart>>,
     /// What to try first in an untouched cluster, or empty. An interactive view can show it in place of the
     /// body.
     pub hint: String,

@@ -1,10 +1,11 @@
 //! The headline for single-decree Paxos, which has no leader and only one value to choose.
 
 use super::Draft;
-use crate::explain::feed::sentence::Value;
+use crate::explain::feed::sentence::{Value, op_label};
 use crate::explain::feed::views::HeadlineKind;
-use crate::play::journal::{Happening, KeyEvent};
+use crate::play::journal::{Count, Entry, Happening, KeyEvent};
 use protocol::RoleKind;
+use sim::Outcome;
 
 impl Draft<'_> {
     pub(super) fn decree(&mut self) {
@@ -20,22 +21,12 @@ impl Draft<'_> {
         let preparing = self.with_role(RoleKind::Seeking);
         let is_safe = narrator.journal.quorums.overlap(narrator.journal.servers.len());
 
-        if let Some(Happening::Committed { entry, quorum, .. }) = choice.map(|event| &event.what) {
-            if is_safe && self.write_left_behind() {
-                return;
-            }
-            self.title(HeadlineKind::Request, "{0} is chosen.", &[&narrator.chip(entry)]);
-            let values: [&dyn Value; 3] = [quorum, &narrator.chip(entry), &narrator.term(entry.term)];
-            self.state("{0} servers accepted {1} in {2}.", &values);
-            if is_safe {
-                self.detail_in_general("No other value may be chosen.", &[]);
-            } else {
-                self.state("The quorums are too small to rule out a second value.", &[]);
-            }
-            if let Some(event) = self
-                .newest(|what| matches!(what, Happening::Answered { .. } | Happening::RetrySucceeded { .. }))
-            {
-                self.report(event, true);
+        if let Some(event) = choice
+            && let Happening::Committed { entry, quorum, .. } = &event.what
+        {
+            let is_news = self.news.iter().any(|other| other.id == event.id);
+            if !is_safe || !(self.write_left_behind() || !is_news && self.after_choice(entry)) {
+                self.choice(entry, quorum, is_safe);
             }
         } else if narrator.journal.is_stalled {
             self.stall();
@@ -51,9 +42,13 @@ impl Draft<'_> {
             }
         } else if let Some(candidate) = self.candidate() {
             self.campaign(candidate);
+        } else if self.stranded_write() {
+            self.detail("Nothing has been chosen yet.", &[]);
         } else if let Some(server) = preparing.first() {
             self.cut_off(server);
             self.state("It {0} only {1}.", &[&server.contact().verb(), &server.reached().share()]);
+        } else if self.split() || self.healed() {
+            self.state("Nothing has been chosen yet.", &[]);
         } else if !self.request() {
             self.title(HeadlineKind::Steady, "Nothing has been chosen yet.", &[]);
             let template = if is_safe {
@@ -67,4 +62,47 @@ impl Draft<'_> {
             }
         }
     }
+
+    fn choice(&mut self, entry: &Entry, quorum: &Count, is_safe: bool) {
+        let narrator = self.narrator;
+        self.title(HeadlineKind::Request, "{0} is chosen.", &[&narrator.chip(entry)]);
+        let values: [&dyn Value; 3] = [quorum, &narrator.chip(entry), &narrator.term(entry.term)];
+        self.state("{0} servers accepted {1} in {2}.", &values);
+
+        if is_safe {
+            self.detail_in_general("No other value may be chosen.", &[]);
+        } else {
+            self.state("The quorums are too small to rule out a second value.", &[]);
+        }
+        if let Some(event) = self.newest(is_answer) {
+            self.report(event, true);
+        }
+        self.add_absent(None);
+    }
+
+    /// Describes what an action has led to when a value was already chosen. Returns false if there is nothing to say.
+    fn after_choice(&mut self, chosen: &Entry) -> bool {
+        let chip = self.narrator.chip(chosen);
+        if let Some(event) = self.newest(is_answer)
+            && let Happening::Answered { command, outcome: Outcome::Failed, .. } = &event.what
+            && command.op().writes()
+        {
+            let label = op_label(command.op());
+            self.title(HeadlineKind::Request, "{0} failed. {1} is already chosen.", &[&label, &chip]);
+            self.report(event, true);
+            return true;
+        }
+
+        let has_title =
+            self.stranded_write() || self.newest(is_answer).is_none() && (self.split() || self.healed());
+        if has_title {
+            self.state("{0} is still chosen.", &[&chip]);
+            self.detail_in_general("No other value may be chosen.", &[]);
+        }
+        has_title
+    }
+}
+
+fn is_answer(what: &Happening) -> bool {
+    matches!(what, Happening::Answered { .. } | Happening::RetrySucceeded { .. })
 }

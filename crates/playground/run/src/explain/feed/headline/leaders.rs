@@ -27,6 +27,16 @@ impl Draft<'_> {
             self.name_leader(leader.id);
             match self.narrator.style {
                 Style::Syncs => {
+                    // Such a leader steps down as soon as it's cut off, so it never shows up as a second leader.
+                    let is_step_down = |what: &Happening| {
+                        matches!(what, Happening::SteppedDown { led: true, reason: StepDown::NoQuorum, .. })
+                    };
+                    if let Some(Happening::SteppedDown { node, .. }) =
+                        self.newest(is_step_down).map(|event| &event.what)
+                        && *node != leader.id
+                    {
+                        self.state("{0} lost its majority and stepped down.", &[node]);
+                    }
                     self.detail_in_general("A majority has acknowledged {0}'s history.", &[&leader.id])
                 }
                 _ => self
@@ -39,6 +49,9 @@ impl Draft<'_> {
                 &[&rival.id, &self.narrator.term(rival.term())],
             );
         } else {
+            if self.healed() {
+                self.add_leader(leader);
+            }
             self.detail("{0} {1} {2}.", &[&leader.id, &leader.contact().verb(), &leader.reached().share()]);
         }
     }
@@ -100,8 +113,14 @@ impl Draft<'_> {
             &[&count, &newest.id, &narrator.commit(), &narrator.quorum()],
         );
 
-        self.add_stale_leader(stale);
-        self.add_leader(newest);
+        // The side that has just committed a write comes first, so that a view with little room still shows it.
+        if self.newest(is_write).is_some() {
+            self.add_leader(newest);
+            self.add_stale_leader(stale);
+        } else {
+            self.add_stale_leader(stale);
+            self.add_leader(newest);
+        }
     }
 
     pub(super) fn add_stale_leader(&mut self, leader: &ServerState) {

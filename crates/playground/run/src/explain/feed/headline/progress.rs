@@ -4,8 +4,12 @@ use super::{Draft, is_leader_change, is_write};
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{CommitStatus, Entry, Happening, KeyEvent, ServerState, UserAction};
-use protocol::{Command, Content};
+use protocol::{Command, Content, Span};
 use sim::{Operation, Outcome};
+
+/// How long a result stays the title before a minority's election may replace it. Those never end, so they would
+/// otherwise hide every result at once.
+const RESULT_STAYS_FOR: Span = Span::ms(1000);
 
 impl<'a> Draft<'a> {
     /// Describes a cluster with one leader that can reach a majority.
@@ -17,7 +21,6 @@ impl<'a> Draft<'a> {
                     what,
                     Happening::Elected { .. }
                         | Happening::CaughtUp { .. }
-                        | Happening::CannotWin { .. }
                         | Happening::Answered { .. }
                         | Happening::RetrySucceeded { .. }
                 )
@@ -30,9 +33,11 @@ impl<'a> Draft<'a> {
         });
         // A new leader matters more than the servers that catch up with it.
         let is_minor = |what: &Happening| is_elected && matches!(what, Happening::CaughtUp { .. });
-        let event = blocked
-            .or_else(|| self.news.iter().find(|event| is_news(&event.what) && !is_minor(&event.what)))
-            .copied();
+        let result = self.news.iter().find(|event| is_news(&event.what) && !is_minor(&event.what));
+        let attempt = self.newest(|what| matches!(what, Happening::CannotWin { .. })).filter(|attempt| {
+            result.is_none_or(|result| attempt.moment.at > result.moment.at + RESULT_STAYS_FOR)
+        });
+        let event = blocked.copied().or(attempt).or(result.copied());
 
         let pending = self.pending_entry(leader.id).filter(|entry| entry.content.command().is_some());
         let is_newer =
@@ -52,6 +57,7 @@ impl<'a> Draft<'a> {
                 &[&leader.id, &narrator.commit(), &holders.needed()],
             );
         } else if !self.lagging(leader)
+            && !self.stranded_write()
             && !event.is_some_and(|event| self.title_from_event(leader, event))
             && !self.request()
             && !self.snapshot(leader)

@@ -112,20 +112,21 @@ impl Draft<'_> {
             servers_where(&|server| server.is_running && from.is_some_and(|from| !from.reach.has(server.id)));
         let unheard = from.map(|from| from.unheard).unwrap_or_default();
 
-        let groups = [
-            (down, "down"),
-            (paused, "paused"),
-            (cut_off.less(unheard), "unreachable"),
-            (unheard, "unable to reply"),
-        ];
-        for (absent, state) in groups {
+        for (absent, state) in [(down, "down"), (paused, "paused"), (unheard, "unable to reply")] {
             if !absent.is_empty() {
                 self.detail("{0} {1} {2}.", &[&names(absent), &is_or_are(absent), &state]);
             }
         }
+
+        // A client on the other side does reach them, so the sentence has to say who doesn't.
+        let unreachable = cut_off.less(unheard);
+        if let Some(from) = from.filter(|_| !unreachable.is_empty()) {
+            let verb = is_or_are(unreachable);
+            self.detail("{0} {1} cut off from {2}.", &[&names(unreachable), &verb, &from.id]);
+        }
     }
 }
 
-fn is_or_are(servers: NodeSet) -> &'static str {
+pub(super) fn is_or_are(servers: NodeSet) -> &'static str {
     if servers.len() == 1 { "is" } else { "are" }
 }

@@ -37,6 +37,10 @@ impl<'a> Draft<'a> {
         self.commits().find(|commit| commit.entry.is_for(request))
     }
 
+    pub(super) fn is_committed(&self, request: &Command) -> bool {
+        self.commit_of(request).is_some()
+    }
+
     /// Returns the newest matching commit of another write, preferably one to the same key.
     fn rival(&self, loser: &Command, is_wanted: impl Fn(&Commit<'a>) -> bool) -> Option<Commit<'a>> {
         let rivals = || self.commits().filter(|commit| !commit.entry.is_for(loser) && is_wanted(commit));
@@ -150,7 +154,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Returns the write that a client was given in an event.
-    fn submitted_in(&self, client: ClientId, event: &KeyEvent) -> Option<&'a Command> {
+    pub(super) fn submitted_in(&self, client: ClientId, event: &KeyEvent) -> Option<&'a Command> {
         let mut operations = self.narrator.runner.cluster.clients()[client.slot()].operations.iter().rev();
         let operation = operations.find(|operation| operation.invoked_in + 1 == event.moment.position)?;
         Some(&operation.command).filter(|command| command.op().writes())
