@@ -110,12 +110,14 @@ export function bordersOf(sides, order, points, clients, layout) {
 function turnedAtClient(line, { client, inset, width, taken }) {
   const [top, bottom] = [...line].sort((a, b) => a.y - b.y);
   const fromSide = (/** @type {number} */ offset) => (top.x < width / 2 ? offset : width - offset);
-  const x = fromSide(inset + client.w + 3 * INSET);
   const y = client.h + 3 * INSET;
 
   const turns = [
     { end: { x: fromSide(INSET), y }, t: (y - top.y) / (bottom.y - top.y) },
-    { end: { x, y: INSET }, t: (x - top.x) / (bottom.x - top.x) },
+    // On a narrow stage, there is little room between the card and the top server.
+    ...[3 * INSET, INSET + 1]
+      .map((gap) => fromSide(inset + client.w + gap))
+      .map((x) => ({ end: { x, y: INSET }, t: (x - top.x) / (bottom.x - top.x) })),
   ];
   return turns
     .filter(({ t }) => t > 0 && t < 0.5)
