@@ -68,13 +68,14 @@ export function seatsFor(cluster, { story }, text) {
  * Returns the server that is nearest to a client's corner.
  * @param {string} client
  * @param {Seats} seats
+ * @param {number} [lean] a fraction of a turn by which to look further clockwise
  */
-export function serverNextTo(client, { servers, clients }) {
+export function serverNextTo(client, { servers, clients }, lean = 0) {
   // Four servers form a square, so the first is in the top left corner instead of at the top.
   const turn = CORNERS[clients.indexOf(client) % CORNERS.length] + (servers.length === 4 ? 1 / 8 : 0);
   // Two servers sit side by side, with the first on the left.
   if (servers.length === 2) return servers[turn > 0.5 ? 0 : 1];
-  return servers[Math.round(turn * servers.length) % servers.length];
+  return servers[Math.round((turn + lean) * servers.length) % servers.length];
 }
 
 /**

@@ -13,6 +13,9 @@ import { serverNextTo, usualOrder, usualSeats } from "../../engine/seats.js";
 
 /** @typedef {Pick<Frame, "nodes" | "clients" | "cuts">} Cluster */
 
+/** How much further round the ring a client looks for the minority, as a fraction of a turn. */
+const LEAN = 0.1;
+
 /**
  * Returns the largest minority that contains the leader, or the last server if there is no leader. Its
  * servers are neighbours on the ring. In a cluster of two, neither side is a majority.
@@ -28,8 +31,9 @@ export function leaderMinority(frame, seats) {
 
 /**
  * Returns the call that partitions the cluster into the given groups of servers, plus one for all the others.
- * A client that sits next to the smallest group joins it, or else the first one does, and the rest join the
- * largest. A single client stays connected to everyone, because it couldn't otherwise write to both sides.
+ * A client that sits next to the smallest group, or almost next to it, joins that group. Otherwise the first client
+ * does. The rest join the largest. A single client stays connected to everyone, because it couldn't otherwise write to
+ * both sides.
  * @param {Cluster} frame
  * @param {string[][]} groups
  * @param {Seats} [seats] the run's seats, if it has its own
@@ -44,7 +48,9 @@ export function partitionCall({ nodes, clients }, groups, seats = usualSeats({ n
 
   const bySize = [...sides].sort((a, b) => a.length - b.length);
   const [smallest, largest] = [bySize[0], bySize[bySize.length - 1]];
-  const stranded = clients.find(({ name }) => smallest.includes(serverNextTo(name, seats))) ?? clients[0];
+  const isNear = (/** @type {number} */ lean) => (/** @type {{ name: string }} */ client) =>
+    smallest.includes(serverNextTo(client.name, seats, lean));
+  const stranded = clients.find(isNear(0)) ?? clients.find(isNear(LEAN)) ?? clients[0];
   for (const client of clients) (client === stranded ? smallest : largest).push(client.name);
   return ["partition", [sides]];
 }
@@ -77,6 +83,23 @@ export function reachableServer({ nodes, clients, cuts }) {
     others.filter(({ name }) => isConnected(cuts, name, server.name)).length;
   const reachable = running.filter((server) => linksTo(server, clients) > 0);
   return reachable.sort((a, b) => linksTo(b, running) - linksTo(a, running))[0]?.name ?? null;
+}
+
+/**
+ * Returns the two sides of a partition, smaller first, each with the server that should get its commands. It is
+ * empty unless one of exactly two sides is the larger.
+ * @param {Pick<Frame, "nodes" | "groups">} frame
+ */
+export function sidesToWriteTo({ nodes, groups }) {
+  if (groups.length !== 2 || groups[0].length === groups[1].length) return [];
+
+  return groups
+    .toSorted((a, b) => a.length - b.length)
+    .map((group, n) => {
+      const members = nodes.filter(({ name }) => group.includes(name));
+      const server = leadersOf({ nodes: members })[0] ?? members.find(({ up }) => up) ?? members[0];
+      return { side: n === 0 ? "minority" : "majority", server: server.name };
+    });
 }
 
 /**

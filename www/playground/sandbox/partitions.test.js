@@ -1,5 +1,12 @@
 import { expect, test } from "vitest";
-import { clientFor, leaderMinority, partitionCall, reachableServer, withClients } from "./partitions.js";
+import {
+  clientFor,
+  leaderMinority,
+  partitionCall,
+  reachableServer,
+  sidesToWriteTo,
+  withClients,
+} from "./partitions.js";
 
 function cluster(servers, { leader = 0, clients = 2, cuts = [], busy = [], down = [] } = {}) {
   const numbers = (count) => Array.from({ length: count }, (_, n) => n + 1);
@@ -45,6 +52,21 @@ test("the minority consists of neighbours on the run's ring, and gets the client
   const frame = cluster(5, { leader: 3 });
   const [, [sides]] = partitionCall(frame, [leaderMinority(frame, seats)], seats);
   expect(sides.map((side) => side.join(" "))).toEqual(["n1 n3 c2", "n2 n4 n5 c1"]);
+});
+
+test("a minority that is next to neither client gets the nearer one", () => {
+  const [, [sides]] = partitionCall(cluster(3), [["n2"]]);
+  expect(sides[0]).toEqual(["n2", "c2"]);
+});
+
+test.each([
+  ["its leader, or else a running server", "n1 n2 n3|n4 n5", ["n5", "n2"]],
+  ["nobody if the sides are equal", "n1 n2|n4 n5", []],
+  ["nobody if there are three sides", "n1 n2 n3|n4|n5", []],
+])("a write to one side of a partition goes to %s", (_, sides, servers) => {
+  const groups = sides.split("|").map((side) => side.split(" "));
+  const frame = { ...cluster(5, { leader: 2, down: [4] }), groups };
+  expect(sidesToWriteTo(frame).map(({ server }) => server)).toEqual(servers);
 });
 
 test("a single client, clients that are already placed and other calls are left alone", () => {

@@ -1,6 +1,6 @@
 // The toolbar for acting on the cluster: submit a command to the leader or to any server, partition the
-// network, and heal it. A compact toolbar only has two buttons, and the time bar's menu offers its other
-// actions.
+// network, and heal it. A compact toolbar only has Submit and Partition. A figure uses that one too, and in the
+// sandbox the time bar's menu offers the other actions.
 
 import { live } from "lit/directives/live.js";
 import { leadersOf } from "../../engine/leaders.js";
@@ -13,7 +13,7 @@ import { base, controls } from "../../ui/styles.js";
 import { textWidth } from "../../views/draw/labels.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
-import { clientFor, leaderMinority, reachableServer } from "./partitions.js";
+import { clientFor, leaderMinority, reachableServer, sidesToWriteTo } from "./partitions.js";
 import { toolbarStyles } from "./toolbar-styles.js";
 
 /** @import { Frame } from "../../engine/types" */
@@ -32,13 +32,14 @@ export class Toolbar extends BaseElement {
     typed: { attribute: false },
     side: { attribute: false },
     compact: { type: Boolean },
+    splits: { type: Boolean },
   };
 
   static styles = [base, controls, iconStyles, toolbarStyles];
 
   constructor() {
     super();
-    /** @type {RunElement | null} */
+    /** @type {(Pick<RunElement, "player" | "actOn"> & Partial<Pick<RunElement, "openMenu">>) | null} */
     this.owner = null;
     /** @type {Frame | null} */
     this.frame = null;
@@ -53,6 +54,8 @@ export class Toolbar extends BaseElement {
      */
     this.side = null;
     this.compact = false;
+    /** True if a compact toolbar has room to split Submit. */
+    this.splits = false;
   }
 
   get command() {
@@ -80,7 +83,8 @@ export class Toolbar extends BaseElement {
 
   /**
    * Sends a command, and offers the next value so that every write can be told apart.
-   * @param {string} [server] defaults to the leader
+   * @param {string | ((frame: Frame) => string | undefined)} [server] defaults to the leader. A function chooses it
+   *   when the press has its turn
    * @param {string} [command]
    */
   async submit(server, command = this.typed?.trim()) {
@@ -90,7 +94,8 @@ export class Toolbar extends BaseElement {
     const offered = this.typed;
 
     const isDone = await this.owner?.actOn((frame) => {
-      const target = server ?? this.leaderIn(frame) ?? reachableServer(frame);
+      const chosen = typeof server === "function" ? server(frame) : server;
+      const target = chosen ?? this.leaderIn(frame) ?? reachableServer(frame);
       const client = clientFor(frame, target);
       return client ? [["submit", [client, target, command || `set x=${nextValue(frame)}`]]] : [];
     });
@@ -138,7 +143,7 @@ export class Toolbar extends BaseElement {
   renderFull(frame) {
     const isAlone = frame.nodes.length < 2;
     /** @param {Event} event */
-    const offerPartitions = (event) => this.owner?.openMenu("Partition", this.partitionItems(), event);
+    const offerPartitions = (event) => this.owner?.openMenu?.("Partition", this.partitionItems(), event);
     const noClients = html`<span class="dim">This run has no clients.</span>`;
 
     return html`
@@ -157,18 +162,30 @@ export class Toolbar extends BaseElement {
       </span>`;
   }
 
-  /** @param {Frame} frame */
-  renderCompact({ nodes, clients, cuts }) {
+  /**
+   * During a partition, Submit splits into a button for each side, in the same space.
+   * @param {Frame} frame
+   */
+  renderCompact({ nodes, clients, cuts, groups }) {
     const isCut = cuts.length > 0;
+    const sides = this.splits && clients.length > 0 ? sidesToWriteTo({ nodes, groups }) : [];
+    const halves = sides.map(
+      ({ side, server }, n) => html`
+        <button class="half" title="Submit ${this.shortCommand} to ${server}"
+          @click=${() => this.submit((frame) => sidesToWriteTo(frame)[n]?.server)}>
+          Submit to <small>${side}</small>
+        </button>`,
+    );
+    const whole = html`
+      <button ?disabled=${clients.length === 0} @click=${() => this.submit()}>
+        <span>Submit ${this.shortCommand}</span>
+      </button>`;
+
     return html`
-      <span class="group submit">
-        <button ?disabled=${clients.length === 0} @click=${() => this.submit()}>
-          <span>Submit ${this.shortCommand}</span>
-        </button>
-      </span>
+      <span class="group submit">${halves.length > 0 ? halves : whole}</span>
       <span class="group network">
         <button ?disabled=${nodes.length < 2 && !isCut} @click=${this.togglePartition}>
-          ${isCut ? "Heal" : "Partition"}
+          ${icon(isCut ? "link" : "cut")}${isCut ? "Heal" : "Partition"}
         </button>
       </span>`;
   }
@@ -181,7 +198,7 @@ export class Toolbar extends BaseElement {
     };
     /** @param {Event} event */
     const offerServers = (event) =>
-      this.owner?.openMenu(`Submit ${this.command} to`, this.serverItems(), event);
+      this.owner?.openMenu?.(`Submit ${this.command} to`, this.serverItems(), event);
 
     const { stale } = termsOf({ nodes, quorums });
     /** @param {Frame["nodes"][number]} node */
