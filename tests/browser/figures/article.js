@@ -36,7 +36,7 @@ export const figureWith = (text, more = "") =>
 /** A three-server cluster without a script. */
 export const three = "consensus 1\nprotocol raft\nservers 3\nclients 1\n";
 
-export const next = (scope) => scope.getByRole("button", { name: /^(Next|Let time run)$/ });
+export const next = (scope) => scope.getByRole("button", { name: /^(Next|Step|Let time run)$/ });
 /** Calls a method on the page's first figure. */
 export const callFigure = (page, method, ...args) =>
   page

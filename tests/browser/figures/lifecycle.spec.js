@@ -204,7 +204,7 @@ test("a figure and its menus work in an early-2023 browser", async ({ page, watc
   await page.addInitScript(removeNewerApis);
   await page.setViewportSize({ width: 390, height: 664 });
   await show(figureWith(three));
-  await proceed(page);
+  await page.getByRole("button", { name: "Play", exact: true }).click();
   await playUntil(page, page.locator("dfn"));
   await page.locator("dfn").first().hover();
   const words = await caption(page).textContent();

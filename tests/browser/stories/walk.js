@@ -187,7 +187,7 @@ function appearanceOfStop() {
     step: `step ${content.now + 1}`,
     offer: content.offer.words,
     failed: undecided().concat(app.player.frame.failures),
-    isOver: ["lesson", "again"].includes(content.offer.kind),
+    isOver: ["lesson", "again", "try"].includes(content.offer.kind),
     place: answers.length ? "" : [x, y].map(Math.round).join(" "), // answers may need more room than a button
     lit: lit.filter(isInSight).map(middleOf),
     cut: [...root.querySelectorAll(".said, .text, .answers button, .note, .go")]

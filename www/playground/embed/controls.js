@@ -6,10 +6,12 @@ import { FREE } from "../../content/titles.js";
 import { html, nothing, svg } from "../../ui/element.js";
 import { FeedSource } from "../../views/player/feed-source.js";
 import { hasHeadline } from "../../views/player/headline.js";
+import { liveContent } from "./live-band.js";
 
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Figure } from "./figure.js" */
 
+export const TRY = "Try it yourself";
 const PLAY = svg`<path d="M4 2.5v11l9-5.5z"></path>`;
 const PAUSE = svg`<path d="M4.5 3h2.4v10H4.5zM9.1 3h2.4v10H9.1z"></path>`;
 
@@ -27,6 +29,7 @@ export function figureContent(figure) {
     away: figure.cameFrom ? "Back to the story" : "",
     ending,
     title,
+    isLive: figure.live.isOn,
     headline: feed?.headline,
     keyEvent: feed?.events[0],
   });
@@ -37,11 +40,11 @@ export function figureContent(figure) {
  * them.
  * @param {Figure} figure
  */
-export function showsHeadline({ player, story, steps, cameFrom }) {
+export function showsHeadline({ player, story, steps, live, cameFrom }) {
   const { frame, info } = player;
   if (!frame || !info) return false;
   const isOwnRun = story.isFree && steps.hasLeftSteps && !player.isWithoutRule && !cameFrom && !frame.attempt;
-  return hasHeadline({ frame, info: isOwnRun ? { ...info, story: [] } : info });
+  return hasHeadline({ frame, info: isOwnRun || live.isOn ? { ...info, story: [] } : info });
 }
 
 /**
@@ -52,7 +55,11 @@ export function showsHeadline({ player, story, steps, cameFrom }) {
  * @returns {Content}
  */
 export function bandContent(figure, content) {
-  const { steps, story, player } = figure;
+  const { steps, story, player, live } = figure;
+  if (live.isOn) return liveContent(figure, content);
+  if (live.isPossible && steps.isAtEnd && !player.isPlaying)
+    return { ...content, offer: { kind: "try", words: TRY, lit: true } };
+
   const isLeft = steps.hasStory && steps.hasLeftSteps && story.now >= 0 && !player.frame?.attempt;
   const links = content.links.map((link) =>
     isLeft && link.kind === "return" ? { ...link, words: `Back to step ${story.now + 1}` } : link,

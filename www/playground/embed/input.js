@@ -34,7 +34,7 @@ export class FigureInput {
 
     event.preventDefault();
     if (answer >= 0) this.figure.bar?.answer(answer);
-    else if (name && (!event.repeat || (name !== "go" && !player.isBusy))) this.#move(name);
+    else if (name && (!event.repeat || (name !== "go" && !player.isBusy))) this.#move(name, event.key);
   };
 
   /**
@@ -49,15 +49,32 @@ export class FigureInput {
     return key === "PageDown" && steps.isAtEnd;
   }
 
-  /** @param {Move} name */
-  #move(name) {
-    const { story, player } = this.figure;
+  /**
+   * @param {Move} name
+   * @param {string} key
+   */
+  #move(name, key) {
+    const { story, player, live } = this.figure;
+    // A slide clicker follows the key events. Later presses don't wait for its playback.
+    if (live.isOn && key === "PageDown") return this.#inTurn(() => void this.go("event"));
+    if (live.isOn && key === "PageUp") return this.#inTurn(() => this.#backToStep());
+
     const advancesOnSpace = !this.figure.isPlaying && (player.isReplayOver || story.advancesOnSpace);
     if (name === "go" || (name === "toggle" && advancesOnSpace)) return this.figure.bar?.press();
     if (name === "toggle" || name === "play") return this.toggle();
 
     story.autoplay = false; // users who step through the run set their own pace
-    return name === "back" ? this.back() : this.figure.reportErrors(move(player, name));
+    return name === "back" ? this.back() : this.#inTurn(() => move(player, name));
+  }
+
+  /**
+   * Carries out a press. In a live figure it waits for the earlier ones, which may take several moves each.
+   * @param {() => unknown} press
+   */
+  #inTurn(press) {
+    const { live } = this.figure;
+    const start = async () => press();
+    return this.figure.reportErrors(live.isBusy ? live.inTurn(start) : start());
   }
 
   /**
@@ -65,16 +82,23 @@ export class FigureInput {
    * @param {Offer["kind"]} kind
    */
   go(kind) {
-    const { player, presenter, steps, opener, cameFrom } = this.figure;
+    const { player, presenter, steps, live, opener, cameFrom } = this.figure;
     this.figure.story.autoplay = false;
+    if (kind === "try") return this.figure.reportErrors(live.takeOver());
+    if (kind === "moment" && live.isOn) return this.figure.reportErrors(live.step(true));
     if (kind === "event") return this.figure.reportErrors(this.figure.next());
     if (kind === "rewind") return this.figure.reportErrors(player.move((cursor) => steps.goTo(cursor, 0)));
     if (kind !== "return" || !cameFrom) return this.figure.reportErrors(presenter.performOffer(kind));
     return this.figure.reportErrors(opener.openNext(cameFrom.source).then(() => this.toStep(cameFrom.line)));
   }
 
-  /** Goes back one step. */
+  /** Goes back one step, or one event in a live figure. */
   back() {
+    const { live } = this.figure;
+    return live.isOn ? this.figure.reportErrors(live.step(false)) : this.#backToStep();
+  }
+
+  #backToStep() {
     this.figure.story.autoplay = false;
     const { steps, presenter, sandbox } = this.figure;
     const isAtEvents = steps.followsEvents && !steps.hasLeftSteps && !sandbox?.isOpen;
@@ -83,9 +107,13 @@ export class FigureInput {
 
   /** Pauses or starts playback. Starting also makes a story advance automatically. */
   toggle() {
+    return this.#inTurn(() => this.#toggleNow());
+  }
+
+  #toggleNow() {
     if (this.figure.isPlaying) return this.figure.stopTime();
     this.figure.story.autoplay = this.figure.story.steps.length > 0 && this.figure.story.onStory;
-    return this.figure.reportErrors(move(this.figure.player, "play"));
+    return move(this.figure.player, "play");
   }
 
   /**

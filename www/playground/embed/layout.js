@@ -7,6 +7,7 @@ import { withAnswers } from "../../views/log-grid/survey.js";
 import { announcementOf, captionTextOf } from "../../views/player/story/content.js";
 import { hasPicture } from "./attributes.js";
 import { bandContent, figureBar, figureContent } from "./controls.js";
+import { liveAnnouncement, renderLiveControls } from "./live-band.js";
 import { figureNotes } from "./notes.js";
 
 /** @import { Figure } from "./figure.js" */
@@ -22,7 +23,10 @@ const hasTimeline = ({ shown, box }) =>
 export function renderFigure(figure) {
   const { parts } = figure.shown;
   const { player } = figure;
-  const content = figureContent(figure);
+  const plain = figureContent(figure);
+  const content = plain && bandContent(figure, plain);
+  const announcement =
+    content && figure.live.isOn ? liveAnnouncement(figure, content) : announcementOf(content);
   const hasRows = hasTimeline(figure) && !player.info?.comparison && figure.isStoryBarReady;
 
   const timeline = html`
@@ -42,7 +46,7 @@ export function renderFigure(figure) {
       ${content && figure.isStoryBarReady ? renderBand(figure, content) : nothing}
       ${figure.renderNotice()}
       ${figure.menus?.render() ?? nothing}
-      <p class="sr" aria-live="polite">${announcementOf(content)}</p>
+      <p class="sr" aria-live="polite">${announcement}</p>
     </div>`;
 }
 
@@ -79,9 +83,10 @@ function renderPicture(figure, caption) {
 function renderBand(figure, content) {
   const { parts } = figure.shown;
   const { steps, samples, player, story } = figure;
+  const isLive = figure.live.isOn;
   // In a story or a recording, healing the partition would only derail what the figure is showing.
   const isOwnRun = story.isFree && (steps.hasLeftSteps || !steps.isScripted);
-  const canHeal = isOwnRun && parts.has("actions") && (player.frame?.cuts.length ?? 0) > 0;
+  const canHeal = isOwnRun && !isLive && parts.has("actions") && (player.frame?.cuts.length ?? 0) > 0;
   const healed = player.frame?.groups.length ? "the partition" : "the cut links";
   const heal = html`<button class="plain" slot="tools" aria-label="Heal ${healed}"
     @click=${() => figure.act(["heal"])}>Heal</button>`;
@@ -89,8 +94,10 @@ function renderBand(figure, content) {
   const tools = html`
     ${hasLink && figure.program ? figure.program.renderLink() : nothing}
     ${canHeal ? heal : nothing}
-    ${hasLink ? figure.playgroundLink.render() : nothing}`;
+    ${isLive ? renderLiveControls(figure) : nothing}
+    ${hasLink ? figure.playgroundLink.render(isLive) : nothing}`;
 
-  const band = { parts, samples, steps: steps.list, now: steps.now, hasLeftSteps: steps.hasLeftSteps };
-  return figureBar(figure, bandContent(figure, content), tools, band);
+  const { list, now, hasLeftSteps } = steps;
+  const band = { parts, samples, steps: isLive ? [] : list, now, hasLeftSteps, isLive };
+  return figureBar(figure, content, tools, band);
 }

@@ -24,7 +24,8 @@ export function figureNotes(figure, parts, content) {
   const { isWithoutRule } = figure.player;
   const omitsViolation = isWithoutRule || content?.tone === "failure" || isBeforeFailure(info, frame);
   const [broken] = omitsViolation ? [] : frame.checks.broken;
-  const struck = struckState(info, frame);
+  // The rule that a story is about stays as the user left it.
+  const struck = struckState(info, (figure.live.isOn && figure.story.last) || frame);
   const rules = struck || (isWithoutRule && frame.storyWaits) ? [] : changedRules(frame);
 
   const lines = [...(hasPicture(parts) ? [] : highlightedEntries(frame, info)), ...rules];

@@ -83,6 +83,43 @@ export class FigureOpener {
     player.play();
   }
 
+  /** Opens the scenario that is on screen again, without anything that has been done to it. */
+  restart() {
+    return this.openNext(this.#source);
+  }
+
+  /**
+   * Replaces the run with an edited copy at the same moment. To the host page, it's still the same run.
+   * @param {(text: string) => string} edit mustn't change any event
+   */
+  amend(edit) {
+    const before = this.opening ?? Promise.resolve();
+    const amending = before.catch(() => {}).then(() => this.#amend(edit));
+    this.opening = amending.catch(() => {}).then(() => before);
+    this.opening.catch(() => {}); // an earlier failure to open has already been reported
+    return amending;
+  }
+
+  /** @param {(text: string) => string} edit */
+  async #amend(edit) {
+    const { figure } = this;
+    const { player } = figure;
+    const { state, hasTarget } = player;
+    figure.stopTime();
+
+    const text = await player.move(({ run }) => run.do("text"));
+    if (!text || !player.frame) return;
+    const { at, position } = player.frame;
+
+    const run = new OpenRun();
+    await run.open(figure.connection, { text: edit(text) });
+    await run.load();
+    await figure.beginRun(run, (cursor) => cursor.seekMoment({ at, position }));
+
+    if (state === "paused") player.pause();
+    else if (state === "playing" && !hasTarget) player.play();
+  }
+
   /** Reopens the scenario if a framework has changed the element's content since it was shown. */
   onContent() {
     const isShown = this.#inside !== null && !SOURCES.some((name) => this.figure.host.hasAttribute(name));
@@ -136,7 +173,7 @@ export class FigureOpener {
       await run.load();
       await this.#finishCalls();
 
-      this.#source = find;
+      this.#source = () => source;
       figure.cameFrom = null;
       figure.notify(unknownPartsError(figure.shown.unknown));
       figure.reporter = new EventReporter(figure);
@@ -183,6 +220,7 @@ export class FigureOpener {
     this.figure.samples = samplesOf(cursor.info, survey);
     await this.figure.picture.onRunOpened(cursor);
     await this.figure.steps.onRunOpened();
+    this.figure.live.onRunOpened();
   }
 
   /** @param {unknown} error */

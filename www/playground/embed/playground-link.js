@@ -57,8 +57,12 @@ export class PlaygroundLink {
     this.figure.requestUpdate();
   }
 
-  render() {
-    if (!this.fragment) return nothing;
+  /** @param {boolean} keepsRoom true to hold the link's place while there is none, so that its neighbours stay still */
+  render(keepsRoom) {
+    if (!this.fragment)
+      return keepsRoom
+        ? html`<i class="out" slot="out"><svg viewBox="0 0 16 16" aria-hidden="true"></svg></i>`
+        : nothing;
 
     const href = onSite(playgroundUrl(`#${this.fragment}`));
     const refresh = () => this.refresh();

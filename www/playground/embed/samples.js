@@ -4,13 +4,14 @@ import { lessonAfter } from "../../content/scenarios.js";
 import { withNames } from "../../ui/names.js";
 import { offerAt, WITHOUT_RULE } from "../../views/player/story/offer.js";
 import { Story } from "../../views/player/story/story.js";
+import { TRY } from "./controls.js";
 
 /** @import { Info } from "../../engine/types" */
 /** @import { Survey } from "../../views/log-grid/survey.js" */
 /** @import { Sample } from "../../views/player/story/band.js" */
 
 /** @type {Sample} */
-const EMPTY = { text: "", headline: "", detail: "", verdict: "", answers: [], button: "Watch again" };
+const EMPTY = { text: "", headline: "", detail: "", verdict: "", answers: [], button: TRY };
 
 /** A headline of ordinary length, for a run without a story. A longer one scrolls. */
 const HEADLINE = {
@@ -19,7 +20,6 @@ const HEADLINE = {
     "n1 still thinks it leads term 1, but its x=1 is on only 2 of 5. " +
     "n2 leads term 2 and has committed x=2. n2 won with 3 of 5 votes.",
   headline: "Two leaders, but only n2 can commit.",
-  button: "Let time run",
 };
 
 /**

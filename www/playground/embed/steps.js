@@ -32,6 +32,8 @@ export class FigureSteps {
   events = [];
   /** True if the run that was opened has actions of its own. */
   isScripted = false;
+  /** True if its leaders commit a no-op, which takes up a column of the logs in every term. */
+  hasNoOps = false;
   /** The run's revision when it was opened. */
   opened = 0;
   /** @type {{ revision: number, position: number } | null} where the next key event was found not to exist */
@@ -53,6 +55,7 @@ export class FigureSteps {
     const story = figureChooser.storyOf(withActions(events, actions));
     this.events = figureChooser.inSteps(story).map((step) => step[step.length - 1]);
     this.isScripted = actions.length > 0;
+    this.hasNoOps = events.some(({ content }) => content === "noop");
   }
 
   get hasStory() {
@@ -116,7 +119,8 @@ export class FigureSteps {
    * @param {number} index
    */
   async goTo(cursor, index) {
-    const { story } = this.figure;
+    const { story, live } = this.figure;
+    live.handBack();
     if (this.hasStory) await toStep(cursor, story.steps[index].line);
     else await cursor.seekMoment(this.events[index]);
   }

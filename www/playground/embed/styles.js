@@ -151,8 +151,42 @@ export const figureStyles = css`
       display: none;
     }
   }
-  .figure:has(> playground-story > [slot="tools"]) .out span {
+  .figure:has(> playground-story > :is([slot="tools"], [slot="toolbar"])) .out span {
     display: none;
+  }
+  .figure .again {
+    min-height: 0;
+    margin-left: auto;
+    padding: 0 2px 0 6px;
+    border: 0;
+    background: none;
+    font-weight: 400;
+  }
+  .again svg {
+    width: 14px;
+    stroke-width: 1.8;
+  }
+  .figure .again[aria-disabled="true"] {
+    color: var(--dim);
+    opacity: 0.5;
+    cursor: default;
+  }
+  .figure playground-toolbar[slot="toolbar"] {
+    --height: var(--control-height);
+    --radius: 8px;
+    flex: 0 1 320px;
+    min-width: 0;
+  }
+  .figure > playground-story {
+    --corner-width: 112px;
+  }
+  .figure > playground-story:has(> .to-step) {
+    --corner-width: 138px;
+  }
+  @container (width < 620px) {
+    .figure playground-toolbar[slot="toolbar"] {
+      flex: 1 1 0;
+    }
   }
   .marks p {
     margin: 0;

@@ -10,6 +10,7 @@ import { withNames } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { isEqual } from "../draw/equal.js";
 import { targetOfAnswer } from "../player/story/picture-answers.js";
+import { withoutRoutine } from "../stage/quiet.js";
 import { CommitLine, commitLineStyles } from "./commit-line.js";
 import { tailStart } from "./folds.js";
 import { logGridStyles } from "./grid-styles.js";
@@ -65,6 +66,7 @@ export class LogGrid extends BaseElement {
     compact: { type: Boolean },
     servers: { type: Boolean },
     passive: { type: Boolean },
+    quiet: { type: Boolean },
   };
 
   static styles = [base, logGridStyles, serverStyles, messageStyles, commitLineStyles];
@@ -153,10 +155,12 @@ export class LogGrid extends BaseElement {
     this.servers = false;
     /** True if those servers don't open menus. */
     this.passive = false;
+    /** True to leave out the heartbeats between them. */
+    this.quiet = false;
     /** True to leave out the title and the switch, but not the legend. */
     this.titleless = false;
     /**
-     * What to outline in place of the frame's own highlights. Everything else is dimmed.
+     * What to outline in place of the frame's own highlights. Everything else is dimmed, unless the list is empty.
      * @type {Frame["looks"] | null}
      */
     this.looks = null;
@@ -218,7 +222,8 @@ export class LogGrid extends BaseElement {
       this.shown = this.describe(input);
     }
     const { space } = this.reserved;
-    this.ring = space && this.shown ? ringOf(input, this.shown.grid, space) : null;
+    const drawn = this.quiet ? withoutRoutine(frame, "") : frame;
+    this.ring = space && this.shown ? ringOf({ ...input, frame: drawn }, this.shown.grid, space) : null;
 
     if (player && this.input && this.shown) this.requestMore(player, this.input, this.shown.grid);
     const isRestyled = ["compact", "survey", "looks", "passive"].some((name) => changed.has(name));
@@ -420,7 +425,10 @@ export class LogGrid extends BaseElement {
       return own.length > 0 && own.every(({ kind }) => kind === "place");
     };
     for (const [n, row] of this.renderRoot.querySelectorAll("tbody tr").entries())
-      row.toggleAttribute("data-dimmed", looks !== null && !isPointedAt(shown?.grid.rows[n]?.name ?? ""));
+      row.toggleAttribute(
+        "data-dimmed",
+        Boolean(looks?.length) && !isPointedAt(shown?.grid.rows[n]?.name ?? ""),
+      );
   }
 
   /**

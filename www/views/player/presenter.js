@@ -170,7 +170,7 @@ export class Presenter {
    * @param {Omit<Parameters<typeof offerOf>[0], "story" | "frame" | "moving"> & { ending?: string,
    *   title?: string, headline?: import("../../engine/types").Headline | null,
    *   keyEvent?: import("../../engine/types").KeyEvent,
-   *   offer?: Offer | null, showsViolation?: boolean, searches?: boolean }} context the context;
+   *   offer?: Offer | null, showsViolation?: boolean, isLive?: boolean, searches?: boolean }} context the context;
    *   `offer` lets a mode replace the button's default action
    * @returns {import("./story/story-bar.js").Content | null}
    */

@@ -433,16 +433,12 @@ export class RunElement extends BaseElement {
    * @returns {Promise<boolean>} whether they succeeded
    */
   async actOn(decide, isStale = false) {
-    const { player, presenter, sandbox } = this;
-    const acting = player.press(async (cursor) => {
+    const acting = this.player.press(async (cursor) => {
       const calls = decide(cursor.frame);
       if (calls.length === 0) return false;
 
-      // This must be asked first, because acting changes the answer.
-      const isBranching = sandbox?.wouldBranch(calls) ?? false;
-      await presenter.actAndPlay(cursor, ...(sandbox?.placeClients(calls) ?? calls));
+      await this.perform(cursor, calls);
       if (!this.quiet) this.notify("");
-      sandbox?.noteBranch(isBranching);
       return true;
     });
 
@@ -453,6 +449,19 @@ export class RunElement extends BaseElement {
       }),
     );
     return isDone;
+  }
+
+  /**
+   * Performs the user's actions in their turn.
+   * @param {import("../player/cursor.js").Cursor} cursor
+   * @param {Call[]} calls
+   */
+  async perform(cursor, calls) {
+    const { presenter, sandbox } = this;
+    // This must be asked first, because acting changes the answer.
+    const isBranching = sandbox?.wouldBranch(calls) ?? false;
+    await presenter.actAndPlay(cursor, ...(sandbox?.placeClients(calls) ?? calls));
+    sandbox?.noteBranch(isBranching);
   }
 
   /**

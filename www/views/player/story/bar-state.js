@@ -32,6 +32,9 @@
  * @returns {BarState}
  */
 export function barStateOf(context) {
+  if (context.isLive && context.impact) return "violation";
+  if (context.isLive && context.headline) return "headline";
+
   const state = stateOfRun(context);
   return context.headline && ["caption", "result", "latest-event"].includes(state) ? "headline" : state;
 }

@@ -122,6 +122,7 @@ export class Playback {
     frame.at = goal;
     this.run.advanceClock(goal);
     this.run.setFrame(frame);
+    this.#stopIfArrived(frame, frame, true);
     this.player.onchange();
     return true;
   }

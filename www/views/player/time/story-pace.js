@@ -133,7 +133,7 @@ export class StoryPace {
     this.toRead -= ms;
     if (this.toRead > 0) return false;
 
-    if (this.goal && frame.position >= this.goal.position) this.goal = null;
+    if (this.goal && frame.position >= this.goal.position && frame.at >= this.goal.at) this.goal = null;
     const end = this.goal ?? this.marks.get(nextStoryStep({ frame, info })?.line ?? -1);
     if (this.stretch?.end !== end) this.stretch = end ? new Stretch(end, markOf(-1, frame)) : null;
 

@@ -1,0 +1,194 @@
+// Tests the live figure: Step, Submit and Partition on somebody else's page.
+
+import { STALE_LEADER } from "../../../www/engine/testing/stale-leader.js";
+import { violations } from "../support/axe.js";
+import { playFor, settled } from "../support/playback.js";
+import { callFigure, caption, expect, expectStep, figureWith, html, storyButton, test } from "./article.js";
+import { dialogFrame } from "./snippets.js";
+
+const EMPTY = "<consensus-playground></consensus-playground>";
+const FIVE_PRESSES = ["Submit x=1", "Partition", "Submit to minority", "Submit to majority", "Heal"];
+const ENDING = "x=3 survived. x=2 was discarded.";
+/** The longest that a press may play, in milliseconds. */
+const MAX_PRESS_MS = 4_500;
+
+const button = (scope, name) => scope.getByRole("button", { name, exact: true });
+const announcement = (page) => page.locator(".figure > [aria-live]");
+const isPlaying = (page) => page.locator("playground-figure").evaluate((figure) => figure.isPlaying);
+
+async function press(scope, name, ms = MAX_PRESS_MS) {
+  await settled(scope);
+  await button(scope, name).click();
+  await settled(scope);
+  await playFor(scope, ms);
+}
+
+const boxesOf = (page) =>
+  Promise.all(
+    ["playground-stage", "playground-log-grid", "playground-toolbar", ".go"].map((part) =>
+      page.locator(part).boundingBox(),
+    ),
+  );
+
+for (const width of [640, 375])
+  test(`five presses lose a write in a ${width}-pixel figure, and nothing moves, folds or scrolls`, async ({
+    page,
+    show,
+  }) => {
+    await show(`<consensus-playground width="${width}"></consensus-playground>`);
+    await expect(caption(page)).toContainText("Step through it, submit a write or partition the network.");
+    await settled(page);
+    const boxes = await boxesOf(page);
+
+    for (const name of FIVE_PRESSES) {
+      await press(page, name);
+      expect(await isPlaying(page), name).toBe(false);
+      expect(await boxesOf(page), name).toEqual(boxes);
+      await expect(page.locator("playground-log-grid .cell", { hasText: "x=1" }), name).toHaveCount(3);
+      await expect(page.locator("playground-log-grid td.value"), name).toHaveCount(3);
+      const overflow = await page.locator(".said").evaluate((said) => said.scrollHeight - said.clientHeight);
+      expect(overflow, name).toBeLessThanOrEqual(1);
+    }
+
+    await expect(caption(page)).toContainText(ENDING);
+    await expect(announcement(page)).toContainText([/^x=3 survived\..*n2 stepped down\.$/]);
+    expect(await violations(page)).toEqual([]);
+  });
+
+test("the same presses give the same run, whether the user waits, hurries or prefers reduced motion", async ({
+  page,
+  show,
+}) => {
+  const runs = [];
+  for (const [ms, reducedMotion] of [
+    [MAX_PRESS_MS, "no-preference"],
+    [300, "no-preference"],
+    [0, "reduce"],
+  ]) {
+    await page.emulateMedia({ reducedMotion });
+    await show(EMPTY);
+    for (const name of FIVE_PRESSES) await press(page, name, ms);
+
+    if (reducedMotion !== "reduce") await playFor(page, MAX_PRESS_MS);
+    runs.push([await callFigure(page, "toText"), await callFigure(page, "fingerprint")]);
+  }
+  expect(runs.slice(1)).toEqual([runs[0], runs[0]]);
+});
+
+test("only the user's partition adds a client and stops its retries, and Heal restores them", async ({
+  page,
+  show,
+}) => {
+  const retries = async () => (await callFigure(page, "frame")).clients.map((one) => !one.retriesManually);
+  await show(EMPTY);
+  await callFigure(page, "seekTime", 1_000_000);
+  await callFigure(page, "partition", [["leader"]]);
+  expect(await retries()).toEqual([true]);
+
+  await callFigure(page, "heal");
+  await page.locator("consensus-playground").evaluate((figure) => {
+    figure.addEventListener("open", () => figure.setAttribute("data-reopened", ""));
+  });
+  await press(page, "Partition");
+  expect(await retries()).toEqual([false, false]);
+  await expect(page.locator("[data-reopened]")).toHaveCount(0);
+
+  await press(page, "Heal");
+  expect(await retries()).toEqual([true, true]);
+  await press(page, "Start again");
+  expect(await retries()).toEqual([true]);
+
+  await show(figureWith("consensus 1\nprotocol raft\nclients 1\nauto-retry off\n"));
+  for (const name of ["Partition", "Heal"]) await press(page, name);
+  expect(await retries(), "the author's settings stay").toEqual([false]);
+});
+
+test("after Step, an action waits for the user, and after Play the clock keeps running", async ({
+  page,
+  show,
+}) => {
+  await show(EMPTY);
+  await press(page, "Step");
+  await expect(announcement(page)).toContainText("election");
+
+  const { at } = await callFigure(page, "frame");
+  await press(page, "Submit x=1");
+  await expect(caption(page)).toContainText("Press Step or Play.");
+  expect((await callFigure(page, "frame")).at).toBe(at);
+
+  await press(page, "Play");
+  await press(page, "Partition", 2 * MAX_PRESS_MS);
+  expect(await isPlaying(page)).toBe(true);
+});
+
+test("the keyboard alone loses a write, and Page Down still follows the key events", async ({
+  page,
+  show,
+}) => {
+  await show(EMPTY);
+  await button(page, "Play").focus();
+  await page.keyboard.press("PageDown");
+  await settled(page);
+  await playFor(page, MAX_PRESS_MS);
+  await expect(caption(page)).toContainText("n2 timed out");
+
+  for (const keys of [["Tab"], ["Tab"], ["Shift+Tab", "Shift+Tab"], ["Tab"], ["Tab"]]) {
+    for (const key of [...keys, "Enter"]) await page.keyboard.press(key);
+    await settled(page);
+    await playFor(page, MAX_PRESS_MS);
+  }
+  await expect(caption(page)).toContainText(ENDING);
+  await expect(button(page, "Partition")).toBeFocused();
+});
+
+test("five presses lose a write in an iframe", async ({ page, site, baseURL }) => {
+  await page.goto(site.put("/article", html(dialogFrame(baseURL))));
+  const frame = page.frameLocator("iframe");
+  for (const name of FIVE_PRESSES) await press(frame, name);
+  await expect(caption(frame)).toContainText(ENDING);
+});
+
+test("a story ends with Try it yourself, which drops its highlight and can be undone", async ({
+  page,
+  show,
+}) => {
+  const story = 'consensus 1\nprotocol raft\nrun 1s\ncaption "One."\nstop\nrun 1s\ncaption "Two."\nlook n1\n';
+  // The story may end at a pause or with its last line.
+  for (const text of [story, `${story}stop\n`]) {
+    await show(figureWith(text));
+    await callFigure(page, "goToStep", 2);
+    await expect(page.locator(".server.looked")).toHaveCount(1);
+
+    await press(page, "Try it yourself");
+    await expect(caption(page)).toContainText("n2 is the leader of term 1.");
+    await expect(page.locator(".server.looked")).toHaveCount(0);
+    await press(page, "Submit x=1");
+    await expect(caption(page)).toContainText("x=1 is committed.");
+
+    await press(page, "Back to step 2");
+    await expectStep(page, 2);
+    await expect(caption(page)).toHaveText("Two.");
+    expect(await callFigure(page, "toText")).not.toContain("submit");
+  }
+});
+
+test("a scripted run returns to its start after the user's turn", async ({ page, show }) => {
+  await show(figureWith(STALE_LEADER));
+  const script = await callFigure(page, "toText");
+  await page.getByRole("slider", { name: "Steps" }).press("End");
+
+  for (const name of ["Try it yourself", "Partition", "Start again"]) await press(page, name);
+  await expect(storyButton(page)).toHaveText("Next");
+  expect(await callFigure(page, "toText")).toBe(script);
+});
+
+test("a figure keeps its dots if its author names them, or leaves out the actions", async ({
+  page,
+  show,
+}) => {
+  for (const parts of ["stage caption transport story actions", "stage caption transport"]) {
+    await show(`<consensus-playground show="${parts}"></consensus-playground>`);
+    await expect(storyButton(page)).toHaveText("Next");
+    await expect(page.locator("playground-toolbar")).toHaveCount(0);
+  }
+});

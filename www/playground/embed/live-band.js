@@ -1,0 +1,87 @@
+// What the band of a live figure says, and its buttons.
+
+import "../sandbox/toolbar.js";
+import { html, nothing, svg } from "../../ui/element.js";
+import { partsOf, plainText } from "../../views/player/commands.js";
+import { FeedSource } from "../../views/player/feed-source.js";
+import { captionTextOf } from "../../views/player/story/content.js";
+import { hasPicture } from "./attributes.js";
+
+/** @import { Content } from "../../views/player/story/story-bar.js" */
+/** @import { Figure } from "./figure.js" */
+
+const INVITATION = "Step through it, submit a write or partition the network.";
+const CRASH = "Click a server to crash it.";
+const WAITING = "Press Step or Play.";
+const AGAIN = svg`<path d="M2.5 2.5v4h4M2.8 6.3A5.6 5.6 0 1 1 2.9 10"></path>`;
+
+/**
+ * @param {Figure} figure
+ * @param {Content} content
+ * @returns {Content}
+ */
+export function liveContent(figure, content) {
+  return {
+    ...content,
+    ...(content.tone ? {} : detailOf(figure, content)),
+    verdict: null,
+    answers: [],
+    lastAction: "",
+    links: [],
+    offer: { kind: "moment", words: "Step", lit: true },
+  };
+}
+
+/**
+ * Returns what goes below the headline's title.
+ * @param {Figure} figure
+ * @param {Content} content
+ * @returns {Partial<Content>}
+ */
+function detailOf({ live, player, presenter, shown }, { stateOfCommand }) {
+  const { frame, state } = player;
+  const { card } = live.stepper;
+  const sentences = FeedSource.of(player).feed?.headline.sentences;
+  if (!frame || !sentences) return {};
+
+  if (state === "playing" || live.results.isResting) return { detail: "", sentences };
+  if (live.isAtStart) return { detail: hasPicture(shown.parts) ? `${INVITATION} ${CRASH}` : INVITATION };
+  if (card) return { detail: frame.told?.position === card.position ? frame.told.text : card.title };
+
+  const isWaiting = state === "paused" && presenter.reaction.captionPosition === frame.position;
+  return isWaiting ? { detail: "", sentences: [partsOf(WAITING, stateOfCommand), ...sentences] } : {};
+}
+
+/**
+ * Returns what screen readers announce: the whole headline, but not the ones that pass on the way to a result.
+ * @param {Figure} figure
+ * @param {Content} content
+ */
+export function liveAnnouncement({ player, live }, content) {
+  const { detail, sentences = [] } = content;
+  const { isStepping, card } = live.stepper;
+  if (player.hasTarget || live.isBusy) return "";
+
+  // While the clock runs, the details change faster than they can be read out.
+  if (player.state === "playing") return captionTextOf(content);
+
+  const isOutdated = !content.tone && FeedSource.of(player).isStale;
+  if (isOutdated || (isStepping && card && card.position !== player.frame?.position)) return "";
+  return [captionTextOf(content), ...[detail, ...sentences].map(plainText)].filter(Boolean).join(" ");
+}
+
+/** @param {Figure} figure */
+export function renderLiveControls(figure) {
+  const { live, story, steps, player, shown } = figure;
+  const label = steps.hasStory ? `Back to step ${Math.max(story.now, 0) + 1}` : "Start again";
+  const startAgain = () => live.isAtStart || figure.reportErrors(live.startAgain());
+  // Without a caption, there is no corner for the label to move to when the row is too narrow for it.
+  const text = shown.parts.has("caption") ? label : nothing;
+
+  return html`
+    <playground-toolbar slot="toolbar" compact splits .owner=${live} .frame=${player.frame}></playground-toolbar>
+    <button class="out again ${steps.hasStory ? "to-step" : ""}" slot="out" aria-label=${label}
+      aria-disabled=${live.isAtStart} @click=${startAgain}>
+      <svg viewBox="0 0 16 16" aria-hidden="true">${AGAIN}</svg>${text}
+    </button>`;
+}

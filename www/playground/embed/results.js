@@ -1,0 +1,99 @@
+// Plays each of the user's actions to its result, and rests there. The result is found by simulating ahead, so it
+// doesn't depend on how long the user watches.
+
+/** @import { Feed, KeyEventKind } from "../../engine/types" */
+/** @import { Cursor } from "../../views/player/cursor.js" */
+/** @import { Figure } from "./figure.js" */
+
+/**
+ * The key events that count as a result. A minority's elections and a client's retries might never end.
+ * @type {KeyEventKind[]}
+ */
+const RESULTS = [
+  "elected",
+  "recovered",
+  "stepped-down",
+  "cannot-commit",
+  "committed",
+  "truncated",
+  "answered",
+  "caught-up",
+  "violation",
+];
+/** How far ahead a result may be, and how long it takes to reach every server. In microseconds. */
+const HORIZON = 3_000_000;
+const SETTLING = 250_000;
+/** Results end on a multiple of this many microseconds, which keeps the times in the run's scenario short. */
+const GRAIN = 10_000;
+/** More events than happen within the horizon, and the most key events that are considered. */
+const ALL_AHEAD = 1_000_000;
+const MAX_EVENTS = 200;
+
+export class Results {
+  /** The time at which the latest result is complete, or null if there is none. */
+  #at = /** @type {number | null} */ (null);
+  #isOnItsWay = false;
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.figure = figure;
+    this.player = figure.player;
+  }
+
+  /** False if the user has taken over the clock with Step or Play. */
+  get arePlayed() {
+    return this.player.state === "idle" || this.#isOnItsWay;
+  }
+
+  /** True while the figure rests at a result. */
+  get isResting() {
+    return this.player.state === "idle" && this.player.at === this.#at;
+  }
+
+  /** Treats the moment on screen as a result. */
+  restHere() {
+    this.#at = this.player.at;
+  }
+
+  /**
+   * Starts playing to the result of the action that has just been taken.
+   * @param {Cursor} cursor
+   */
+  async start(cursor) {
+    const { figure, player } = this;
+    const at = (await findResult(cursor)) ?? settledAfter(player.at);
+    this.#at = at;
+    if (figure.steps.skipsPlayback || player.scale !== "time") return void (await cursor.seekTime(at));
+
+    this.#isOnItsWay = true;
+    player.playToTime(at).then(() => {
+      this.#isOnItsWay = false;
+    });
+  }
+
+  /**
+   * Jumps to the result that playback is heading for, if there is one.
+   * @param {Cursor} cursor
+   */
+  async skip(cursor) {
+    if (this.#isOnItsWay && this.#at !== null) await cursor.seekTime(this.#at);
+  }
+}
+
+/**
+ * Returns the time at which the next few seconds' last result is complete, or null if they don't have one.
+ * @param {Cursor} cursor
+ */
+export async function findResult({ run, frame }) {
+  const until = frame.at + HORIZON;
+  const [, feed] = await run.all([
+    ["ahead", [until]],
+    ["feed", [frame.position + ALL_AHEAD, MAX_EVENTS]],
+  ]);
+
+  const last = /** @type {Feed} */ (feed).later.find(({ at, kind }) => at <= until && RESULTS.includes(kind));
+  return last ? settledAfter(last.at) : null;
+}
+
+/** @param {number} at */
+const settledAfter = (at) => Math.ceil((at + SETTLING) / GRAIN) * GRAIN;
