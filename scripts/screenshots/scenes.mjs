@@ -11,6 +11,9 @@ const SCREEN = { width: 1280, height: 800 };
 const LAPTOP = { width: 1366, height: 680 };
 const DIAGRAM = { width: 820, height: 480 };
 const FIGURE = { width: 820, height: 460 };
+const LIVE_FIGURE = { width: 640, height: 420 };
+/** The longest that a press in a live figure plays, in milliseconds. */
+const PRESS_MS = 4_500;
 /** The screen time between two frames of the animation, and how long a frame is shown, in milliseconds. */
 const STRIDE_MS = 900;
 const DELAY_MS = { playing: 140, reading: 2_600, ending: 5_000 };
@@ -43,6 +46,7 @@ export async function takeScreenshots(browser, address) {
       await open("embed.html?show=messages+caption#a-proposer-takes-up-what-it-finds/7", DIAGRAM),
     ),
     "figure.png": await shotOf(await open(`embed.html${link}`, FIGURE)),
+    "live.png": await writeOnBothSides(await open("embed.html", LIVE_FIGURE)),
     "failure.png": await failingProgram(await open("write.html", SCREEN)),
   };
 }
@@ -90,6 +94,21 @@ async function partitionAndHeal(page) {
   await press("Heal");
   await record(async () => (await doomedEntries.count()) === 0, DELAY_MS.ending);
   return { gif: await gifOf(frames, ({ png }) => PNG.sync.read(png)), still, link };
+}
+
+/**
+ * Partitions a live figure, and writes on both sides.
+ * @param {Page} page
+ */
+async function writeOnBothSides(page) {
+  for (const name of ["Submit x=1", "Partition", "Submit to minority", "Submit to majority"]) {
+    await page.getByRole("button", { name, exact: true }).click();
+    await settled(page);
+    await playFor(page, PRESS_MS);
+  }
+
+  await page.mouse.move(0, 0);
+  return shotOf(page);
 }
 
 /**

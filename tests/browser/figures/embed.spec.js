@@ -22,7 +22,7 @@ import {
   three,
 } from "./article.js";
 
-const [frameExample, elementExample] = [...read("docs/embed.md").matchAll(/```html\n(.*?)```/gs)].map(
+const [, frameExample, elementExample] = [...read("docs/embed.md").matchAll(/```html\n(.*?)```/gs)].map(
   ([, body]) => body,
 );
 const story = read("www/lessons/a-broken-network/a-leader-in-the-minority-talks-to-itself.scenario");
@@ -412,7 +412,7 @@ test("a story fits in a small iframe and passes axe", async ({ page, site, baseU
   expect((await place.locator("playground-stage").boundingBox()).height).toBeGreaterThan(200);
   const frame = page.frames().find((other) => other.url().startsWith(baseURL));
   const { end, blind, cut, moved } = await walk(frame, { holder: page.locator("iframe") });
-  expect({ end, blind, cut, moved }).toEqual({ end: "Watch again", blind: [], cut: [], moved: [] });
+  expect({ end, blind, cut, moved }).toEqual({ end: "Try it yourself", blind: [], cut: [], moved: [] });
   await place.getByRole("button", { name: /^n1 / }).click();
   await expect(place.getByRole("menuitem", { name: /^Crash/ })).toBeVisible();
   expect(await violationsInBothThemes(frame)).toEqual([]);

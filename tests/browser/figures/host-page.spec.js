@@ -146,17 +146,17 @@ test("the README's example page plays and logs the documented output", { tag: "@
   site,
   baseURL,
 }) => {
-  const [, body] = /```html\n([\s\S]*?)```/.exec(read("README.md"));
+  const [, [, body]] = read("README.md").matchAll(/```html\n([\s\S]*?)```/g);
   const [, promised] = /; \/\/ (.+)\n<\/script>/.exec(body);
   const logged = page.waitForEvent("console", (message) => message.type() === "log");
   await page.goto(site.put("/article", html(body.replace("http://127.0.0.1:4173/", baseURL))));
   expect((await logged).text()).toBe(promised);
   await expect(page.getByRole("button", { name: /^n\d (stale |.*, )?leader[,.]/ })).toHaveCount(2);
 
-  // The headline names the old leader's doomed x=1, and then the retry that its successor committed.
+  // The headline names the retry that the new leader committed, and then the old leader's doomed x=1.
   const chips = page.locator("playground-story .chip");
   await expect(chips).toHaveText(["x=1", "x=1"]);
-  await expect(chips).toContainClass(["conflicts", "committed"]);
+  await expect(chips).toContainClass(["committed", "conflicts"]);
 });
 
 test("a scenario can be loaded from a file, even behind a login", async ({ page, site, baseURL }) => {
