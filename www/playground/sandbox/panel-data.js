@@ -16,6 +16,7 @@
  * @property {ClientFrame[]} clients
  * @property {Inside | null} inside
  * @property {string} text
+ * @property {unknown} run the run that they were fetched from
  */
 
 /** The minimum time between requests during playback, in milliseconds. */
@@ -43,6 +44,7 @@ const NONE = {
   clients: [],
   inside: null,
   text: "",
+  run: null,
 };
 
 export class PanelData {
@@ -71,6 +73,14 @@ export class PanelData {
     this.owner = owner;
     this.sandbox = sandbox;
     owner.player.companion = this;
+  }
+
+  /**
+   * The run's scenario, or an empty string until it has arrived. The editor would replace the user's draft with the
+   * previous run's.
+   */
+  get text() {
+    return this.details.run === this.owner.run ? this.details.text : "";
   }
 
   /** Requests the data again with the next frame. */
@@ -134,6 +144,6 @@ export class PanelData {
     const run = this.owner.player.info ?? NONE;
     if (details.options.length > 0 && !this.openedOptions.has(run))
       this.openedOptions.set(run, details.options);
-    this.latest = { ...details, openedOptions: this.openedOptions.get(run) ?? [] };
+    this.latest = { ...details, run: this.owner.run, openedOptions: this.openedOptions.get(run) ?? [] };
   }
 }

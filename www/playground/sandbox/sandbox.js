@@ -355,6 +355,7 @@ export class Sandbox {
         dropped,
         ...features,
         ...data.details,
+        text: data.text,
       };
     return this.cachedView;
   }
