@@ -42,7 +42,9 @@ for (const { lessons, ...size } of WALKS) {
       await page.goto(`./${size.path}#${key}`);
       const found = await walk(page, { choice: sum.stops % 3, key: size.key });
       if (
-        !/^(Next lesson|Go to the question|See all the rules|Back to the course|Watch again)$/.test(found.end)
+        !/^(Next lesson|Go to the question|See all the rules|Back to the course|Watch again|Try it yourself)$/.test(
+          found.end,
+        )
       )
         found.failed.push(`it ends with “${found.end}”`);
       sum.stops += found.stops;

@@ -13,8 +13,8 @@ afterEach(() => vi.useRealTimers());
 /** Opens a screen that acts as the page does. */
 async function open(text = CLUSTER) {
   const screen = await Screen.open(text);
-  const { act, actOn, reportErrors } = RunElement.prototype;
-  return Object.assign(screen, { act, actOn, reportErrors, notify() {}, fail: vi.fn() });
+  const { act, actOn, perform, reportErrors } = RunElement.prototype;
+  return Object.assign(screen, { act, actOn, perform, reportErrors, notify() {}, fail: vi.fn() });
 }
 
 test("each action is decided from the result of the one before", async () => {
