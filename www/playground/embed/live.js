@@ -47,8 +47,8 @@ export class LiveFigure {
   /** True while a story is replayed to show a wrong answer, or what happens without a rule. */
   get #isReplay() {
     const { player, story, cameFrom } = this.figure;
-    const hasSwitchedRule = `${player.frame?.off}` !== `${story.last?.off}`;
-    return cameFrom !== null || (player.isWithoutRule && hasSwitchedRule);
+    const [now, inStory] = [player.frame, story.last].map((frame) => frame?.off.map(({ key }) => key).join());
+    return cameFrom !== null || (player.isWithoutRule && now !== inStory);
   }
 
   /** True for a cluster without steps to show. An author who asks for the dots by name keeps them. */
