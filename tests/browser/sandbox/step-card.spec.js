@@ -45,6 +45,26 @@ for (const screen of SCREENS)
     expect(await violations(page)).toEqual([]);
   });
 
+test("on a phone, the Step tab shows its checks without scrolling, and only hides the ring on request", async ({
+  page,
+}) => {
+  await page.setViewportSize(SCREENS[1]);
+  await open(page, "?play=free");
+  await halt(page);
+  await page.evaluate(() => document.querySelector("consensus-app").player.seek(0));
+
+  await page.getByRole("tab", { name: "Events" }).click();
+  await page.getByRole("button", { name: "Step", exact: true }).click();
+  await settled(page);
+  await expect(page.locator("playground-stage")).toBeVisible();
+
+  await page.getByRole("tab", { name: "Step" }).click();
+  for (const text of ["receives RequestVote", "receives AppendEntries"]) {
+    await stepUntil(page, text);
+    await expect(card(page).locator(".checks")).toBeInViewport({ ratio: 1 });
+  }
+});
+
 test("a truncation's card has a cell for each change, and draws entries as the log grid does", async ({
   page,
 }) => {

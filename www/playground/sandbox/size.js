@@ -11,6 +11,9 @@
 
 /** @typedef {{ width: number, height: number }} Box */
 
+/** In a lower stack, the long tabs take the place of the ring. In pixels. */
+export const TALL_STACK = 760;
+
 /**
  * @param {Box} container its size in CSS pixels
  * @returns {Size}
