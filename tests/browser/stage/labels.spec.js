@@ -95,7 +95,7 @@ async function measure() {
     for (const glide of root.getAnimations().filter((one) => one instanceof CSSTransition)) glide.finish();
     const stage = app.stage.getBoundingClientRect();
     const texts = boxes("#shapes > text, .label text");
-    const things = boxes(".server .body, .client .box:not(.empty), .log .entry");
+    const things = boxes(".server .body, .client .box, .log .entry");
     words += texts.length;
     texts.forEach((text, index) => {
       for (const other of [...texts.slice(index + 1), ...things])

@@ -43,7 +43,7 @@ test("the first screen plays automatically, and opening a menu pauses it", async
   expect(await currentTime(page)).toBeGreaterThan(begun);
   await server(page, "n2").click();
   // Even if the click came just before the write was saved.
-  await expect(client(page, "x=1 is saved")).toBeVisible();
+  await expect(client(page, "x=1, saved")).toBeVisible();
   await page.keyboard.press("Escape");
   await settled(page);
   const pausedAt = await currentTime(page);

@@ -40,18 +40,18 @@ export function opText(op) {
  * @param {Pick<Frame, "harm">} frame
  * @param {Pick<Info, "struck">} info
  */
-export function signOf({ isWrong, outcome }, { harm }, { struck }) {
+function signOf({ isWrong, outcome }, { harm }, { struck }) {
   if (isWrong) return SIGNS.failed;
   return outcome === "ok" && (harm || struck) ? "" : SIGNS[outcome];
 }
 
 /**
- * Describes an operation and its result in several lengths, longest first: `x=1 is saved`, `x=1`.
+ * Describes a successful operation and its result in several lengths, longest first: `x=1 is saved`, `x=1 saved`, `x=1`.
  * @param {OpView} op
  */
 export function answersOf(op) {
-  const { text, chip, key, kind, outcome, reply, replyKind } = op;
-  if (outcome !== "ok" || replyKind === "done") return [answerText(op) || text, chip];
+  const { chip, key, kind, reply, replyKind } = op;
+  if (replyKind === "done") return [answerText(op), op.summary ?? `${chip} ${successOf(op)}`, chip];
   return [answerText(op), replyKind === "missing" ? `no ${key}` : `${kind === "get" ? key : chip}→${reply}`];
 }
 
@@ -72,10 +72,12 @@ export function statesOf(op, frame, { struck }) {
   if (outcome === "failed") return [`failed ${sign}`, sign];
   if (outcome === "unknown") return ["outcome unknown", "unknown", sign];
 
-  if (replyKind !== "done") {
+  if (replyKind !== "done" || op.summary) {
     const [answer, short] = answersOf(op);
-    if (isWrong) return [`wrong: ${answer}`, `wrong: ${short}`, "wrong", sign];
-    return [`${answer} ${sign}`, `${short} ${sign}`, sign || short];
+    // If replies only contradict each other, no single one can be called wrong.
+    if (isWrong && frame.harm?.falseAnswers.length !== 0)
+      return [`wrong: ${answer}`, `wrong: ${short}`, "wrong", sign];
+    return [`${answer} ${sign}`, `${short} ${sign}`, `→ ${op.reply} ${sign}`, sign || short];
   }
 
   const done = `${successOf(op)} ${sign}`;

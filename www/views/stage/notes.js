@@ -5,7 +5,7 @@ import { isManual } from "../../engine/manual-mode.js";
 import { lastHeardFrom } from "../../engine/point-of-view.js";
 import { formatMoment, formatTime } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
-import { distance, overlap, padded } from "../draw/geometry.js";
+import { distance, overlap, padded, pointsAlong } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
 import { crosses } from "./border.js";
 import { hasTag } from "./groups.js";
@@ -29,10 +29,11 @@ const ONE_LINE = 14;
 /**
  * Places the notes that only change with an event. Their boxes are added to `taken`.
  * @param {Scene} scene
+ * @param {import("./routes.js").Route[]} routes
  * @param {Box[]} taken
  * @returns {Shape[]}
  */
-export function noteShapes(scene, taken) {
+export function noteShapes(scene, routes, taken) {
   const { frame, layout } = scene;
   return frame.nodes.flatMap((node) => {
     const note = noteOf(node, scene);
@@ -41,7 +42,10 @@ export function noteShapes(scene, taken) {
     const [text, more] = lines.map((line) => withNames(line, scene.info));
     const box = boxNextTo(node.name, text, more, layout, taken, note.isRed);
     if (!box) return [];
-    const className = note.isRed ? "plain remark red" : "plain remark";
+
+    // A background keeps a line from striking the note out.
+    const strokes = [...layout.border, ...routes.map(({ path }) => pointsAlong(path))];
+    const className = `${crosses(strokes, padded(box, 4)) ? "backed" : "plain"} remark${note.isRed ? " red" : ""}`;
     return [
       labelShape({ key: `${node.name} note`, class: className, text, more, size: layout.sizes.small }, box),
     ];
@@ -132,7 +136,8 @@ export function timerLabel(scene, taken) {
   for (const text of [timer.name.replace(/timer$/, "timeout"), "timeout"]) {
     const box = boxNextTo(node.name, text, longest, layout, taken, true);
     if (!box) continue;
-    const label = { key: "timeout", class: "plain remark", text, size: layout.sizes.small };
+    const className = `${crosses(layout.border, box) ? "backed" : "plain"} remark`;
+    const label = { key: "timeout", class: className, text, size: layout.sizes.small };
     return (at) => [labelShape({ ...label, more: `in ${remaining(at)}` }, box)];
   }
   return () => [];
