@@ -98,6 +98,12 @@ export interface Frame extends Omit<Answers.Frame, "nodes" | "clients" | "messag
   clients: ClientFrame[];
   /** @internal True if this frame illustrates a violation. Set by `views/player/violation.js`. */
   isHarmed?: boolean;
+  /** @internal True if these marks would answer a question. Set by `views/player/story/spoilers.js`. */
+  hidesConflicts?: boolean;
+  /** @internal */
+  hidesCommits?: boolean;
+  /** @internal */
+  hidesQuorums?: boolean;
   /** @internal In a side-by-side comparison, each run's frame. See `comparison/run.js`. */
   sides?: Frame[];
 }

@@ -5,6 +5,8 @@
  * A phone or tablet in portrait. The container queries of the story bar and mini timeline use the same sizes.
  */
 export const PORTRAIT = "(max-width: 519px), (max-width: 899px) and (orientation: portrait)";
+/** Any other window, where the story bar is next to the picture. */
+export const SIDE_BY_SIDE = "(min-width: 900px), (min-width: 520px) and (orientation: landscape)";
 /** A short window, such as a phone in landscape or a small iframe. */
 export const LOW = "(max-height: 520px) and (orientation: landscape)";
 /** A window with room for the sheet of rules beside a run. */

@@ -149,7 +149,8 @@ test("a small figure shows seven logs, which don't move between steps", async ({
   ]) {
     await page.setViewportSize({ width, height });
     const places = [];
-    for (const step of [2, 3, 4]) {
+    // Step 3 is a question, which borrows room from a narrow picture.
+    for (const step of width < 520 ? [2, 4, 5] : [2, 3, 4]) {
       await callFigure(page, "goToStep", step);
       await expectStep(page, step);
       await expect(page.locator("playground-log-grid tbody tr")).toHaveCount(7);
@@ -409,7 +410,8 @@ test("a story fits in a small iframe and passes axe", async ({ page, site, baseU
   await page.goto(site.put("/article", html(body)));
   const place = page.frameLocator("iframe");
   await expect(next(place)).toBeVisible();
-  expect((await place.locator("playground-stage").boundingBox()).height).toBeGreaterThan(200);
+  await expect(place.getByRole("table", { name: "Logs" })).toBeVisible();
+  expect((await place.locator("playground-stage").boundingBox()).height).toBeGreaterThan(180);
   const frame = page.frames().find((other) => other.url().startsWith(baseURL));
   const { end, blind, cut, moved } = await walk(frame, { holder: page.locator("iframe") });
   expect({ end, blind, cut, moved }).toEqual({ end: "Try it yourself", blind: [], cut: [], moved: [] });

@@ -1,6 +1,7 @@
 // Tests that every kind of snippet starts on another site, and what it downloads. Firefox runs these tests too, and
 // WebKit has its own in webkit/smoke.test.js.
 
+import { pointerEffects, pointsInFigure, shrunkenFigure } from "../support/shrunken.js";
 import { countingServer } from "../support/static-server.js";
 import { expect, html, test } from "./article.js";
 import { dialogFrame, embeddings, foreignScenario, hasFigureStarted, opaqueFrame } from "./snippets.js";
@@ -42,6 +43,25 @@ for (const { name, snippet } of embeddings)
     await page.goto(site.put("/article", html(snippet(baseURL))));
     await expectFigures(page, 1);
   });
+
+test("pointing and dragging hit their targets in a picture that is scaled down", async ({
+  page,
+  site,
+  baseURL,
+}) => {
+  await page.goto(site.put("/article", shrunkenFigure(baseURL)));
+  const { scale, n2, stroke } = await page.evaluate(pointsInFigure);
+  expect(scale).toBeLessThan(0.9);
+
+  await page.mouse.move(n2.x, n2.y);
+  await expect.poll(() => page.evaluate(pointerEffects)).toMatchObject({ pointedAt: "n2" });
+
+  await page.mouse.move(stroke[0].x, stroke[0].y);
+  await page.mouse.down();
+  await page.mouse.move(stroke[1].x, stroke[1].y);
+  await page.mouse.up();
+  await expect.poll(() => page.evaluate(pointerEffects)).toMatchObject({ cuts: "n1-n2,n2-n1" });
+});
 
 test("ten of the dialog's iframes share one download", async ({ page, site }) => {
   const served = await downloadsOf(page, site, dialogFrame, 10);

@@ -52,6 +52,11 @@ export function findNamedEntries({ commands, indexes }) {
     for (const pinned of grid?.renderRoot.querySelectorAll("[data-pinned]") ?? [])
       if (!isInSight(pinned, grid)) found.hidden.push(`pinned ${pinned.textContent}`);
 
+    // In portrait, a question, the closing small print or a further link borrows room from the picture.
+    const { answers = [], detail } = app.bar?.content ?? {};
+    const hasLink = frame.pause?.kind === "goal" || frame.looks.some(({ kind }) => kind === "panel");
+    if (app.screen.isBarInHeader && (answers.length > 0 || detail || hasLink)) continue;
+
     const parts = { grid, stage };
     for (const head of grid?.renderRoot.querySelectorAll("tbody th") ?? [])
       parts[`row ${head.parentElement.rowIndex}`] = head;

@@ -98,6 +98,11 @@ class WebKit {
     await this.request("POST", `/element/${element[ELEMENT]}/click`, {});
   }
 
+  /** Performs WebDriver's pointer actions with the mouse. */
+  mouse(...actions) {
+    return this.request("POST", "/actions", { actions: [{ type: "pointer", id: "mouse", actions }] });
+  }
+
   async close() {
     await this.request("DELETE", "").catch(() => {});
     this.stop();

@@ -9,6 +9,7 @@ import { embeddings, foreignScenario, hasFigureStarted } from "../figures/snippe
 import { startThirdPartySite } from "../figures/third-party-site.js";
 import { findMismatchedPrograms, isProgramRunning } from "../support/play-programs.js";
 import { findMismatchedRuns } from "../support/play-records.js";
+import { pointerEffects, pointsInFigure, shrunkenFigure } from "../support/shrunken.js";
 import { startWebKit, waitFor } from "./driver.js";
 
 /** Only every nth recorded run is replayed. */
@@ -95,6 +96,19 @@ for (const { name, isFrame, snippet } of embeddings)
     if (isFrame) await webkit.enterFrame(0);
     await waitFor(() => webkit.run(hasFigureStarted), "the figure to start");
   });
+
+test("pointing and dragging hit their targets in a picture that is scaled down", async () => {
+  await webkit.open(site.put("/article", shrunkenFigure(server.resolvedUrls.local[0])));
+  const { scale, n2, stroke } = await webkit.run(pointsInFigure);
+  assert.ok(scale < 0.9);
+
+  const [toServer, toStart, toEnd] = [n2, ...stroke].map((point) => ({ type: "pointerMove", ...point }));
+  await webkit.mouse(toServer);
+  await waitFor(async () => (await webkit.run(pointerEffects)).pointedAt === "n2", "the pointer to reach n2");
+
+  await webkit.mouse(toStart, { type: "pointerDown", button: 0 }, toEnd, { type: "pointerUp", button: 0 });
+  assert.equal(await waitFor(async () => (await webkit.run(pointerEffects)).cuts, "a cut"), "n1-n2,n2-n1");
+});
 
 test("an iframe with an opaque origin doesn't load a scenario from another site", async () => {
   const { frame, requests } = foreignScenario(site, server.resolvedUrls.local[0]);

@@ -1,7 +1,7 @@
 // Works out where the user is: which of the site's sections the page is showing, and the name of the view
 // within it.
 
-import { findLesson, PUZZLES, START_TITLE } from "../../content/scenarios.js";
+import { findLesson, isBuiltIn, PUZZLES, START_TITLE } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
 import { html, nothing } from "../../ui/element.js";
 import { courseUrl, landingUrl } from "../../ui/urls.js";
@@ -43,7 +43,7 @@ export function renderBreadcrumb(page) {
   const { key, title: chapter } = (!page.sandbox.isOpen && lesson?.chapter) || {};
   const href = key === PUZZLES ? landingUrl("play", key) : courseUrl(key);
   return html`
-    <nav class="path" aria-label="Breadcrumb">
+    <nav class="path" aria-label="Breadcrumb" ?data-shared=${!isBuiltIn(title)}>
       ${chapter ? html`<a class="chapter" href=${href}>${chapter}</a>` : nothing}
       <span aria-current="page" title=${name}>${name}</span>
     </nav>`;

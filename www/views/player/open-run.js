@@ -6,6 +6,7 @@ import { pointOfView } from "../../engine/point-of-view.js";
 import { RemoteRun } from "../../engine/remote-run.js";
 import { seatsFor } from "../../engine/seats.js";
 import { Losses } from "./losses.js";
+import { withholdSpoilers } from "./story/spoilers.js";
 import { stepsOf } from "./story/story.js";
 
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -44,6 +45,8 @@ export class OpenRun extends RemoteRun {
   /** The furthest point that the cursor has reached. */
   visited = { time: 0, steps: 0 };
   losses = new Losses();
+  /** @type {import("./story/spoilers.js").Spoiler[]} set by the story's survey */
+  spoilers = [];
   /** @type {Record<string, any>} what the page keeps with the run, such as Share's edits and the open tab */
   notes = {};
 
@@ -257,6 +260,7 @@ export class OpenRun extends RemoteRun {
     // Without story steps, there are only other branches.
     frame.storyWaits &&= this.info !== null && stepsOf(this.info).length > 0;
     this.losses.follow(frame, this.info?.protocol.slots);
+    withholdSpoilers(frame, this.spoilers);
     this.frame = frame;
 
     this.visited.time = Math.max(this.visited.time, frame.at);

@@ -45,14 +45,14 @@ export function quorumOf(side, { nodes, groups, meter, quorums }) {
 
 /**
  * Whether the sides say which of them has a quorum. While the voters are changing, no single count decides that, and
- * during a question it could give the answer away.
+ * up to a question it could give the answer away.
  * @param {Frame} frame
  */
-function showsQuorums({ isChangingMembers, pause, off, nodes }) {
+function showsQuorums({ isChangingMembers, hidesQuorums, off, nodes }) {
   // With a rule off, even a finished change can leave each side with a quorum of its own.
   const mayDisagree =
     off.length > 0 && nodes.some(({ cells }) => cells.some(({ kind }) => kind === "members"));
-  return !isChangingMembers && !mayDisagree && pause?.kind !== "ask";
+  return !isChangingMembers && !mayDisagree && !hidesQuorums;
 }
 
 /** @param {Point[]} points */
