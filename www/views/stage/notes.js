@@ -7,7 +7,7 @@ import { formatMoment, formatTime } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { distance, overlap, padded, pointsAlong } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
-import { crosses } from "./border.js";
+import { crosses, separates } from "./border.js";
 import { hasTag } from "./groups.js";
 import { labelShape } from "./labels.js";
 import { boxOf, isServer, positionOf } from "./layout.js";
@@ -172,9 +172,12 @@ function boxNextTo(name, text, more, layout, taken, isUrgent = false) {
     spots.push({ x: centre.x, y: centre.y + y + Math.sign(y) * (h / 2 + size.h / 2 + 5) });
 
   const others = [...layout.positions].filter(([other]) => other !== name && isServer(other));
+  const isEnclosed = layout.sides.some(({ enclosure }) => enclosure);
   const boxes = spots
     // A note that is nearer to another server would seem to be about that one.
     .filter((spot) => others.every(([, other]) => distance(spot, other) > distance(spot, centre) * 1.15))
+    // So would one across a partition's line, except around an enclosure, which has no room inside.
+    .filter((spot) => isEnclosed || !separates(layout.border, centre, spot))
     .sort((a, b) => distance(b, layout.centre) - distance(a, layout.centre))
     .map((spot) => boxAt(size, spot))
     .filter((one) => isFree(one, taken, layout) && (isUrgent || !crosses(layout.border, one)));
