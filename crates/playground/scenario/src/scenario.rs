@@ -188,6 +188,8 @@ pub enum LookAt {
         /// The recipient, or `None` for any.
         to: Option<Place>,
     },
+    /// None of the messages, so that all of them fade or are hidden.
+    NoMessages,
     /// A panel of the page.
     Panel(Panel),
 }

@@ -200,7 +200,11 @@ fn point(what: &LookAt, sides: &[Side<'_>]) -> Option<PointView> {
     Some(match what {
         LookAt::Place(place) => PointView { index: None, places: each(Some(*place)) },
         LookAt::Entry { index, at } => PointView { index: Some(*index), places: each(at.map(Place::Server)) },
-        LookAt::Group { .. } | LookAt::Message(_) | LookAt::Messages { .. } | LookAt::Panel(_) => {
+        LookAt::Group { .. }
+        | LookAt::Message(_)
+        | LookAt::Messages { .. }
+        | LookAt::NoMessages
+        | LookAt::Panel(_) => {
             return None;
         }
     })

@@ -10,6 +10,9 @@ use scenario::{Line, LookAt};
 use serde::Serialize;
 use sim::{Addr, Kind, Place};
 
+/// An ID that no message has. Looking at it leaves every message outside the spotlight.
+const NO_MESSAGE: u32 = u32::MAX;
+
 /// What a step of a story looks at in one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -136,6 +139,7 @@ fn fixed_target(at: &LookAt, cluster: &dyn Cluster) -> Option<LookView> {
             }
             LookView::Group { text: text.clone(), places }
         }
+        LookAt::NoMessages => LookView::Message { id: NO_MESSAGE },
         LookAt::Panel(panel) => LookView::Panel { panel: panel.name() },
         LookAt::Message(_) | LookAt::Messages { .. } => return None,
     })

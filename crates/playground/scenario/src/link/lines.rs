@@ -395,6 +395,9 @@ impl Coder<'_> {
                 self.choice(LOOK, 64, 2);
                 self.put_message(message);
             }
+            LookAt::NoMessages => {
+                self.choice(LOOK, 64, 6);
+            }
             LookAt::Panel(panel) => {
                 self.choice(LOOK, 64, 3);
                 self.choice(PANEL, 64, *panel as u8);
@@ -438,6 +441,7 @@ impl Coder<'_> {
             }
             4 => self.take_group()?,
             5 => self.take_looked_messages()?,
+            6 => LookAt::NoMessages,
             _ => return Err(Invalid("unknown `look` target")),
         })
     }

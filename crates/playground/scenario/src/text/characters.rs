@@ -1,4 +1,4 @@
-//! Rejects characters that could hide or disguise the contents of a scenario.
+//! Says which characters make up a word, and rejects those that could hide or disguise the contents of a scenario.
 
 use super::error::{ParseResult, TextError};
 use std::borrow::Cow;
@@ -12,6 +12,12 @@ pub fn with_line_feeds(text: &str) -> Cow<'_, str> {
     } else {
         text.into()
     }
+}
+
+/// Returns true for the letters, marks and digits of every script, and for what joins them, such as `_`. The page has
+/// the same definition in `www/ui/letters.js`.
+pub fn is_in_word(c: char) -> bool {
+    c.is_alphanumeric() || unicode_ident::is_xid_continue(c)
 }
 
 /// Returns true for control characters, Unicode line separators and bidirectional formatting characters,

@@ -322,6 +322,9 @@ impl Parser<'_> {
         }
 
         self.offer_values();
+        if let Some(word) = self.cursor.non_ascii_word() {
+            return self.unquoted_text(word, at);
+        }
         let Some(word) = self.cursor.peek_word() else { return self.numeral() };
         match self.named_endpoint(word)? {
             Some(Place::Server(target)) => return self.server_value(target),
@@ -367,18 +370,23 @@ impl Parser<'_> {
             _ if self.scope.sides.contains(&word) && self.cursor.is_next("(") => {
                 self.protocol_condition(at, word)?
             }
-            _ if word.len() > limits::NAME => {
-                let message = format!("this word is longer than {} characters", limits::NAME);
-                return Err(self.cursor.error(at, message, ""));
-            }
-            _ => {
-                // On its own, a name such as `A` may be a value.
-                if self.cursor.is_next(".") {
-                    self.refuse_display_name(word, at)?;
-                }
-                Expr::Literal(Literal::Text(word.to_owned()))
-            }
+            _ => self.unquoted_text(word, at)?,
         })
+    }
+
+    /// Returns the string for a word that has just been read, and that has no other meaning.
+    fn unquoted_text(&mut self, word: &str, at: usize) -> ParseResult<Expr> {
+        if word.len() > limits::NAME {
+            let unit = if word.is_ascii() { "characters" } else { "bytes" };
+            let message = format!("this word is longer than {} {unit}", limits::NAME);
+            return Err(self.cursor.error(at, message, ""));
+        }
+
+        // On its own, a name such as `A` may be a value.
+        if self.cursor.is_next(".") {
+            self.refuse_display_name(word, at)?;
+        }
+        Ok(Expr::Literal(Literal::Text(word.to_owned())))
     }
 
     /// Offers everything that can start a value as completions.

@@ -4,6 +4,7 @@
 //! an ordinal and `# two` a comment. The parser therefore asks for the token it needs instead of consuming a
 //! token stream.
 
+use super::characters::is_in_word;
 use super::diagnostics::Diagnostics;
 use super::error::{ParseResult, TextError};
 use super::offers::MARKER;
@@ -121,6 +122,13 @@ impl<'a> Cursor<'a> {
             length += 1;
         }
         Some(self.advance(length))
+    }
+
+    /// Reads a word that has letters outside ASCII, and so can't be a keyword.
+    pub(super) fn non_ascii_word(&mut self) -> Option<&'a str> {
+        self.here();
+        let word = self.rest().split(|c| !is_in_word(c) && c != '-').next()?;
+        (word.starts_with(char::is_alphabetic) && !word.is_ascii()).then(|| self.advance(word.len()))
     }
 
     /// Returns the next word without consuming it.
@@ -308,7 +316,7 @@ impl<'a> Cursor<'a> {
 
 /// Returns true if the character is allowed in an unquoted key or value.
 pub(crate) fn is_unquoted(c: char) -> bool {
-    c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.' | '/' | ':' | '+' | '@')
+    is_in_word(c) || matches!(c, '-' | '.' | '/' | ':' | '+' | '@')
 }
 
 /// Returns true if the character can start a string.

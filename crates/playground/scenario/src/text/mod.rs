@@ -26,7 +26,7 @@ mod timing;
 mod vocabulary;
 
 pub use caption::parse_caption;
-pub use characters::{is_refused, with_line_feeds};
+pub use characters::{is_in_word, is_refused, with_line_feeds};
 pub use error::TextError;
 pub use offers::{Offer, offers};
 pub use parser::{Reading, Source, TextPlace, parse, parse_source, read};

@@ -1,5 +1,6 @@
 //! Parses the `names` line, which says what to call the servers on screen.
 
+use super::characters::is_in_word;
 use super::cursor::{Cursor, excerpt};
 use super::error::ParseResult;
 use crate::limits;
@@ -46,7 +47,7 @@ pub(super) fn read(line: &mut Cursor<'_>) -> ParseResult<Vec<String>> {
 }
 
 fn is_in_name(c: char) -> bool {
-    c.is_alphanumeric() || matches!(c, '-' | '_')
+    is_in_word(c) || c == '-'
 }
 
 fn take_word(line: &mut Cursor<'_>) -> String {

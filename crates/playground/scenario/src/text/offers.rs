@@ -28,7 +28,7 @@ pub fn offers(text: &str, specs: &dyn ProtocolSpecs) -> Vec<Offer> {
         return Vec::new();
     }
 
-    let is_word_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
+    let is_word_char = |c: char| characters::is_in_word(c) || c == '-';
     let marked = text.trim_end_matches(is_word_char).to_owned() + MARKER.encode_utf8(&mut [0; 4]);
 
     let diagnostics = Diagnostics::default();

@@ -81,9 +81,13 @@ impl<'a> Printer<'a> {
         self.push("\"");
     }
 
-    /// Writes a key or value, quoting it if necessary.
+    /// Writes a key or value, quoting it if necessary. Text outside ASCII is always quoted, because traces contain it.
     pub(super) fn unquoted(&mut self, text: &str) {
-        if !text.is_empty() && text.chars().all(is_unquoted) { self.push(text) } else { self.quoted(text) }
+        if !text.is_empty() && text.is_ascii() && text.chars().all(is_unquoted) {
+            self.push(text)
+        } else {
+            self.quoted(text)
+        }
     }
 
     pub(super) fn percent(&mut self, millionths: u32) {
@@ -360,6 +364,7 @@ impl<'a> Printer<'a> {
                     self.push(" *->*");
                 }
             }
+            LookAt::NoMessages => self.push("look no-messages"),
             LookAt::Panel(panel) => self.words("look panel", &[&panel.name()]),
         }
     }

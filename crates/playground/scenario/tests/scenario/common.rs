@@ -394,6 +394,7 @@ fn look() -> impl Strategy<Value = LookAt> {
                 members: members.iter().map(Target::Node).collect(),
             }
         }),
+        Just(LookAt::NoMessages),
         (0..6_usize).prop_map(|which| LookAt::Panel(Panel::ALL[which].1)),
     ]
 }
