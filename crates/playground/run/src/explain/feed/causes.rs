@@ -120,23 +120,31 @@ impl<'a> Why<'a> {
             Happening::SplitVote { term, votes } => self.split_vote(*term, votes),
             Happening::Denied { candidate, .. } => {
                 self.rule = self.fired_rule(Verdict::Refused).or(self.rule);
-                self.campaign_of(*candidate);
+                // A request can arrive after its candidate has moved on, and a pre-vote's term isn't the candidate's.
+                let sent = self.narrator.message(self.event).map_or(0, |row| row.sent_in + 1);
+                self.add_found(
+                    self.campaigns(*candidate)
+                        .map(|(event, _)| event)
+                        .find(|event| event.moment.position <= sent),
+                );
             }
-            Happening::Elected { node, votes, .. } => self.elected(*node, *votes),
+            Happening::Elected { node, term, votes } => self.elected(*node, *term, *votes),
             Happening::Recovered { node, entry, found_on } => {
                 self.recovered(*node, entry, *found_on);
-                self.campaign_of(*node);
+                self.add_found(self.campaign_in(*node, entry.term));
             }
-            Happening::SteppedDown { outsider: Some(outsider), .. } => self.deposed_by(*outsider),
-            Happening::SteppedDown { node, reason, .. } => self.step_down(*node, *reason),
-            Happening::FromEarlierTerm { node, entry, .. } => {
+            Happening::SteppedDown {
+                outsider: Some(outsider), reason: StepDown::NewerTerm(term, _), ..
+            } => self.deposed_by(*outsider, *term),
+            Happening::SteppedDown { node, term, reason, .. } => self.step_down(*node, *term, *reason),
+            Happening::FromEarlierTerm { node, term, entry } => {
                 self.created(entry);
-                self.election_of(*node);
+                self.election_of(*node, *term);
                 self.usual_rule();
             }
-            Happening::Committed { node, entry, quorum, on_disk, is_retry } => {
-                self.created(entry);
+            Happening::Committed { node, entry, quorum, on_disk, is_retry, .. } => {
                 self.commit(*node, entry, *quorum, *on_disk);
+                self.created(entry);
                 if *is_retry {
                     self.retry_of(entry);
                 }
@@ -181,19 +189,31 @@ impl<'a> Why<'a> {
 
     /// Adds the most recent earlier key event that matches.
     fn earlier(&mut self, is_wanted: &dyn Fn(&Happening) -> bool) {
-        if let Some(event) = self.history().find(|event| is_wanted(&event.what)) {
-            self.add_event(event);
-        }
+        self.add_found(self.history().find(|event| is_wanted(&event.what)));
     }
 
-    fn campaign_of(&mut self, wanted: NodeId) {
-        self.earlier(&|what| {
-            matches!(what, Happening::Campaigned { node, .. } | Happening::CannotWin { node, .. } if *node == wanted)
-        });
+    fn add_found(&mut self, event: Option<&KeyEvent>) {
+        event.into_iter().for_each(|event| self.add_event(event));
     }
 
-    fn election_of(&mut self, wanted: NodeId) {
-        self.earlier(&|what| matches!(what, Happening::Elected { node, .. } if *node == wanted));
+    /// Returns a server's earlier attempts to become the leader, newest first, each with its term.
+    fn campaigns(&self, server: NodeId) -> impl Iterator<Item = (&'a KeyEvent, Term)> + use<'a> {
+        self.history().filter_map(move |event| match event.what {
+            Happening::Campaigned { node, term, .. } | Happening::CannotWin { node, term, .. }
+                if node == server =>
+            {
+                Some((event, term))
+            }
+            _ => None,
+        })
+    }
+
+    fn campaign_in(&self, server: NodeId, wanted: Term) -> Option<&'a KeyEvent> {
+        self.campaigns(server).find_map(|(event, term)| (term == wanted).then_some(event))
+    }
+
+    fn election_of(&mut self, leader: NodeId, wanted: Term) {
+        self.earlier(&|what| matches!(*what, Happening::Elected { node, term, .. } if (node, term) == (leader, wanted)));
     }
 
     /// Adds the delivery of the message that triggered the event.
@@ -321,14 +341,27 @@ impl<'a> Why<'a> {
             );
         }
 
-        let overridden = (0..self.event.moment.position).rev().find_map(|event| {
+        let departure_in = |event| {
             let mut firings = session.trace.firings_of(event).iter();
             Some((event, firings.find(|(_, firing)| firing.verdict == Verdict::Overridden)?))
-        });
-        if let Some((event, fired @ (_, firing))) = overridden {
-            self.add_firing(event, fired);
-            self.rule = Some(firing.rule);
+        };
+        let departures: Vec<_> = (0..self.event.moment.position).rev().filter_map(departure_in).collect();
+
+        // Of several departures from the protocol, only those in the evidence or at its servers count as causes.
+        let is_evidence = |event: u32| {
+            let mut witnessed = violation.witnesses.iter().filter_map(|witness| witness.event);
+            event + 1 == self.event.moment.position || witnessed.any(|(other, _)| other == event)
+        };
+        let at_its_servers =
+            departures.iter().find(|(_, (node, _))| [violation.node, violation.other].contains(node));
+        let cause = departures
+            .iter()
+            .find(|(event, _)| departures.len() == 1 || is_evidence(*event))
+            .or(at_its_servers);
+        if let Some((event, fired)) = cause {
+            self.add_firing(*event, fired);
         }
+        self.rule = cause.or(departures.first()).map(|(_, (_, firing))| firing.rule);
 
         let invariant = spec.promises.iter().find(|invariant| invariant.key == violation.promise);
         self.note = invariant.map_or("", |invariant| invariant.words);

@@ -12,6 +12,7 @@ mod discard;
 mod election;
 mod lag;
 mod leaders;
+mod membership;
 mod network;
 mod progress;
 mod quorum;
@@ -167,6 +168,7 @@ impl<'a> Draft<'a> {
         } else if self.narrator.style != Style::Decree {
             self.add_lagging();
             self.add_outsider();
+            self.add_abandoned();
         }
     }
 
@@ -271,13 +273,12 @@ impl<'a> Draft<'a> {
     }
 
     /// Points out the switched rules that the run hasn't needed, because nothing else on screen would show it. That
-    /// comes first, so that it's never scrolled out of view.
+    /// comes last, because the body's first sentence often refers back to the title.
     fn add_dormant_rules(&mut self) {
         let dormant = self.narrator.journal.dormant;
         let Some(rule) = dormant.iter().next().map(|rule| self.narrator.spec.rule(rule)) else { return };
         let state = if rule.is_extra() { "on" } else { "off" };
 
-        let rest = std::mem::take(&mut self.body);
         let switched = self.narrator.session.scenario.config.switched().iter().count();
         let count = dormant.iter().count();
         let template = match count {
@@ -295,7 +296,6 @@ impl<'a> Draft<'a> {
         if let Some((first, rest)) = needs.split_at_checked(1).filter(|_| count == 1 && !has_option) {
             self.state("Try it with {0}.", &[&(first.to_ascii_lowercase() + rest)]);
         }
-        self.body.extend(rest);
         self.hint = "";
     }
 

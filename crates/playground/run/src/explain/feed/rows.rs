@@ -166,7 +166,7 @@ impl Narrator<'_> {
                 "{0} *can't commit* {1} yet: it's from an earlier {2}.",
                 &[node, &self.chip(entry), &self.spec.term],
             ),
-            Happening::Committed { node, entry, quorum, on_disk, is_retry } => {
+            Happening::Committed { node, entry, quorum, on_disk, is_retry, .. } => {
                 self.committed(*node, entry, *quorum, *on_disk, *is_retry)
             }
             Happening::Discarded(discard) => self.discarded(discard),
@@ -337,6 +337,9 @@ impl Narrator<'_> {
             }
             StepDown::NoQuorum => {
                 self.say("{0} *[stepped|steps] down* after losing contact with a majority.", &[&node])
+            }
+            StepDown::Removed => {
+                self.say("{0} *[stepped|steps] down* after committing its own removal.", &[&node])
             }
             StepDown::Other => {
                 self.say("{0} *[stepped|steps] down* as the leader of {1}.", &[&node, &self.term(term)])

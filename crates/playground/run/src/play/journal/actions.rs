@@ -1,9 +1,9 @@
 //! Records the user's actions, with their targets resolved.
 
-use super::event::{Happening, UserAction};
+use super::event::{Abandoned, Happening, UserAction};
 use super::{Context, Journal};
 use crate::play::cluster::{Cluster, Server};
-use protocol::{Fact, NodeId, NodeSet};
+use protocol::{Fact, NodeId, NodeSet, Verdict};
 use sim::{Action, Addr, Place};
 
 impl Journal {
@@ -12,9 +12,28 @@ impl Journal {
         if let (Action::Wipe(_), Some(node)) = (action, cx.node()) {
             self.servers[node.slot()].log.clear();
         }
+        if matches!(action, Action::Change { .. } | Action::Transfer { .. }) {
+            self.abandoned = None;
+        }
+
         // In manual mode, deliveries take the place of time passing.
         if !matches!(action, Action::Deliver(_)) {
             self.push(Happening::Acted(resolved(cx, action).unwrap_or(UserAction::Other)));
+        }
+    }
+
+    /// Notes that a leader has given up the addition or the handover that an action asked for.
+    pub(super) fn note_abandoned(&mut self, cx: &Context<'_>) {
+        for (leader, firing) in cx.seen.firings.iter().filter(|(_, firing)| firing.verdict == Verdict::Held) {
+            let (server, is_addition) = match self.spec.rule(firing.rule).key {
+                "give-up-adding" => (firing.field("learner"), true),
+                "give-up-transfer" => (firing.field("successor"), false),
+                _ => continue,
+            };
+
+            let (leader, term, position) = (*leader, self.server(*leader).term(), self.now.position);
+            self.abandoned = server.map(|server| Abandoned { leader, term, server, is_addition, position });
+            self.has_changed = true;
         }
     }
 }

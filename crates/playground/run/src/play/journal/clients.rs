@@ -102,7 +102,9 @@ impl Journal {
     fn is_reported_by_commit(&self, write: &Operation) -> bool {
         let since = self.events.iter().rev().take_while(|event| event.moment.position > write.invoked_in);
         let commits = since.filter_map(|event| match &event.what {
-            Happening::Committed { entry, is_retry, .. } if entry.is_for(&write.command) => Some(*is_retry),
+            Happening::Committed { entry, replaces_answer, .. } if entry.is_for(&write.command) => {
+                Some(*replaces_answer)
+            }
             _ => None,
         });
         commits.eq([true])

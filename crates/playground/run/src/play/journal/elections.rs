@@ -108,9 +108,13 @@ impl Journal {
         // A proposer that has promised a higher term to its owner may only give up later.
         let promised = server.status.and_then(|status| Some((status.term, status.term.owner()?)));
         let is_newer = |(term, from): &(Term, NodeId)| *term > before.term && *from != node;
+        let has_left = self.style() == Style::Votes
+            && !server.members.counted().has(node)
+            && cx.checker.chosen().len() > self.commits;
         let reason = match received.filter(is_newer).or(promised.filter(is_newer)) {
             _ if cx.has_fired(node, Topic::LostQuorum, Verdict::Held) => StepDown::NoQuorum,
             Some((term, from)) => StepDown::NewerTerm(term, from),
+            None if has_left => StepDown::Removed,
             None => StepDown::Other,
         };
 
@@ -119,6 +123,9 @@ impl Journal {
             && before.role != RoleKind::Idle
             && server.role == Some(RoleKind::Idle)
             && matches!(reason, StepDown::NewerTerm(..));
+        if reason == StepDown::Removed {
+            self.note_commits(cx);
+        }
         if led || is_outbid {
             let is_cause = |outsider: &&ServerState| matches!(reason, StepDown::NewerTerm(term, _) if term == outsider.term());
             let outsider = self.outsiders(cx.checker).find(is_cause).map(|outsider| outsider.id);

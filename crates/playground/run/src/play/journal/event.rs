@@ -73,6 +73,17 @@ pub(crate) struct Mandate {
     pub(crate) votes: Count,
 }
 
+/// An addition or a handover that a leader has given up. It isn't a key event, because a new row would renumber figures.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Abandoned {
+    pub(crate) leader: NodeId,
+    pub(crate) term: Term,
+    /// The server that was to join or to take over.
+    pub(crate) server: NodeId,
+    pub(crate) is_addition: bool,
+    pub(crate) position: u32,
+}
+
 /// The kinds of key event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Happening {
@@ -107,8 +118,15 @@ pub(crate) enum Happening {
     /// An entry was committed by `node`, or chosen when `node` accepted it. `quorum` is what the decision
     /// rested on: the servers that the leader had counted, or those that had accepted the value. What a program
     /// counts is unknown, so there it is the servers whose logs had the entry. `on_disk` are the servers that
-    /// had it on disk.
-    Committed { node: NodeId, entry: Entry, quorum: Count, on_disk: NodeSet, is_retry: bool },
+    /// had it on disk. `replaces_answer` is set if the retry's answer doesn't get a row of its own.
+    Committed {
+        node: NodeId,
+        entry: Entry,
+        quorum: Count,
+        on_disk: NodeSet,
+        is_retry: bool,
+        replaces_answer: bool,
+    },
     /// A server removed or replaced entries.
     Discarded(Discard),
     /// A client sent its request again. `sent` is the moment of the previous attempt.
@@ -216,6 +234,8 @@ pub(crate) enum StepDown {
     /// A newer term, and the server whose message revealed it.
     NewerTerm(Term, NodeId),
     NoQuorum,
+    /// It committed its own removal.
+    Removed,
     Other,
 }
 

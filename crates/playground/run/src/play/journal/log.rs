@@ -312,8 +312,39 @@ impl Journal {
                 _ => counted.unwrap_or(chosen.by),
             };
             let quorum = self.server(node).acknowledgements(servers);
+
+            // Figures number their steps by the feed's rows, so the rows don't depend on the ballot.
+            let replaces_answer = self.is_from_retry(&entry);
+            let entry = self.in_its_ballot(entry);
             let is_retry = self.is_from_retry(&entry);
-            self.push(Happening::Committed { node, entry, quorum, on_disk: chosen.by, is_retry });
+            self.push(Happening::Committed {
+                node,
+                entry,
+                quorum,
+                on_disk: chosen.by,
+                is_retry,
+                replaces_answer,
+            });
+        }
+    }
+
+    /// Traces a chosen value to its first copy in the ballot that chose it, unless phase 1 found it. Another ballot may
+    /// have put the same command in the same slot without playing any part.
+    fn in_its_ballot(&self, entry: Entry) -> Entry {
+        let is_copy = |other: &Entry| other.is_same(&entry, false);
+        let mut latest = self.events.iter().rev().take(LOOK_BACK);
+        if !self.spec.slots
+            || latest.any(|event| matches!(&event.what, Happening::Recovered { entry, .. } if is_copy(entry)))
+        {
+            return entry;
+        }
+
+        let copies = self.servers.iter().filter_map(|server| {
+            Some((server.id, entry_at(&server.log, entry.index).filter(|copy| is_copy(copy))?.stored))
+        });
+        match copies.min_by_key(|(_, stored)| stored.position) {
+            Some((author, created)) => Entry { author, created, ..entry },
+            None => entry,
         }
     }
 

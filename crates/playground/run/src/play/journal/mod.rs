@@ -17,8 +17,8 @@ mod log;
 mod settings;
 
 pub(crate) use event::{
-    Behind, Count, Discard, Happening, KeyEvent, Mandate, Reach, Retry, RunPosition, Setting, Start,
-    StepDown, UserAction,
+    Abandoned, Behind, Count, Discard, Happening, KeyEvent, Mandate, Reach, Retry, RunPosition, Setting,
+    Start, StepDown, UserAction,
 };
 pub(crate) use log::{CommitStatus, Entry};
 
@@ -229,6 +229,8 @@ pub(crate) struct Journal {
     pub(crate) stuck: Option<Group>,
     /// The switched rules that haven't made a difference yet.
     pub(crate) dormant: RuleSet,
+    /// The latest addition or handover, if the leader gave it up.
+    pub(crate) abandoned: Option<Abandoned>,
     /// How long a server may stay behind the leader without progress before it counts as stuck.
     pub(crate) patience: Span,
     mandates: AppendOnlyList<Mandate>,
@@ -262,6 +264,7 @@ impl Journal {
             is_stalled: false,
             stuck: None,
             dormant: cluster.config().switched(),
+            abandoned: None,
             patience: lag::lag_timeout(spec, cluster.config()),
             mandates: AppendOnlyList::default(),
             attempts: vec![Attempt::default(); cluster.clients().len()],
@@ -355,6 +358,7 @@ impl Journal {
         self.note_commits(&cx);
         self.note_earlier_terms(&cx);
         self.note_unrepaired(&cx);
+        self.note_abandoned(&cx);
         self.follow_lags(&cx);
         self.follow_executions(&cx);
         self.follow_clients(&cx);

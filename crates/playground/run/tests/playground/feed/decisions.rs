@@ -35,13 +35,13 @@ fn after_a_heal_the_headline_says_which_write_survived() {
     assert_eq!(
         said,
         [
-            "x=2 survived. x=1 was discarded. 3 of 5 servers stored x=2, so it was committed. x=1 reached \
-             only 2 of 5, so it wasn't. c1 doesn't know the outcome. n5 stepped down.",
-            "x=2 survived. x=1 was discarded. 3 of 5 servers accepted x=2, so it was chosen. x=1 reached \
-             only 2 of 5, so it wasn't. c1 doesn't know the outcome. n5 stepped down.",
-            "x=2 survived the partition. 3 of 5 servers stored x=2, so it was committed. n5 couldn't get a \
+            "x=2 survived. x=1 was discarded. x=2 was committed, with copies on 3 of 5 servers. x=1 reached \
+             only 2 of 5. c1 doesn't know the outcome. n5 stepped down.",
+            "x=2 survived. x=1 was discarded. x=2 was chosen, accepted by 3 of 5 servers. x=1 reached \
+             only 2 of 5. c1 doesn't know the outcome. n5 stepped down.",
+            "x=2 survived the partition. x=2 was committed, with copies on 3 of 5 servers. n5 couldn't get a \
              majority for x=1. c1 doesn't know the outcome.",
-            "x=2 survived the partition. 3 of 5 servers accepted x=2, so it was chosen. n5 couldn't get a \
+            "x=2 survived the partition. x=2 was chosen, accepted by 3 of 5 servers. n5 couldn't get a \
              majority for x=1. c1 doesn't know the outcome.",
         ]
     );
@@ -54,13 +54,13 @@ fn the_headline_says_when_a_retry_has_overwritten_the_survivor() {
     assert_eq!(
         said,
         [
-            "x=2 survived, but c1's retry of x=1 overwrote it. 3 of 5 servers stored x=2, so it was \
-             committed. The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
-            "x=2 survived, but c1's retry of x=1 overwrote it. 3 of 5 servers accepted x=2, so it was \
-             chosen. The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
-            "x=2 survived, but c1's retry of x=1 overwrote it. 3 of 5 servers stored x=2, so it was \
-             committed. n5 couldn't get a majority for x=1.",
-            "x=2 survived the partition. 3 of 5 servers accepted x=2, so it was chosen. n5 couldn't get a \
+            "x=2 survived, but c1's retry of x=1 overwrote it. x=2 was committed, with copies on 3 of 5 \
+             servers. The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
+            "x=2 survived, but c1's retry of x=1 overwrote it. x=2 was chosen, accepted by 3 of 5 \
+             servers. The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
+            "x=2 survived, but c1's retry of x=1 overwrote it. x=2 was committed, with copies on 3 of 5 \
+             servers. n5 couldn't get a majority for x=1.",
+            "x=2 survived the partition. x=2 was chosen, accepted by 3 of 5 servers. n5 couldn't get a \
              majority for x=1. c1's request failed.",
         ]
     );
@@ -220,8 +220,8 @@ fn a_switched_rule_or_option_appears_in_the_feed() {
             "A rule is switched off: “A majority is more than half of all the servers, including any that \
              aren't responding.”",
             "The option “pre-vote” is on for this run.",
-            "n5 is the leader of term 1. Switching the rule off hasn't made a difference yet. Try it \
-             with an even number of servers. n5 won with 3 of 5 votes.",
+            "n5 is the leader of term 1. n5 won with 3 of 5 votes. Switching the rule off hasn't made a \
+             difference yet. Try it with an even number of servers.",
             "With a rule switched off: n2 has 2 of 4 votes. That's only half, but \
              n2 treats it as a majority."
         ]

@@ -6,13 +6,13 @@ use crate::explain::feed::sentence::{op_label, say};
 use crate::explain::why::at;
 use crate::play::cluster::Server;
 use crate::play::journal::{Entry, Happening, Retry, RunPosition, Style, UserAction};
-use protocol::{Answer, Command, NodeId, Topic, Verdict};
+use protocol::{Answer, Command, NodeId, NodeSet, Topic, Verdict};
 use sim::{Fate, Loss, MessageRow, Outcome};
 
 impl<'a> Why<'a> {
     pub(super) fn retry(&mut self, command: &Command, server: NodeId, sent: RunPosition, reason: Retry) {
         match reason {
-            Retry::Unknown => self.unknown(command, server),
+            Retry::Unknown => self.unknown(command, server, sent),
             Retry::Redirect | Retry::Refused => self.response(command, server),
             Retry::Timeout => self.timeout(command, server, sent),
         }
@@ -32,7 +32,7 @@ impl<'a> Why<'a> {
             _ if is_timeout => self.timeout(command, server, sent),
             _ if narrator.style == Style::Decree && self.add_choice() => {}
             (Outcome::Done(_), _) => self.read(command, server),
-            (_, Some(Answer::Unknown | Answer::Expired)) => self.unknown(command, server),
+            (_, Some(Answer::Unknown | Answer::Expired)) => self.unknown(command, server, sent),
             (_, Some(Answer::Failed)) => self.response(command, server),
             _ => {
                 self.add(self.event.moment, say("{0} has no retries left.", &[&command.client()]));
@@ -53,11 +53,12 @@ impl<'a> Why<'a> {
 
     /// Adds the retry that led to an entry.
     pub(super) fn retry_of(&mut self, entry: &Entry) {
-        self.earlier(&|what| match what {
+        let mut before = self.history().filter(|event| event.moment.position < entry.created.position);
+        self.add_found(before.find(|event| match &event.what {
             Happening::Retried { command, reason: Retry::Timeout | Retry::Unknown, .. }
             | Happening::Answered { command, .. } => entry.is_for(command),
             _ => false,
-        });
+        }));
     }
 
     /// Adds the sending of a request, unless the reply is a late one to an earlier attempt.
@@ -122,19 +123,17 @@ impl<'a> Why<'a> {
         last_write.into_iter().for_each(|(event, _)| self.add_event(event));
     }
 
-    fn unknown(&mut self, command: &Command, server: NodeId) {
+    fn unknown(&mut self, command: &Command, server: NodeId, sent: RunPosition) {
         let template = "{0} couldn't tell whether {1} would take effect.";
         let moment = self.reply_event(command, server).map_or(self.event.moment, |event| self.after(event));
         self.add(moment, say(template, &[&server, &op_label(command.op())]));
 
-        let mut since_election = self
-            .history()
-            .take_while(|event| !matches!(event.what, Happening::Elected { node, .. } if node == server));
-        let step_down = since_election.find(|event| {
+        let mut since = self.history().take_while(|event| event.moment.position > sent.position);
+        let step_down = since.find(|event| {
             matches!(event.what, Happening::SteppedDown { node, .. } if node == server)
                 && event.moment.position <= moment.position
         });
-        step_down.into_iter().for_each(|event| self.add_event(event));
+        self.add_found(step_down);
 
         self.rule = self.narrator.spec.rule_about(Topic::UnknownOutcome);
     }
@@ -172,13 +171,35 @@ impl<'a> Why<'a> {
             return self.add(moment, say(template, &[&server]));
         }
 
+        // Whatever happened to a server after it had replied is beside the point.
+        let client = self.narrator.session.trace.servers + command.client().0 - 1;
+        let mut since = self.messages().take_while(|row| row.sent_in >= sent.position);
+        if !since.any(|row| row.from + 1 == server.0 && row.to == client) {
+            self.request(command, server, sent);
+            self.obstacle(command, server, sent);
+        }
+    }
+
+    /// Adds what has kept a server from answering a request.
+    fn obstacle(&mut self, command: &Command, server: NodeId, sent: RunPosition) {
         let mut since = self.history().take_while(|event| event.moment.position > sent.position);
-        let obstacle = since.find(|event| match event.what {
-            Happening::CannotCommit { node, .. }
-            | Happening::CannotWin { node, .. }
-            | Happening::Acted(UserAction::Crash(node) | UserAction::Pause(node)) => node == server,
+        let obstacle = since.find(|event| match &event.what {
+            Happening::CannotCommit { entry, .. } => entry.is_for(command),
+            // A server that has restarted has still forgotten the request.
+            Happening::Acted(UserAction::Crash(node) | UserAction::Wipe(node)) => *node == server,
             _ => false,
         });
-        obstacle.into_iter().for_each(|event| self.add_event(event));
+        if let Some(obstacle) = obstacle {
+            return self.add_event(obstacle);
+        }
+
+        let then = at(self.narrator.session, self.event.moment.position);
+        let Some(journal) = then.journal.as_deref() else { return };
+        let state = journal.server(server);
+        if !state.is_running {
+            self.faults(NodeSet::default(), NodeSet::of([server]));
+        } else if journal.lacks_quorum(state) {
+            self.faults(NodeSet::of([server]), state.members.counted().less(state.reach));
+        }
     }
 }

@@ -30,7 +30,7 @@ impl<'a> Why<'a> {
         self.add(self.event.moment, say("{0}'s {1} expired.", &[&node, &timer_name(spec, timer)]));
 
         if !spec.has_leader {
-            return self.campaign_of(node);
+            return self.add_found(self.campaigns(node).next().map(|(event, _)| event));
         }
 
         let heard = self.last_heard(node);
@@ -131,12 +131,13 @@ impl<'a> Why<'a> {
         }
     }
 
-    pub(super) fn elected(&mut self, node: NodeId, votes: Count) {
+    pub(super) fn elected(&mut self, node: NodeId, term: Term, votes: Count) {
         let narrator = self.narrator;
         if narrator.style == Style::Syncs {
             self.usual_rule();
         } else {
             let template = match votes.voters() {
+                voters if voters.is_empty() => "{0} counted {2}, which isn't a {3}.",
                 _ if !votes.is_quorum() => "{0} only counted {1}, and {2} isn't a {3}.",
                 _ if votes.members.is_joint() => {
                     "{0} counted the {4}s of {1}. That's {2}, a majority of each."
@@ -151,13 +152,19 @@ impl<'a> Why<'a> {
             );
         }
 
-        self.campaign_of(node);
+        let campaign = self.campaign_in(node, term);
+        self.add_found(campaign);
+
         let previous = self.history().find_map(|event| match event.what {
             Happening::Elected { node, .. } => Some(node),
             _ => None,
         });
         if let Some(previous) = previous.filter(|_| narrator.spec.has_leader) {
+            // Only the faults from before the election can have led to it.
+            let election = self.event;
+            self.event = campaign.unwrap_or(election);
             self.leader_faults(node, previous);
+            self.event = election;
         }
     }
 
@@ -171,18 +178,16 @@ impl<'a> Why<'a> {
     }
 
     /// Explains a step-down that a removed server caused (Raft §6).
-    pub(super) fn deposed_by(&mut self, outsider: NodeId) {
-        let removal = self.history().find(|event| match &event.what {
-            Happening::Committed { entry, .. } => {
-                entry.content.members().is_some_and(|members| !members.all().has(outsider))
-            }
-            _ => false,
+    pub(super) fn deposed_by(&mut self, outsider: NodeId, term: Term) {
+        let changes = self.history().filter_map(|event| match &event.what {
+            Happening::Committed { entry, .. } => Some((event, entry.content.members()?)),
+            _ => None,
         });
-        if let Some(removal) = removal {
+        if let Some((removal, _)) = changes.take_while(|(_, members)| !members.all().has(outsider)).last() {
             let template = "{0} is no longer a member, but it never learned of its removal.";
             self.add(removal.moment, say(template, &[&outsider]));
         }
-        self.campaign_of(outsider);
+        self.add_found(self.campaign_in(outsider, term));
         self.arrival();
 
         self.remedy = self.narrator.option_for(Topic::RemovedServer);
@@ -191,7 +196,7 @@ impl<'a> Why<'a> {
         );
     }
 
-    pub(super) fn step_down(&mut self, node: NodeId, reason: StepDown) {
+    pub(super) fn step_down(&mut self, node: NodeId, own: Term, reason: StepDown) {
         let StepDown::NewerTerm(newer, sender) = reason else {
             self.rule = self.fired_rule(Verdict::Held).or(self.rule);
             if reason == StepDown::NoQuorum {
@@ -211,39 +216,39 @@ impl<'a> Why<'a> {
             self.arrival();
         }
 
-        let is_heal =
-            |what: &Happening| matches!(what, Happening::Acted(UserAction::Heal | UserAction::Restore(..)));
-        let mut while_leading =
-            self.history().take_while(|event| !matches!(event.what, Happening::Elected { .. }));
-        let outcast = while_leading.find(|event| {
-            matches!(event.what, Happening::CannotWin { term, is_new_term: true, .. } if term <= newer)
+        self.newer_term(node, own, newer, sender);
+    }
+
+    /// Explains where a term that is newer than a server's own came from, and how it got through.
+    fn newer_term(&mut self, server: NodeId, own: Term, newer: Term, sender: NodeId) {
+        let election = self.history().find_map(|event| match event.what {
+            Happening::Elected { node, term, .. } if term == newer => Some((event, node)),
+            _ => None,
         });
-        if let Some(outcast) = outcast.filter(|_| self.narrator.spec.has_leader) {
-            self.add_event(outcast);
-            self.remedy = self.narrator.option_for(Topic::Poll);
-            if self.remedy.is_some() {
-                self.note_in_general(
-                    "With pre-vote, a server that times out first asks whether it could win.",
-                );
-            }
-            self.earlier(&is_heal);
-            return self.causes.retain(|cause| cause.position >= outcast.moment.position);
+        // Several candidates can share a term, so the sender's own campaign comes first.
+        let servers = self.narrator.journal.servers.iter().map(|other| other.id);
+        let mut campaigns = [sender]
+            .into_iter()
+            .chain(servers)
+            .filter_map(|node| Some((self.campaign_in(node, newer)?, node)));
+        let Some((origin, owner)) = election.or_else(|| campaigns.next()) else { return };
+
+        // A ballot is explained by its owner's campaign, but a term may have grown while its candidate was cut off.
+        let is_disruption = election.is_none() && newer.owner().is_none();
+        let mut attempts =
+            self.campaigns(owner).filter(|(_, term)| own < *term && *term <= newer).map(|(event, _)| event);
+        let outcast = attempts.find(|event| {
+            is_disruption && matches!(event.what, Happening::CannotWin { is_new_term: true, .. })
+        });
+
+        let cause = outcast.unwrap_or(origin);
+        self.add_event(cause);
+        self.reconnection(NodeSet::of([server, sender, owner]), cause);
+
+        self.remedy = outcast.and_then(|_| self.narrator.option_for(Topic::Poll));
+        if self.remedy.is_some() {
+            self.note_in_general("With pre-vote, a server that times out first asks whether it could win.");
         }
-
-        let origin = self.history().find(|event| match event.what {
-            Happening::Elected { term, .. } => term == newer,
-            // Several candidates can share a term, unless it has an owner.
-            Happening::Campaigned { node, term, .. } | Happening::CannotWin { node, term, .. } => {
-                term == newer && node == newer.owner().unwrap_or(sender)
-            }
-            _ => false,
-        });
-        let Some(origin) = origin else { return };
-
-        self.add_event(origin);
-        self.earlier(&is_heal);
-        // A heal only explains the step-down if it let the newer term through.
-        self.causes.retain(|cause| cause.position >= origin.moment.position);
     }
 }
 

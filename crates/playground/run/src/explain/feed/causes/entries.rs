@@ -30,6 +30,7 @@ impl<'a> Why<'a> {
         let missing = quorum.voters().less(on_disk);
 
         let template = match narrator.spec.slots {
+            _ if quorum.voters().is_empty() => "{0} counted {2}, which isn't a {3}.",
             true if quorum.is_quorum() => "{1} had accepted it, and {2} is a {3}.",
             true => "Only {1} had accepted it, and {2} isn't a {3}.",
             false if !missing.is_empty() => "{0} counted {1}, but {4} didn't have it on disk.",
@@ -97,8 +98,6 @@ impl<'a> Why<'a> {
         let term = narrator.term(entry.term);
         self.add(entry.stored, say(template, &[node, &narrator.chip(entry), &index, &term, &spread.share()]));
 
-        let sender = narrator.message(self.event).map(|row| NodeId(row.from + 1));
-        let sender = sender.filter(|sender| sender.0 <= narrator.session.trace.servers);
         match (self.rule_behind_discard(*node), &discard.replacement) {
             (Some((event, fired @ (_, firing))), _) => {
                 self.rule = Some(firing.rule);
@@ -110,8 +109,8 @@ impl<'a> Why<'a> {
 
         if status != CommitStatus::Open {
             self.earlier(&|what| matches!(what, Happening::Committed { entry: other, .. } if other.index == entry.index));
-        } else if let Some(sender) = sender {
-            self.election_of(sender);
+        } else if let Some(row) = narrator.message(self.event) {
+            self.election_of(NodeId(row.from + 1), row.term);
         }
     }
 

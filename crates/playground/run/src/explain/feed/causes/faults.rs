@@ -1,8 +1,10 @@
 //! Finds the crashes, pauses and cuts that could have caused an event.
 
 use super::Why;
+use crate::explain::why::at;
 use crate::play::journal::{Happening, KeyEvent, UserAction, server_of};
 use protocol::{NodeId, NodeSet};
+use sim::Addr;
 
 impl Why<'_> {
     /// Adds the faults that still keep `servers` from reaching `peers`: the peers' crashes and pauses, and the cuts
@@ -16,9 +18,10 @@ impl Why<'_> {
         for event in self.history() {
             let Happening::Acted(action) = &event.what else { continue };
             let is_cause = match action {
-                UserAction::Crash(node) | UserAction::Wipe(node) | UserAction::Pause(node) => {
-                    peers.has(*node)
-                }
+                UserAction::Crash(node) | UserAction::Wipe(node) => peers.has(*node),
+                // A crash ends any earlier pause.
+                UserAction::Pause(node) | UserAction::PauseFor(node, _) if !running.has(*node) => false,
+                UserAction::Pause(node) => peers.has(*node),
                 UserAction::PauseFor(node, length) => {
                     peers.has(*node) && event.moment.at + *length > self.event.moment.at
                 }
@@ -59,7 +62,8 @@ impl Why<'_> {
         let since_election =
             self.history().take_while(|event| !matches!(event.what, Happening::Elected { .. }));
         let endings = since_election.filter(|event| match event.what {
-            Happening::Acted(UserAction::Crash(node)) | Happening::SteppedDown { node, .. } => node == leader,
+            Happening::Acted(UserAction::Crash(node) | UserAction::Wipe(node))
+            | Happening::SteppedDown { node, .. } => node == leader,
             _ => false,
         });
         if let Some(crash) = endings.last().filter(|first| matches!(first.what, Happening::Acted(_))) {
@@ -69,9 +73,26 @@ impl Why<'_> {
         self.faults(NodeSet::of([server]), NodeSet::of([leader]));
     }
 
+    /// Adds the latest repair after an event that reconnected any two of these servers.
+    pub(super) fn reconnection(&mut self, servers: NodeSet, after: &KeyEvent) {
+        let is_inside = |end: &Addr| server_of(*end).is_some_and(|server| servers.has(server));
+        let cuts_at = |position| {
+            let cuts = at(self.narrator.session, position).cluster.cuts();
+            cuts.iter().filter(|(from, to)| is_inside(from) && is_inside(to)).count()
+        };
+
+        let repair = self.history().take_while(|event| event.id > after.id).find(|event| {
+            matches!(event.what, Happening::Acted(UserAction::Heal | UserAction::Restore(..)))
+                && cuts_at(event.moment.position) < cuts_at(event.moment.position - 1)
+        });
+        self.add_found(repair);
+    }
+
     fn is_down(&self, server: NodeId) -> bool {
         let latest = self.history().find_map(|event| match event.what {
-            Happening::Acted(UserAction::Crash(node)) if node == server => Some(true),
+            Happening::Acted(UserAction::Crash(node) | UserAction::Wipe(node)) if node == server => {
+                Some(true)
+            }
             Happening::Acted(UserAction::Restart(node)) if node == server => Some(false),
             _ => None,
         });

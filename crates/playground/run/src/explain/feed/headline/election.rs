@@ -1,9 +1,10 @@
 //! The headline's sentences about elections and their candidates.
 
 use super::Draft;
+use crate::explain::feed::rows::names;
 use crate::explain::feed::views::HeadlineKind;
 use crate::play::journal::{Happening, ServerState, Start, Style};
-use protocol::{RoleKind, Topic};
+use protocol::{NodeSet, RoleKind, Topic};
 
 impl<'a> Draft<'a> {
     pub(super) fn no_leader(&mut self) {
@@ -91,6 +92,8 @@ impl<'a> Draft<'a> {
         };
         self.detail_in_general(template, &[&candidate.reached().needed(), &narrator.term(candidate.term())]);
 
+        self.add_split_vote(candidate);
+
         let denial = self.news.iter().find(|event| match event.what {
             Happening::Denied { candidate: node, term, .. } => {
                 node == candidate.id && term >= candidate.term()
@@ -109,6 +112,7 @@ impl<'a> Draft<'a> {
     pub(super) fn add_candidate(&mut self) {
         match self.candidate() {
             _ if self.narrator.style == Style::Syncs => self.detail("The majority needs a new leader.", &[]),
+            Some(candidate) if self.add_split_vote(candidate) => {}
             Some(candidate) => {
                 let term = self.narrator.term(candidate.term());
                 self.detail(
@@ -118,6 +122,22 @@ impl<'a> Draft<'a> {
             }
             None => self.detail_in_general("The others are waiting for an election timer to expire.", &[]),
         }
+    }
+
+    /// Says that the vote in a candidate's term is split. Returns false if it isn't.
+    pub(super) fn add_split_vote(&mut self, candidate: &ServerState) -> bool {
+        let votes = self.latest.iter().find_map(|event| match &event.what {
+            Happening::SplitVote { term, votes } if *term == candidate.term() => Some(votes),
+            _ => None,
+        });
+        let Some(votes) = votes else { return false };
+
+        let rivals = names(NodeSet::of(votes.iter().map(|(node, _)| *node)));
+        self.state(
+            "The vote for {0} is split between {1}.",
+            &[&self.narrator.term(candidate.term()), &rivals],
+        );
+        true
     }
 
     /// Explains the elections of a removed server, which otherwise look like a bug.

@@ -44,6 +44,7 @@ impl Draft<'_> {
             }
             self.add_inherited_write(leader);
         } else if let Some(rival) = self.candidate().filter(|rival| rival.term() > leader.term()) {
+            self.add_split_vote(rival);
             self.detail(
                 "{0} is in {1} and wants to take over.",
                 &[&rival.id, &self.narrator.term(rival.term())],
@@ -79,14 +80,20 @@ impl Draft<'_> {
         let narrator = self.narrator;
         let term = narrator.term(leader.term());
         self.name_leader(leader.id);
-        match self.latest.iter().map(|event| &event.what).find(|what| is_write(what)) {
-            Some(Happening::Committed { entry, .. }) if entry.term == leader.term() => {
+        let write = self.latest.iter().find(|event| is_write(&event.what));
+        match write.map(|event| &event.what) {
+            Some(Happening::Committed { entry, is_retry, .. }) if entry.term == leader.term() => {
+                let retried = entry.content.command().filter(|_| *is_retry);
+                self.reported.extend(write.filter(|_| *is_retry).map(|event| event.id));
+
+                let whose =
+                    retried.map(|command| format!("{}'s retry of ", command.client())).unwrap_or_default();
                 let template = if narrator.spec.slots {
-                    "{0} leads {1} and got {2} chosen."
+                    "{0} leads {1} and got {3}{2} chosen."
                 } else {
-                    "{0} leads {1} and has committed {2}."
+                    "{0} leads {1} and has committed {3}{2}."
                 };
-                self.state(template, &[&leader.id, &term, &narrator.chip(entry)]);
+                self.state(template, &[&leader.id, &term, &narrator.chip(entry), &whose]);
             }
             _ => self.state("{0} leads {1}.", &[&leader.id, &term]),
         }
@@ -128,8 +135,9 @@ impl Draft<'_> {
         let term = narrator.term(leader.term());
         self.name_leader(leader.id);
 
-        let pending = self
-            .pending_entry(leader.id)
+        let last = self.pending_entry(leader.id);
+        let pending = last
+            .filter(|entry| entry.content.members().is_none())
             .map(|entry| (narrator.chip(entry), leader.copies(narrator.journal.holders(entry))));
         match pending.filter(|(_, holders)| !holders.is_quorum()) {
             Some((chip, holders)) => self.state(
@@ -142,6 +150,7 @@ impl Draft<'_> {
             ),
             None => self.state("{0} still thinks it leads {1}.", &[&leader.id, &term]),
         }
+        last.into_iter().for_each(|entry| self.add_stuck_change(leader, entry));
     }
 
     pub(super) fn step_down(&mut self, node: NodeId, reason: StepDown) {
@@ -155,6 +164,7 @@ impl Draft<'_> {
                 );
             }
             StepDown::NoQuorum => self.state("It lost contact with a majority.", &[]),
+            StepDown::Removed => self.state("It had committed its own removal.", &[]),
             StepDown::Other => {}
         }
     }

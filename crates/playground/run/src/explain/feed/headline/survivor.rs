@@ -82,7 +82,7 @@ impl<'a> Draft<'a> {
         let template = match (self.commit_of(loser).is_some(), spread.is_quorum()) {
             (true, false) => "The first {0} reached only {1} and was discarded.",
             (true, true) => "The first {0} reached {1}, but was never {2}.",
-            (false, false) => "{0} reached only {1}, so it wasn't.",
+            (false, false) => "{0} reached only {1}.",
             (false, true) => "{0} reached {1}, but was never {2}.",
         };
         self.state(template, &[&lost, spread, &narrator.decided()]);
@@ -185,12 +185,13 @@ impl<'a> Draft<'a> {
         self.title(kind, template, &[&narrator.chip(winner.entry), &whose, &chip]);
     }
 
+    /// Gives the winner's copies as a fact and not as the reason, because a majority alone doesn't commit an entry.
     fn add_winner(&mut self, winner: Commit<'_>) {
         let narrator = self.narrator;
         let template = if narrator.spec.slots {
-            "{0} accepted {1}, so it was chosen."
+            "{1} was chosen, accepted by {0}."
         } else {
-            "{0} stored {1}, so it was committed."
+            narrator.in_general("{1} was committed, with copies on {0}.").unwrap_or("{1} was committed.")
         };
         self.state(template, &[&winner.quorum.share(), &narrator.chip(winner.entry)]);
     }
