@@ -92,6 +92,8 @@ const READ_ONLY = new Set([
   "cutAt",
   "diagramEvents",
   "skipRepeats",
+  "skipBroadcast",
+  "broadcastCard",
 ]);
 
 /** Run numbers and revisions are unique in the page, so that runs can share a host and views can share a cache. */

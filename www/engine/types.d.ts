@@ -252,8 +252,12 @@ export interface Run {
   stepCard(position: Position): StepCard;
   /** Moves to the next or previous event that isn't a heartbeat. Returns false if there is none nearby. */
   skipHeartbeats(forward: boolean): boolean;
-  /** @internal Moves to the next or previous event that shows something new, as the sandbox's *Step* does. */
+  /** @internal Moves to the next or previous event that shows something new. */
   skipRepeats(forward: boolean): boolean;
+  /** @internal Like `skipRepeats`, but stops that differ only in the server are one, as they are for *Step*. */
+  skipBroadcast(forward: boolean): boolean;
+  /** @internal Like `stepCard`, but the card also covers the earlier events of such a stop. */
+  broadcastCard(position: Position): StepCard;
   /** Moves to the next or previous event in which a rule applied. Returns false if there is none nearby. */
   toFiring(rule: Rule, forward: boolean): boolean;
   /**

@@ -57,6 +57,8 @@ const VALID_ARGS = {
     appliedRules: [3],
     skipHeartbeats: [false],
     skipRepeats: [false],
+    skipBroadcast: [false],
+    broadcastCard: [3],
     actions: ["n1"],
     act: ["crash n1"],
     submit: ["c1", null, "set y=1"],

@@ -38,6 +38,8 @@ test("the docs, the element, the engine in Node and their types have the same me
     "cutAt",
     "diagramEvents",
     "skipRepeats",
+    "skipBroadcast",
+    "broadcastCard",
     ...ALIASES,
   ];
   const inNode = Object.getOwnPropertyNames(Run.prototype).filter((name) => !internal.includes(name));

@@ -20,9 +20,9 @@ export const comparison = {
   terms: "",
   sides: ["One", "Other"].map((name) => ({ key: name, name, gaps: [gap], without: 400_000, lacks: [] })),
   faults: [
-    { at: 500_000, text: "hold messages *" },
-    { at: 500_000, text: "crash leader" },
-    { at: 1_500_000, text: "restart last-crashed" },
+    { at: 500_000, text: "hold messages *", info: { effect: "control" } },
+    { at: 500_000, text: "crash leader", info: { effect: "fault" } },
+    { at: 1_500_000, text: "restart last-crashed", info: { effect: "maintenance" } },
   ],
   difference: { at: 1_000_000, text: "" },
   counters: [],

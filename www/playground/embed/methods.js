@@ -15,6 +15,7 @@ import { ATTRIBUTES } from "./properties.js";
  * The methods that may change the run. The type checker reports any method that is missing from both this
  * table and the lists in engine.js.
  * @type {Record<Exclude<keyof Run, "free" | "frameDelta" | "cutAt" | "diagramEvents" | "skipRepeats" |
+ *   "skipBroadcast" | "broadcastCard" |
  *   "lines" | Alias | (typeof QUERIES)[number] | (typeof CURSOR_MOVES)[number]>, "jump" | "act">}
  */
 const CHANGES = {

@@ -141,6 +141,16 @@ macro_rules! bind_run {
                 self.run.skip_repeats(forward)
             }
 
+            #[wasm_bindgen(js_name = skipBroadcast)]
+            pub fn skip_broadcast(&mut self, forward: bool) -> bool {
+                self.run.skip_broadcast(forward)
+            }
+
+            #[wasm_bindgen(js_name = broadcastCard)]
+            pub fn broadcast_card(&mut self, position: u32) -> Fallible<JsValue> {
+                to_js(&self.run.broadcast_card(position).map_err(js_error)?)
+            }
+
             #[wasm_bindgen(js_name = toFiring)]
             pub fn to_firing(&mut self, rule: &str, forward: bool) -> bool {
                 self.run.to_firing(rule, forward)

@@ -56,7 +56,8 @@ pub use display::logs::{LogSegment, ServerLog};
 pub use display::looks::Spotlight;
 pub use display::sheet::{AppliedRule, SheetBoxView, SheetLineView, SheetView};
 pub use display::step_card::{
-    CardEntry, CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
+    CardEntry, CheckView, DiskWrite, EarlierEvent, MessageField, SentMessages, StepCard, TimerChange,
+    VariableChange,
 };
 pub use explain::feed::{
     CauseView, CausesView, EntryState, FeedView, HeadlineKind, HeadlineView, KeyEventKind, KeyEventView,

@@ -1,6 +1,6 @@
 //! The data that a run returns to front ends, other than frames. It has the same shape for every protocol.
 
-use crate::frame::{OpView, RuleCite};
+use crate::frame::{ActionInfo, OpView, RuleCite};
 use serde::Serialize;
 use sim::Window;
 
@@ -19,6 +19,8 @@ pub struct ActionView {
     pub enabled: bool,
     /// Why the action is impossible; empty if it is enabled.
     pub why: String,
+    /// Where the item goes in a menu, lowest first, or `None` if it's rarely needed.
+    pub rank: Option<u8>,
 }
 
 /// A run in shareable form: two links and the scenario text.
@@ -127,6 +129,8 @@ pub struct PastActionView {
     pub text: String,
     /// Why the action was refused; empty if it succeeded.
     pub refused: String,
+    /// What kind of action it is.
+    pub info: ActionInfo,
 }
 
 /// An operation, drawn as a bar on its client's lane.

@@ -4,6 +4,7 @@ use super::draw::{hue, role_kind};
 use super::{Arrow, Recording, apply, views};
 use crate::cluster::Server;
 use crate::line::Role;
+use playground::frame::ActionInfo;
 use playground::{MarkKind, PastActionView, Scale, Timeline, Window};
 use std::mem::replace;
 
@@ -154,6 +155,7 @@ impl Axis<'_> {
             position: views::position(violation.position),
             text: violation.rule.rule().name.to_owned(),
             refused: String::new(),
+            info: ActionInfo::default(),
         });
         view.collect()
     }

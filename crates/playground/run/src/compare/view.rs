@@ -4,6 +4,7 @@
 use super::script::Script;
 use super::story::StoryView;
 use super::verdict::{self, Gap};
+use crate::frame::ActionInfo;
 use crate::play::tally::Tally;
 use crate::run::Run;
 use crate::views::DifferenceView;
@@ -52,6 +53,8 @@ pub struct FaultView {
     pub at: u64,
     /// The action as its author wrote it.
     pub text: String,
+    /// What kind of action it is.
+    pub info: ActionInfo,
 }
 
 /// A statistic, with a value for each protocol.
@@ -124,8 +127,8 @@ pub(super) fn comparison(
         for done in run.window(0, until.0, 1, Scale::Time).actions {
             if !done.refused.is_empty() {
                 lacks.push(format!("{} ({})", done.text, done.refused));
-            } else if index == 0 && !done.text.starts_with("submit") {
-                faults.push(FaultView { at: done.at, text: done.text });
+            } else if index == 0 && done.info.kind != "submit" {
+                faults.push(FaultView { at: done.at, text: done.text, info: done.info });
             }
         }
 

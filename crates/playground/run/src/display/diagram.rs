@@ -3,7 +3,9 @@
 use crate::display::draw::role_kind;
 use crate::display::looks::Spotlight;
 use crate::display::messages::MessageContext;
-use crate::frame::{CutView, DiagramEvent, DiagramEvents, DiagramServer, LookView, TermView, chip};
+use crate::frame::{
+    ActionInfo, CutView, DiagramEvent, DiagramEvents, DiagramServer, LookView, TermView, chip,
+};
 use crate::play::cluster::{Cluster, Message, Server};
 use crate::play::observers::{Recorder, Recording};
 use crate::play::partition::groups;
@@ -186,6 +188,7 @@ fn next_event(session: &RunSession, runner: &mut ScriptRunner, servers: &mut [Be
     let action = session.past_actions.binary_search_by_key(&index, |action| action.position).ok();
     let action = action.map(|found| &session.past_actions[found]).filter(|action| action.refused.is_empty());
     event.action = action.map(|action| action.text.clone());
+    event.action_info = action.map(|past| ActionInfo::of(&past.action));
     event.step = pass_story_lines(session, runner);
     event
 }

@@ -50,15 +50,47 @@ struct Menu<'a> {
     session: &'a RunSession,
 }
 
+/// Returns an action's place in a menu, or `None` if it's rarely needed.
+fn rank(action: &sim::Action) -> Option<u8> {
+    use sim::Action::{
+        Change, Crash, Damage, Disk, Fire, Partition, Pause, PauseFor, Restart, Resume, Snapshot, Sync,
+        Transfer, Wipe,
+    };
+    match action {
+        Crash(_) | Restart(_) => Some(1),
+        Resume(_) => Some(2),
+        Partition(_) => Some(3),
+        Fire { .. } => Some(4),
+        Snapshot(_) => Some(5),
+        Pause(_)
+        | PauseFor(..)
+        | Transfer { .. }
+        | Change { .. }
+        | Sync(_)
+        | Disk { .. }
+        | Damage { .. }
+        | Wipe(_) => None,
+        _ => Some(0),
+    }
+}
+
 impl Menu<'_> {
     /// Creates an item from a label and a scenario line. It is disabled if the action is impossible right
     /// now.
     fn entry(&self, label: impl Into<String>, line: String) -> ActionView {
-        let refused = match parse_action(&line, self.session.spec(), &self.session.scenario.config) {
+        let action = parse_action(&line, self.session.spec(), &self.session.scenario.config);
+        let rank = action.as_ref().ok().and_then(rank);
+        let refused = match action {
             Ok(action) => self.session.cluster().check(&action).err().map(|refusal| refusal.to_string()),
             Err(error) => Some(error.to_string()),
         };
-        ActionView { line, label: label.into(), enabled: refused.is_none(), why: refused.unwrap_or_default() }
+        ActionView {
+            line,
+            label: label.into(),
+            enabled: refused.is_none(),
+            why: refused.unwrap_or_default(),
+            rank,
+        }
     }
 
     /// Creates an item only if the action is possible right now.

@@ -1,6 +1,6 @@
 //! The past events of a run, with everything that its sequence diagram shows.
 
-use super::{CutView, MessageFrame, TermView};
+use super::{ActionInfo, CutView, MessageFrame, TermView};
 use serde::Serialize;
 
 /// Consecutive events of a run.
@@ -41,6 +41,10 @@ pub struct DiagramEvent {
     pub place: Option<String>,
     /// The action that was performed, as a scenario line.
     pub action: Option<String>,
+    /// What kind of action that is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub action_info: Option<ActionInfo>,
     /// True if a server's timer fired.
     pub is_timeout: bool,
     /// The messages that were sent, as they looked then.

@@ -108,3 +108,62 @@ fn stepping_stops_where_the_story_waits_and_then_continues() {
     step(&mut *run);
     assert!(!run.frame().nodes[0].up);
 }
+
+/// Presses *Step* from the start to a position or just past it, and returns the cards.
+fn presses(run: &mut dyn Run, end: u32) -> Vec<StepCard> {
+    run.seek(1);
+
+    let mut cards = Vec::new();
+    while run.position() < end && run.skip_broadcast(true) {
+        cards.push(run.broadcast_card(run.position()).expect("the event exists"));
+    }
+    cards
+}
+
+#[test]
+fn combined_cards_cover_every_stop_once_and_back_retraces_them() {
+    for protocol in PROTOCOLS {
+        let mut run = sandbox(protocol, &[BOTH_SIDES; 2].join("\n"));
+        let stops = stops(&mut *run);
+        let cards = presses(&mut *run, stops[stops.len() - 1]);
+
+        let covered =
+            cards.iter().flat_map(|card| card.earlier.iter().map(|one| one.position).chain([card.position]));
+        assert_eq!(covered.collect::<Vec<_>>(), stops[1..], "{protocol}");
+
+        run.act("crash n1").expect("n1 is up");
+        for card in cards.iter().rev() {
+            assert!(run.skip_broadcast(false));
+            assert_eq!(run.position(), card.position, "{protocol}");
+        }
+    }
+}
+
+#[test]
+fn the_reply_that_completes_a_majority_has_its_own_card() {
+    let mut run = played("raft\nservers 7\nnetwork latency 10ms", "fire n1 election\nrun 20ms");
+    let end = run.position();
+    let cards = presses(&mut *run, end);
+
+    let titles: Vec<&str> = cards[1..4].iter().map(|card| &*card.title).collect();
+    assert_eq!(
+        titles,
+        [
+            "n2, n3, n4, n5, n6 and n7 receive RequestVote from n1.",
+            "n1 receives RequestVoteReply from n2 and n3.",
+            "n1 receives RequestVoteReply from n4.",
+        ]
+    );
+    let votes = &cards[2].changes[0];
+    assert_eq!([votes.before.as_deref(), votes.after.as_deref()], [Some("1 of 7"), Some("3 of 7")]);
+}
+
+#[test]
+fn a_refusal_and_a_story_s_stop_each_interrupt_a_broadcast() {
+    for script in ["run 5ms\nfire n4 election\nrun 20ms", "until n3.term == 1 within 1s\nstop\nrun 20ms"] {
+        let mut run = played("raft\nservers 5\nnetwork latency 10ms", &format!("fire n1 election\n{script}"));
+        let end = run.position();
+        let titles: Vec<String> = presses(&mut *run, end).into_iter().map(|card| card.title).collect();
+        assert!(titles.iter().any(|title| title == "n2 and n3 receive RequestVote from n1."), "{titles:?}");
+    }
+}

@@ -233,6 +233,6 @@ fn a_counted_vote_is_a_change() {
     let [votes] = &card.changes[..] else { panic!("{:?}", card.changes) };
     assert_eq!(
         (&*votes.name, votes.before.as_deref(), votes.after.as_deref()),
-        ("votes", Some("1"), Some("2"))
+        ("votes", Some("1 of 5"), Some("2 of 5"))
     );
 }

@@ -5,7 +5,7 @@ use super::views::{TimerChange, VariableChange};
 use crate::explain::feed::EntryState;
 use crate::play::cluster::Server;
 use crate::text::role_words;
-use protocol::{Cell, Index, NodeView, ProtocolSpec, TimerId};
+use protocol::{Cell, Index, NodeView, ProtocolSpec, Tally, TimerId};
 
 /// How many changed entries, and how many changed keys, are listed one by one.
 const MAX_LISTED: usize = 3;
@@ -39,7 +39,10 @@ fn change(name: String, before: Option<String>, after: Option<String>) -> Option
 fn tally(before: &NodeView, after: &NodeView) -> Option<VariableChange> {
     let (old, new) =
         before.tally.as_ref().zip(after.tally.as_ref()).filter(|(old, new)| old.what == new.what)?;
-    change(new.what.into(), Some(old.have.len().to_string()), Some(new.have.len().to_string()))
+    let share = |tally: &Tally| {
+        tally.groups.clone().unwrap_or_else(|| format!("{} of {}", tally.have.len(), tally.of))
+    };
+    change(new.what.into(), Some(share(old)), Some(share(new)))
 }
 
 fn log(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Server) -> Vec<VariableChange> {

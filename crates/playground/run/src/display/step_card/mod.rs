@@ -3,6 +3,7 @@
 //! Nothing is recorded for cards while a run plays. The event is replayed from the nearest checkpoint with a
 //! recorder that asks the server for its checks, and the server is compared before and after.
 
+mod broadcast;
 mod changes;
 mod checks;
 mod entries;
@@ -10,7 +11,8 @@ mod recorder;
 mod views;
 
 pub use views::{
-    CardEntry, CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
+    CardEntry, CheckView, DiskWrite, EarlierEvent, MessageField, SentMessages, StepCard, TimerChange,
+    VariableChange,
 };
 
 use crate::display::messages::MessageContext;
@@ -19,21 +21,34 @@ use crate::explain::event::EventSummary;
 use crate::play::action_text::{ActionText, timer_name};
 use crate::play::cluster::{Cluster, Server};
 use crate::play::observers::Recording;
+use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
 use entries::Aftermath;
 use protocol::{ProtocolSpec, Time, TimerId};
 use recorder::{Departure, StepRecorder, add_sent};
 use sim::{Addr, Fate, What};
 
-/// Returns the card for the event that leads to `position`, or `None` if the run has no such event.
-pub(crate) fn step_card(session: &mut RunSession, position: u32) -> Option<StepCard> {
+/// Returns the card for the event that leads to `position`, or `None` if the run has no such event. With `combines`,
+/// it also covers the stops just before that differ only in the server.
+pub(crate) fn step_card(session: &mut RunSession, position: u32, combines: bool) -> Option<StepCard> {
     let event = position.checked_sub(1)?;
     if session.ahead_to(position) < position {
         return None;
     }
 
+    let events = if combines { session.broadcast_up_to(event) } else { vec![event] };
+    let mut replay = session.replay_to(events[0]);
+    let cards = events.into_iter().map(|event| card_of(session, &mut replay, event)).collect();
+    broadcast::combined(session, cards)
+}
+
+/// Plays on to the end of an event, and returns its card.
+fn card_of(session: &RunSession, replay: &mut ScriptRunner, event: u32) -> StepCard {
+    for _ in replay.cluster.position()..event {
+        replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::None);
+    }
+
     let spec = session.spec();
-    let mut replay = session.replay_to(event);
     let before = replay.cluster.clone();
     let mut recorder = StepRecorder::default();
     replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut recorder));
@@ -53,10 +68,10 @@ pub(crate) fn step_card(session: &mut RunSession, position: u32) -> Option<StepC
     let (checks, rule) = checks::describe(spec, &recorder.reports, is_from_server);
     let is_lost = recorder.arrival.as_ref().is_some_and(|arrival| arrival.fate != Fate::Delivered);
     let aftermath = Aftermath { cluster: &*replay.cluster, checker: &replay.checker };
-    let context = MessageContext { runner: &replay, trace: Some(&session.trace), nodes: &[] };
+    let context = MessageContext { runner: replay, trace: Some(&session.trace), nodes: &[] };
 
     let mut card = StepCard {
-        position,
+        position: event + 1,
         actor: recorder.place.filter(|_| !is_lost).map(|place| place.to_string()),
         title: title(session, event, &recorder, fired),
         message: recorder.arrival.as_ref().map(|arrival| context.past(&arrival.message.message())),
@@ -71,6 +86,8 @@ pub(crate) fn step_card(session: &mut RunSession, position: u32) -> Option<StepC
         disk: recorder.has_written.then_some(DiskWrite::Saved),
         sent: Vec::new(),
         rule,
+        earlier: Vec::new(),
+        note: None,
     };
 
     add_changes(&mut card, &mut recorder.sent, &*before, aftermath, (recorder.place, fired));
@@ -82,7 +99,7 @@ pub(crate) fn step_card(session: &mut RunSession, position: u32) -> Option<StepC
         is_waiting,
     };
     card.sent = recorder.sent.into_iter().map(describe).collect();
-    Some(card)
+    card
 }
 
 /// Adds what changed on each running server. `actor` handled the event, and `fired` is its timer that expired.

@@ -36,6 +36,27 @@ pub struct StepCard {
     pub sent: Vec<SentMessages>,
     /// The rule that decided the outcome.
     pub rule: Option<RuleCite>,
+    /// On a broadcast's card, the events before this one that differ from it only in the server.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<EarlierEvent>>"))]
+    pub earlier: Vec<EarlierEvent>,
+    /// Says whose values a broadcast's card shows, unless they are the same for every server.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub note: Option<String>,
+}
+
+/// An event that shares a later one's card.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct EarlierEvent {
+    /// The position after the event.
+    pub position: u32,
+    /// The server that acted, if there is a single one.
+    pub actor: Option<String>,
+    /// The message that was delivered or lost.
+    pub message: Option<MessageFrame>,
 }
 
 /// A field of a message.

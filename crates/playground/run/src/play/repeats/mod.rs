@@ -2,12 +2,14 @@
 //!
 //! Whether an event is new only depends on the run before it, so both directions stop at the same events.
 
+mod broadcast;
 mod novelty;
 
 use crate::play::observers::Recording;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
-use novelty::Novelty;
+use broadcast::MAX_GAP;
+use novelty::{Novelty, Shows};
 use protocol::Time;
 use sim::What;
 
@@ -35,20 +37,21 @@ impl Stops {
 struct Scan {
     runner: ScriptRunner,
     novelty: Novelty,
-    /// The first event in `is_new`.
+    /// The first event in `shows`.
     from: u32,
-    is_new: Vec<bool>,
+    shows: Vec<Shows>,
 }
 
 impl RunSession {
     /// Moves to the next or previous event that shows something new, or to where the story waits. If there is none
-    /// nearby, it moves by one round of heartbeats. Returns false at either end of the run.
-    pub(crate) fn skip_repeats(&mut self, forward: bool) -> bool {
+    /// nearby, it moves by one round of heartbeats. Returns false at either end of the run. With `combines`, it
+    /// only stops at the last of several events that differ only in the server.
+    pub(crate) fn skip_repeats(&mut self, forward: bool, combines: bool) -> bool {
         if !forward {
-            return self.previous_stop().map(|event| self.seek(event + 1)).is_some();
+            return self.previous_stop(combines).map(|event| self.seek(event + 1)).is_some();
         }
 
-        let Some(event) = self.next_stop() else { return false };
+        let Some(event) = self.next_stop(combines) else { return false };
         self.seek_unless_story_waits(event + 1);
 
         let position = self.position();
@@ -58,11 +61,41 @@ impl RunSession {
         true
     }
 
-    fn next_stop(&mut self) -> Option<u32> {
+    /// Returns a computed event, preceded by the earlier stops that it echoes.
+    pub(crate) fn broadcast_up_to(&mut self, event: u32) -> Vec<u32> {
+        let mut events = vec![event];
+        while self.is_echo(events[0])
+            && let Some(earlier) = (0..events[0]).rfind(|earlier| self.shows(*earlier) != Shows::Nothing)
+        {
+            events.insert(0, earlier);
+        }
+        events
+    }
+
+    /// Whether the next stop after an event shows the same for another server.
+    fn is_echoed(&mut self, event: u32) -> bool {
+        if !self.can_combine(event) || self.shows(event) == Shows::Nothing {
+            return false;
+        }
+
+        let mut later = event + 1..self.ahead_to(event + 1 + MAX_GAP).min(event + 1 + MAX_GAP);
+        later.find(|later| self.is_stop(*later)).is_some_and(|next| self.is_echo(next))
+    }
+
+    fn is_echo(&mut self, event: u32) -> bool {
+        self.can_combine(event) && self.shows(event) == Shows::Echo
+    }
+
+    /// False for an action, and for a program's event, whose effect on the program's variables is unknown.
+    fn can_combine(&self, event: u32) -> bool {
+        !self.spec().is_program() && !matches!(self.trace.records[event as usize].what, What::Action(_))
+    }
+
+    fn next_stop(&mut self, combines: bool) -> Option<u32> {
         let here = self.position();
         let mut end = here;
         while end < here + HORIZON && self.ahead_to(end + 1) > end {
-            if self.is_stop(end) {
+            if self.is_stop(end) && !(combines && self.is_echoed(end)) {
                 return Some(end);
             }
             end += 1;
@@ -71,12 +104,13 @@ impl RunSession {
         (here..end).find(|event| self.starts_round(*event)).or((here..end).next_back())
     }
 
-    fn previous_stop(&mut self) -> Option<u32> {
+    fn previous_stop(&mut self, combines: bool) -> Option<u32> {
         // Between two events, the one before the cursor hasn't been shown yet.
         let end = self.position() - u32::from(self.at == self.cluster().now());
         let earlier = end.saturating_sub(HORIZON)..end;
 
-        let stop = earlier.clone().rfind(|event| self.is_stop(*event));
+        let stop =
+            earlier.clone().rfind(|event| self.is_stop(*event) && !(combines && self.is_echoed(*event)));
         stop.or_else(|| earlier.clone().rfind(|event| self.starts_round(*event))).or(earlier.min())
     }
 
@@ -88,18 +122,22 @@ impl RunSession {
 
     /// Whether stepping stops after an event, which must have been computed.
     fn is_stop(&mut self, event: u32) -> bool {
+        self.shows(event) != Shows::Nothing || self.stops.shown.contains(&(event + 1))
+    }
+
+    fn shows(&mut self, event: u32) -> Shows {
         let is_near = |scan: &Scan| (scan.from..scan.runner.cluster.position() + HORIZON).contains(&event);
         let kept = self.stops.scan.take().filter(|scan| is_near(scan));
         // A new scan starts early, so that it also serves the next few steps back.
         let mut scan = kept.unwrap_or_else(|| self.scan_from(event.saturating_sub(HORIZON / 4)));
 
         for _ in scan.runner.cluster.position()..=event {
-            scan.is_new.push(scan.novelty.advance(&mut scan.runner, self));
+            scan.shows.push(scan.novelty.advance(&mut scan.runner, self));
         }
 
-        let is_new = scan.is_new[(event - scan.from) as usize];
+        let shows = scan.shows[(event - scan.from) as usize];
         self.stops.scan = Some(scan);
-        is_new || self.stops.shown.contains(&(event + 1))
+        shows
     }
 
     fn scan_from(&self, from: u32) -> Box<Scan> {
@@ -110,7 +148,7 @@ impl RunSession {
             novelty.advance(&mut runner, self);
         }
 
-        Box::new(Scan { runner, novelty, from, is_new: Vec::new() })
+        Box::new(Scan { runner, novelty, from, shows: Vec::new() })
     }
 
     /// Moves forward to `target`, or to the next line at which the story waits if that comes first.

@@ -3,18 +3,28 @@
 //! An event that changes a server or ends a client's operation always does. One that only passes messages does if
 //! it has a result to show, such as a loss or a refusal, and the same hasn't happened recently.
 
+use super::broadcast::{Effect, Pattern, Stop, Trigger};
 use crate::play::cluster::{Cluster, Message, Server};
 use crate::play::heartbeats::sends_only_heartbeats;
 use crate::play::observers::{Recorder, Recording};
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
-use protocol::{FactView, Grade, Index, PeerView, ProtocolSpec, Status, Term, Time};
+use protocol::{FactView, Grade, Index, NodeId, PeerView, ProtocolSpec, Status, Term, Time, Topic, Verdict};
 use sim::{Addr, Event, Fate, Kind, MessageRow, Operation, Trace, What};
 
 /// An event only counts as a repeat of one that is at most this many events earlier.
 const MEMORY: u32 = 400;
 /// How many earlier events can affect the result. A loss depends on whether the losses before it were repeats.
 pub(super) const HISTORY: u32 = 2 * MEMORY;
+
+/// What an event shows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Shows {
+    Nothing,
+    News,
+    /// The same as the previous stop, for another server.
+    Echo,
+}
 
 /// Follows a replay, and remembers what it has recently shown.
 pub(super) struct Novelty {
@@ -23,18 +33,21 @@ pub(super) struct Novelty {
     outcomes: Recent<Outcome>,
     /// The messages whose latest copy was lost. Losing one again isn't the work of a new fault.
     blocked: Recent<(Addr, Addr, Content)>,
+    /// The latest stops, which differ only in the server.
+    broadcast: Vec<Stop>,
 }
 
 impl Novelty {
     pub(super) fn new(cluster: &dyn Cluster) -> Novelty {
         let servers = cluster.servers().map(ServerState::of).collect();
-        Novelty { servers, outcomes: Recent(Vec::new()), blocked: Recent(Vec::new()) }
+        Novelty { servers, outcomes: Recent(Vec::new()), blocked: Recent(Vec::new()), broadcast: Vec::new() }
     }
 
-    /// Replays the next event of the session's run, and returns whether it is new.
-    pub(super) fn advance(&mut self, runner: &mut ScriptRunner, session: &RunSession) -> bool {
+    /// Replays the next event of the session's run, and returns what it shows.
+    pub(super) fn advance(&mut self, runner: &mut ScriptRunner, session: &RunSession) -> Shows {
         let event = runner.cluster.position();
         let record = session.trace.records[event as usize];
+        let violations = runner.checker.violations().len();
         let mut seen = Seen::default();
         runner.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut seen));
 
@@ -42,9 +55,12 @@ impl Novelty {
         let has_changed = if session.spec().is_program() {
             !session.is_heartbeat(event) && !matches!(record.what, What::Lost(_))
         } else {
-            self.update_servers(&*runner.cluster, record.what, seen.place) || seen.has_concluded
+            self.update_servers(&*runner.cluster, record.what, &mut seen) || seen.has_concluded
         };
 
+        let stop = seen
+            .take_stop(session, event, runner.line)
+            .filter(|_| runner.checker.violations().len() == violations);
         let is_notable = record.grade > Grade::Routine;
         let is_new = match record.what {
             What::Action(_) | What::Ended(_) if !seen.has_invoked => {
@@ -60,19 +76,33 @@ impl Novelty {
             What::Lost(id) => self.is_new_loss(&session.trace.messages[id as usize], seen, event),
             What::Delivered(id) => self.is_new_delivery(session, id, seen, event),
         };
-        has_changed || is_new
+        if !has_changed && !is_new {
+            return Shows::Nothing;
+        }
+
+        let is_echo = stop.as_ref().is_some_and(|stop| stop.joins(&self.broadcast));
+        if !is_echo {
+            self.broadcast.clear();
+        }
+        self.broadcast.extend(stop);
+        if is_echo { Shows::Echo } else { Shows::News }
     }
 
     /// Looks at the servers that an event may have changed, and returns whether it did.
-    fn update_servers(&mut self, cluster: &dyn Cluster, what: What, place: Option<Addr>) -> bool {
+    fn update_servers(&mut self, cluster: &dyn Cluster, what: What, seen: &mut Seen) -> bool {
         let is_local = matches!(what, What::Delivered(_) | What::Lost(_) | What::Timer(..));
 
         let mut has_changed = false;
         for (server, known) in cluster.servers().zip(&mut self.servers) {
-            if !is_local || place == Some(Addr::Server(server.id())) {
-                let state = ServerState::of(server);
-                has_changed |= state != *known;
-                *known = state;
+            let is_actor = seen.place == Some(Addr::Server(server.id()));
+            if is_local && !is_actor {
+                continue;
+            }
+
+            let old = std::mem::replace(known, ServerState::of(server));
+            has_changed |= old != *known;
+            if let Some((old, new)) = old.as_ref().zip(known.as_ref()).filter(|(old, new)| old != new) {
+                seen.effects.insert(if is_actor { 0 } else { seen.effects.len() }, new.effect_since(old));
             }
         }
         has_changed
@@ -137,13 +167,34 @@ struct ServerState {
     peers: Vec<PeerView>,
     /// The votes or acknowledgements that it has counted. Any beyond a quorum make no difference.
     counted: Option<usize>,
+    has_quorum: bool,
+    /// The server that it has voted for, unless that is itself.
+    vote: Option<NodeId>,
 }
 
 impl ServerState {
     fn of(server: &dyn Server) -> Option<ServerState> {
         let (status, view) = (server.status()?, server.view()?);
+        let has_quorum = view.tally.as_ref().is_some_and(|tally| tally.have.len() >= tally.need);
+        let vote = server.voted_for().filter(|vote| *vote != server.id());
         let counted = view.tally.map(|tally| tally.have.len().min(tally.need));
-        Some(ServerState { status, note: view.note, facts: view.facts, peers: view.peers, counted })
+        Some(ServerState {
+            status,
+            note: view.note,
+            facts: view.facts,
+            peers: view.peers,
+            counted,
+            has_quorum,
+            vote,
+        })
+    }
+
+    fn effect_since(&self, old: &ServerState) -> Effect {
+        Effect {
+            status: [old.status, self.status],
+            completes_quorum: self.has_quorum && !old.has_quorum,
+            new_vote: self.vote.filter(|_| self.vote != old.vote),
+        }
     }
 }
 
@@ -208,6 +259,33 @@ struct Seen {
     sent: Option<Content>,
     has_invoked: bool,
     has_concluded: bool,
+    trigger: Option<Trigger>,
+    sent_kinds: Vec<(Kind, bool)>,
+    effects: Vec<Effect>,
+}
+
+impl Seen {
+    /// Describes the event for comparison with its neighbours, or returns `None` if it always gets its own stop.
+    fn take_stop(&mut self, session: &RunSession, event: u32, line: usize) -> Option<Stop> {
+        let (trigger, peer) = match session.trace.records[event as usize].what {
+            What::Delivered(_) | What::Lost(_) => (self.trigger.take()?, Some(self.arrival.as_ref()?.0)),
+            What::Timer(_, timer) => (Trigger::Timer(timer), None),
+            What::Channel(_, other, is_open) => (Trigger::Channel { is_open }, Some(Addr::Server(other))),
+            What::Wrote(..) => (Trigger::Write, None),
+            _ => return None,
+        };
+
+        // A majority for an earlier term's entry changes nothing, but it's still the reply that completes a majority.
+        let firings = session.trace.firings_of(event).iter();
+        let rules: Vec<_> = firings.map(|(_, firing)| (firing.rule, firing.verdict)).collect();
+        let is_held_back = rules.iter().any(|(rule, verdict)| {
+            *verdict == Verdict::Refused && session.spec().is_about(*rule, Topic::EarlierTerm)
+        });
+
+        let pattern = Pattern { line, trigger, rules, sent: std::mem::take(&mut self.sent_kinds) };
+        let effects = std::mem::take(&mut self.effects);
+        (!is_held_back).then_some(Stop { event, actor: self.place, peer, pattern, effects })
+    }
 }
 
 impl Recorder for Seen {
@@ -217,10 +295,14 @@ impl Recorder for Seen {
 
     fn sent(&mut self, message: &Message<'_>, _: &ProtocolSpec) {
         self.sent = Some(Content::of(message));
+        self.sent_kinds.push((message.kind, message.body.refuses()));
     }
 
-    fn ended(&mut self, message: &Message<'_>, _: Fate, _: &ProtocolSpec) {
-        self.arrival.get_or_insert_with(|| (message.from, message.to, Content::of(message)));
+    fn ended(&mut self, message: &Message<'_>, fate: Fate, _: &ProtocolSpec) {
+        if self.arrival.is_none() {
+            self.arrival = Some((message.from, message.to, Content::of(message)));
+            self.trigger = Trigger::of(message, fate);
+        }
     }
 
     fn invoked(&mut self) {
