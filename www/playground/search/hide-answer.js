@@ -95,6 +95,7 @@ function redactResult(method, result, describe) {
       return { ...feed, headline, events: visible(feed.events), later: visible(feed.later) };
     }
     case "stepCard":
+    case "broadcastCard":
       return { .../** @type {StepCard} */ (result), checks: [], rule: null };
     case "causes":
       return { causes: [], rule: null, isRuleOff: false, note: HIDDEN };

@@ -94,6 +94,7 @@ export class Diagram extends BaseElement {
     player: { attribute: false },
     renderKey: { attribute: false },
     subject: { attribute: false },
+    firstSubject: { attribute: false },
     survey: { attribute: false },
     passive: { type: Boolean },
   };
@@ -133,6 +134,11 @@ export class Diagram extends BaseElement {
     this.renderKey = 0;
     /** @type {number | undefined} the position of an event to mark, even if it's a heartbeat */
     this.subject = undefined;
+    /**
+     * The position of the first event, if the subject is the last of a broadcast.
+     * @type {number | undefined}
+     */
+    this.firstSubject = undefined;
     /** @type {Survey | null} the story whose later rows are drawn faintly from the beginning */
     this.survey = null;
     /** True if the user can only look and scroll. */
@@ -157,7 +163,14 @@ export class Diagram extends BaseElement {
     if (isStale && !this.isLoading) this.load(player);
 
     // The old picture stays until the new events arrive, unless the user is scrolling or resizing it.
-    const moment = [player?.frame, player?.moving, player?.run.seenAs, this.subject, this.passive];
+    const moment = [
+      player?.frame,
+      player?.moving,
+      player?.run.seenAs,
+      this.subject,
+      this.firstSubject,
+      this.passive,
+    ];
     const isNew = !isStale && moment.some((part, n) => part !== this.moment[n]);
     if (!isNew && !this.isDirty) return false;
 
@@ -288,7 +301,7 @@ export class Diagram extends BaseElement {
 
     const spare = this.isFollowing ? MARGIN : OVERSCAN;
     const bounds = { top: window.top - spare, bottom: window.top + window.height + spare };
-    const event = marked && { position: restedAt, since: restedAt - 1 };
+    const event = marked && { position: restedAt, since: (this.firstSubject ?? restedAt) - 1 };
     const view = { ...emphasisOf(source.history, frame, info), ...event, ...bounds, seenAs };
     draw(this.find("rows"), rowShapes(layout, view));
     draw(

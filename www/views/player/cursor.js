@@ -101,7 +101,7 @@ export class Cursor {
     const { line } = this.frame;
     this.#playback.interrupt();
     const hasMoved = await this.goWithoutRedraw(
-      skipsRepeats ? ["skipRepeats", [isForward]] : [isForward ? "step" : "stepBack"],
+      skipsRepeats ? ["skipBroadcast", [isForward]] : [isForward ? "step" : "stepBack"],
     );
 
     // Passing a line of the script may have added an action to the history.
