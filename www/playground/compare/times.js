@@ -4,9 +4,6 @@ import { listed } from "../../ui/format.js";
 
 /** @import { Comparison } from "../../engine/types" */
 
-/** Matches the actions that cause a failure, as opposed to a recovery. */
-const FAILURE = /^(cut|crash|partition|drop|wipe)\b/;
-
 /**
  * Formats an action for display. It names roles, because the affected server differs between protocols.
  * @param {string} text
@@ -25,12 +22,14 @@ function formatAction(text) {
 export function groupedFaults(faults) {
   const instants = [...new Set(faults.map(({ at }) => at))];
   return instants.map((at) => {
-    const labels = faults.filter((fault) => fault.at === at).map(({ text }) => formatAction(text));
-    const failures = labels.filter((text) => FAILURE.test(text));
+    const actions = faults.filter((fault) => fault.at === at);
+    const failures = actions
+      .filter(({ info }) => info.effect === "fault")
+      .map(({ text }) => formatAction(text));
     return {
       at,
       isFailure: failures.length > 0,
-      text: failures.length > 0 ? listActions(failures) : labels[0],
+      text: failures.length > 0 ? listActions(failures) : formatAction(actions[0].text),
     };
   });
 }

@@ -10,7 +10,11 @@ test("summarises simultaneous actions with one label, preferring a failure", () 
 });
 
 test("a label names every failure at its instant", () => {
-  const faults = ["crash follower.4", "crash leader"].map((text) => ({ at: 1, text }));
+  const faults = ["crash follower.4", "crash leader"].map((text) => ({
+    at: 1,
+    text,
+    info: { effect: "fault" },
+  }));
   expect(groupedFaults(faults)).toEqual([
     { at: 1, isFailure: true, text: "crash a follower and the leader" },
   ]);

@@ -1,5 +1,5 @@
 // The tables from which a figure without captions chooses its steps. Articles and scripts refer to those steps by
-// number, so never change this file. Share has tables of its own, which are free to improve.
+// number, so never change what these choose. Share has tables of its own, which are free to improve.
 
 import { isWrite, keywordOf, StepChooser } from "../../views/player/story/key-steps.js";
 
@@ -7,6 +7,19 @@ import { isWrite, keywordOf, StepChooser } from "../../views/player/story/key-st
 
 /** Matches the scenario lines that drive a run, rather than something that happens to the cluster. */
 const INPUT = /^(submit|retry|auto-retry|deliver|fire|sync|switch)\b|^(hold|release) (timers|messages \*)$/;
+
+/**
+ * The keywords of the lasting faults, and of the actions that end them.
+ * @type {Record<string, string[]>}
+ */
+const REPAIRS = {
+  crash: ["restart"],
+  wipe: ["restart"],
+  pause: ["resume", "crash"],
+  partition: ["heal", "partition"],
+  cut: ["heal", "partition", "mend"],
+  hold: ["release"],
+};
 
 /** @param {StoryEvent} event */
 const isFault = ({ kind, action }) => kind === "action" && action !== "" && !INPUT.test(action);
@@ -21,14 +34,7 @@ export const figureChooser = new StepChooser({
     ["cannot-win", "retried"],
     ["election", "split-vote", "outbid"],
   ],
-  repairs: {
-    crash: ["restart"],
-    wipe: ["restart"],
-    pause: ["resume", "crash"],
-    partition: ["heal", "partition"],
-    cut: ["heal", "partition", "mend"],
-    hold: ["release"],
-  },
+  repairsOf: (act) => (act.action.includes(" for ") ? null : (REPAIRS[keywordOf(act)] ?? null)),
   // Simultaneous faults of one kind are one step.
   isSameStep: (last, event) =>
     last.position === event.position ||

@@ -36,13 +36,6 @@ import { messageText } from "../stage/message-text.js";
  * @typedef {(target: string) => OwnItem[]} OwnItems
  */
 
-/**
- * Orders a server's actions by their scenario lines. Common actions come first, and rare ones go under
- * *More*.
- */
-const COMMON_ORDER = [/^(crash|restart) /, /^resume /, /^partition /, /^fire /, /^snapshot /];
-const RARE_ACTION = /^(pause|transfer|sync|disk|damage|remove|add|wipe) /;
-
 const MORE = "More";
 
 export class ActionMenus {
@@ -108,9 +101,10 @@ export class ActionMenus {
     if (!target && own.length > 0) return own;
 
     const actions = await owner.run.do("actions", target);
-    const rank = (/** @type {ActionView} */ { line }) => COMMON_ORDER.findIndex((kind) => kind.test(line));
-    const common = actions.filter(({ line }) => !RARE_ACTION.test(line)).sort((a, b) => rank(a) - rank(b));
-    const rare = actions.filter(({ line }) => RARE_ACTION.test(line));
+    const common = actions
+      .filter(({ rank }) => rank !== null)
+      .sort((a, b) => Number(a.rank) - Number(b.rank));
+    const rare = actions.filter(({ rank }) => rank === null);
     const rest = rare.length > 1 ? [submenu(MORE, rare)] : rare;
 
     return [

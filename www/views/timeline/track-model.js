@@ -2,7 +2,6 @@
 // that have room.
 
 import { MARK, WIDTHS } from "../../engine/window-format.js";
-import { capitalise } from "../../ui/format.js";
 import { lanesOf, rankOf, rows } from "./window.js";
 
 /** @import { PastActionView, TimelineWindow } from "../../engine/types" */
@@ -34,13 +33,8 @@ const GROWTH = 1.5;
 const MARK_ROOM = 9;
 /** Commits that are closer than this many pixels share a mark. */
 const COMMIT_GAP = 6;
-
-/**
- * Labels for the actions whose keyword in a scenario isn't the best name for them.
- * @type {Record<string, string>}
- */
-const LABELS = { mend: "Restore", fire: "Timeout", wipe: "Erase" };
-const FAULTS = ["partition", "cut", "crash", "pause", "drop", "wipe", "damage"];
+/** The longest label of an action, in characters. */
+const MAX_LABEL = 14;
 
 /**
  * Returns the extent of the axis for a run that has reached `end`.
@@ -160,18 +154,11 @@ export function placeLabels(ticks, width, widthOf) {
  * Returns the label for an action, and whether it is a fault.
  * @param {PastActionView} action
  */
-export function pinOf({ text }) {
-  const [, keyword = "", rest = ""] = /^(\S+) ?(.*)$/.exec(text) ?? [];
-
-  if (keyword === "submit") {
-    const label = rest.replace(/^\S+ (-> \S+ )?(set )?/, "");
-    return { label: label.length > 14 ? `${label.slice(0, 13)}…` : label, isFault: false };
-  }
-
-  const [server] = rest.split(" ");
-  const namesServer = keyword !== "partition" && /^n\d+$/.test(server);
-  const name = LABELS[keyword] ?? capitalise(keyword);
-  return { label: namesServer ? `${name} ${server}` : name, isFault: FAULTS.includes(keyword) };
+export function pinOf({ text, info }) {
+  const letters = [...(info.label || text)];
+  const label =
+    letters.length > MAX_LABEL ? `${letters.slice(0, MAX_LABEL - 1).join("")}…` : letters.join("");
+  return { label, isFault: info.effect === "fault" };
 }
 
 /**

@@ -45,17 +45,9 @@ test("a label goes to the right of its tick, to the left at the end, or nowhere 
   expect(placeLabels(ticks, 200, () => 30).map(({ left }) => left)).toEqual([13, null, 162]);
 });
 
-test.each([
-  ["submit c1 -> n5 set x=2", "x=2", false],
-  ["submit c2 get x", "get x", false],
-  ["submit c1 -> leader append log a-very-long-value", "append log a-…", false],
-  ["partition n4 n5 c1 | n1 n2 n3 c2", "Partition", true],
-  ["crash n1", "Crash n1", true],
-  ["fire n2 election", "Timeout n2", false],
-  ["mend n1<->n2", "Restore", false],
-  ["heal", "Heal", false],
-])("`%s` is pinned as “%s”", (text, label, isFault) => {
-  expect(pinOf({ text })).toEqual({ label, isFault });
+test("a long label is shortened on its pin", () => {
+  const info = { label: "append log a-very-long-value", effect: "request" };
+  expect(pinOf({ info })).toEqual({ label: "append log a-…", isFault: false });
 });
 
 test("a leader's bar is labelled in the first gap between its marks, if there is one", () => {

@@ -26,8 +26,8 @@ import { lastWorkingStep } from "../program/failure.js";
 /** How far each request advances a script that waits, and how long it may wait in total, in microseconds. */
 const STRIDE = 500_000;
 const MAX_WAIT = 120_000_000;
-/** Matches the actions that only switch manual mode on or off. */
-const SETUP = /^(hold|release) /;
+/** The kinds of action that only set up the steps that follow. */
+const SETUP = ["hold", "release"];
 
 /**
  * Reviews the open run, and leaves the engine's cursor at the review's end.
@@ -48,7 +48,9 @@ export async function reviewRun(run, until) {
     violation ? await run.all([["notes"], ["hints"]]) : []
   );
 
-  const actions = window.actions.filter((action) => action.position <= position && !SETUP.test(action.text));
+  const actions = window.actions.filter(
+    (action) => action.position <= position && !SETUP.includes(action.info.kind),
+  );
   const lastStep = actions.at(-1);
   const isFollowedByEvents = lastStep && lastStep.position + 1 < position;
 

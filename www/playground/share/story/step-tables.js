@@ -5,15 +5,16 @@ import { isWrite, keywordOf, StepChooser } from "../../../views/player/story/key
 
 /** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
 
-/** Matches the scenario lines that drive a run, rather than something that happens to the cluster. */
-const INPUT = /^(submit|retry|auto-retry|deliver|fire|sync|switch)\b|^(hold|release) (timers|messages \*)$/;
-
-/** @param {StoryEvent} event */
-export const isFault = ({ kind, action }) => kind === "action" && action !== "" && !INPUT.test(action);
+/**
+ * True for an action that happens to the cluster, rather than one that only drives the run.
+ * @param {StoryEvent} event
+ */
+export const isFault = ({ kind, info }) =>
+  kind === "action" && (info?.effect === "fault" || info?.effect === "maintenance");
 
 export const shareChooser = new StepChooser({
   isFault,
-  isRequest: (event) => ["submit", "retry"].includes(keywordOf(event)),
+  isRequest: ({ info }) => info?.effect === "request",
   isResult: (event) => event.kind === "answered" || (event.kind === "committed" && isWrite(event)),
   reactions: [
     ["elected", "recovered", "truncated", "stalled"],
@@ -21,14 +22,7 @@ export const shareChooser = new StepChooser({
     ["cannot-win", "retried"],
     ["election", "split-vote", "outbid"],
   ],
-  repairs: {
-    crash: ["restart"],
-    wipe: ["restart"],
-    pause: ["resume", "crash"],
-    partition: ["heal", "partition"],
-    cut: ["heal", "partition", "mend"],
-    hold: ["release"],
-  },
+  repairsOf: ({ info }) => info?.lastsUntil ?? null,
   // Simultaneous faults of one kind are one step.
   isSameStep: (last, event) =>
     last.position === event.position ||

@@ -1,7 +1,7 @@
 // Proposes a story's title, which names the run's faults and what came of them.
 
 import { decidesOneValue } from "../../../engine/terms.js";
-import { isWrite, keywordOf } from "../../../views/player/story/key-steps.js";
+import { isWrite } from "../../../views/player/story/key-steps.js";
 import { leadershipsOf } from "../../../views/timeline/track-model.js";
 import { isFault, shareChooser } from "./step-tables.js";
 
@@ -11,22 +11,6 @@ import { isFault, shareChooser } from "./step-tables.js";
 const MAX_TOPICS = 3;
 
 /**
- * The faults that a title mentions, by the keyword of their scenario line.
- * @type {Record<string, string>}
- */
-const FAULTS = {
-  partition: "a partition",
-  cut: "a cut link",
-  crash: "a crash",
-  pause: "a paused server",
-  wipe: "a wiped disk",
-  damage: "a corrupted entry",
-  drop: "a lost message",
-  add: "a new server",
-  remove: "a removed server",
-};
-
-/**
  * Returns a title such as “Raft: a partition, two leaders and a discarded write”.
  * @param {Info} info
  * @param {StoryEvent[]} events the events that the story tells, oldest first
@@ -34,7 +18,7 @@ const FAULTS = {
  */
 export function titleOf(info, events, window) {
   const { protocol, servers } = info;
-  const faults = [...new Set(events.filter(isFault).flatMap((fault) => FAULTS[keywordOf(fault)] ?? []))];
+  const faults = [...new Set(events.filter(isFault).flatMap((fault) => fault.info?.topic || []))];
   const outcomes = outcomesOf(events, window, decidesOneValue(info));
 
   // The outcome matters more than a second fault.

@@ -9,8 +9,10 @@
 /** @import { KeyEvent, KeyEventKind, PastActionView } from "../../../engine/types" */
 
 /**
- * A key event or a lesser one. `action` is the scenario line that was performed at its position, or empty.
- * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & { kind: KeyEventKind | "detail", action: string }} StoryEvent
+ * A key event or a lesser one. `action` is the scenario line that was performed at its position, or empty, and `info`
+ * says what kind of action that is.
+ * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & Partial<Pick<KeyEvent, "sentence">>
+ *   & { kind: KeyEventKind | "detail", action: string, info?: PastActionView["info"] }} StoryEvent
  */
 
 /**
@@ -20,7 +22,7 @@
  * @property {(event: StoryEvent) => boolean} isRequest true for an action in which a client sends a command
  * @property {(event: StoryEvent) => boolean} isResult true for an outcome that must be told
  * @property {KeyEventKind[][]} reactions the kinds of event that fill spare steps, in order of importance
- * @property {Record<string, string[]>} repairs the keywords of the lasting faults, and of the actions that end them
+ * @property {(act: StoryEvent) => string[] | null} repairsOf the kinds of action that end a lasting one, or else null
  * @property {(last: StoryEvent, event: StoryEvent) => boolean} isSameStep true if an event shares the last one's step
  */
 
@@ -29,7 +31,7 @@ export const MAX_STEPS = 12;
 const ALWAYS_TOLD = MAX_STEPS / 2;
 
 /** @param {StoryEvent} event */
-export const keywordOf = ({ action }) => action.split(" ")[0];
+export const keywordOf = ({ info }) => info?.kind ?? "";
 
 /** @param {StoryEvent} event */
 export const isWrite = ({ content = "noop" }) => !["noop", "register", "get", "sync"].includes(content);
@@ -43,8 +45,8 @@ const isSameOp = ({ op }, other) => !!op && op.client === other.op?.client && op
  * @returns {StoryEvent[]}
  */
 export function withActions(events, actions) {
-  const lines = new Map(actions.map(({ position, text }) => [position, text]));
-  return events.map((event) => ({ ...event, action: lines.get(event.position) ?? "" }));
+  const performed = new Map(actions.map(({ position, text, info }) => [position, { action: text, info }]));
+  return events.map((event) => ({ ...event, action: "", ...performed.get(event.position) }));
 }
 
 export class StepChooser {
@@ -163,8 +165,8 @@ export class StepChooser {
    * @param {StoryEvent[]} acts
    */
   #repairOf(act, acts) {
-    const keywords = this.tables.repairs[keywordOf(act)];
-    if (!keywords || act.action.includes(" for ")) return act;
+    const keywords = this.tables.repairsOf(act);
+    if (!keywords) return act;
 
     const repairs = acts.filter(
       (other) => other.position > act.position && keywords.includes(keywordOf(other)),
