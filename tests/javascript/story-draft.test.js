@@ -93,7 +93,7 @@ test("the classic partition becomes a story about two leaders and the write that
       "look message AppendEntriesReply n1->n3",
       "look message AppendEntriesReply n2->n3",
     ],
-    [],
+    ["look no-messages"],
   ]);
 });
 

@@ -60,11 +60,43 @@ function withNotes(events, info) {
       if (!isSame || (isActive(server) && server.term !== old.term)) changes.push(server);
     }
 
-    if (event.action?.startsWith("wipe") && event.place)
+    if (event.actionInfo?.kind === "wipe" && event.place)
       notes.push({ place: event.place, text: "disk wiped", style: "fault" });
     if (event.givesUp && event.place) notes.push({ place: event.place, text: "gives up", style: "plain" });
     return { event, notes, changes, sent: [], ended: [] };
   });
+}
+
+/** Remembers each link's last delivery of each kind of message, and its losses since, to recognise retries. */
+class LinkHistory {
+  /** @type {Map<string, Arrow[]>} */
+  #ended = new Map();
+
+  /** @param {Arrow} arrow it has just arrived or been lost */
+  add(arrow) {
+    const ended = this.#endedLike(arrow.message);
+    if (!arrow.isLost) ended.length = 0;
+    if (!this.hasLost(arrow.message)) ended.push(arrow);
+  }
+
+  /** @param {MessageFrame} message */
+  hasLost(message) {
+    return this.#endedLike(message).some((other) => other.isLost && isAlike(other.message, message));
+  }
+
+  /** @param {MessageFrame} message */
+  hasJustDelivered(message) {
+    const last = this.#endedLike(message).at(-1);
+    return last !== undefined && !last.isLost && isAlike(last.message, message);
+  }
+
+  /** @param {MessageFrame} message */
+  #endedLike({ kind, from, to }) {
+    const key = `${kind} ${from} ${to}`;
+    const ended = this.#ended.get(key) ?? [];
+    this.#ended.set(key, ended);
+    return ended;
+  }
 }
 
 /**
@@ -74,8 +106,7 @@ function withNotes(events, info) {
 function addArrows(happenings) {
   /** @type {Map<number, Arrow>} */
   const arrows = new Map();
-  /** @type {Map<string, Arrow>} the last message to end on each link */
-  const latest = new Map();
+  const links = new LinkHistory();
   /** @type {Record<string, number>} */
   const terms = {};
 
@@ -84,25 +115,24 @@ function addArrows(happenings) {
       const arrow = arrows.get(id);
       if (!arrow) continue;
 
-      const { from, to, term, routine } = arrow.message;
+      const { to, term, routine } = arrow.message;
       arrow.end = event.position;
       arrow.isLost = event.lost.includes(id);
       arrow.isStale = !arrow.isLost && terms[to] > Number(term);
-      arrow.isShown ||= !arrow.isLost && !routine;
-      latest.set(from + to, arrow);
+      arrow.isShown ||= !arrow.isLost && !routine && !links.hasJustDelivered(arrow.message);
+      links.add(arrow);
       ended.push(arrow);
     }
     for (const { name, term } of event.servers) terms[name] = Number(term);
 
     for (const message of event.sent) {
-      // A retry stays hidden until it gets through, or it would appear and vanish with every heartbeat.
-      const previous = event.isTimeout ? latest.get(message.from + message.to) : undefined;
-      const isRetry = previous?.isLost && isAlike(previous.message, message);
+      // A retry stays hidden until it gets through for the first time, or it would appear and vanish with every heartbeat.
+      const isRetry = event.isTimeout && (links.hasLost(message) || links.hasJustDelivered(message));
       const arrow = {
         message,
         start: event.position,
         end: Number.POSITIVE_INFINITY,
-        isCopy: event.action?.startsWith("duplicate") || isDuplicate(sent.at(-1)?.message, message),
+        isCopy: event.actionInfo?.kind === "duplicate" || isDuplicate(sent.at(-1)?.message, message),
         isShown: !message.routine && !isRetry,
         round: (message.reply && ended[0]?.round) || event.position,
       };

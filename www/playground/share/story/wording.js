@@ -1,6 +1,7 @@
 // Proposes a step's caption: its event's own sentence, with at most one more that adds something.
 
 import { sentencesOf } from "../../../ui/format.js";
+import { plainText } from "../../../views/player/commands.js";
 import { keywordOf } from "../../../views/player/story/key-steps.js";
 import { isFault } from "./step-tables.js";
 
@@ -10,7 +11,7 @@ import { isFault } from "./step-tables.js";
 const MAX_SENTENCES = 2;
 
 /**
- * Words several faults of one kind, by the keyword of their scenario lines.
+ * Words several faults of one kind, by that kind.
  * @type {Record<string, (servers: string, count: number) => string>}
  */
 const TOGETHER = {
@@ -26,8 +27,14 @@ const TOGETHER = {
 /**
  * @param {StoryEvent[]} step
  * @param {string} [remark] a sentence to add if there's room
+ * @returns {string}
  */
 export function captionOf(step, remark = "") {
+  // A command that shares a step with its result is over by the time of the picture.
+  const [first, ...later] = step;
+  if (first.kind === "action" && first.op && later.some(({ position }) => position > first.position))
+    return captionOf(later, plainText(first.sentence ?? ""));
+
   const faults = step.filter(isFault);
   const servers = new Intl.ListFormat("en-GB").format(new Set(faults.flatMap(({ servers }) => servers)));
   const together = faults.length > 1 && TOGETHER[keywordOf(faults[0])]?.(servers, faults.length);

@@ -7,6 +7,8 @@ import { endpointsInOrder } from "../../../views/diagram/columns.js";
 
 /** The approximate width of a note, in characters. */
 const NOTE_WIDTH = 36;
+/** Mermaid's default `maxTextSize`. It shows an error instead of a longer diagram. */
+const MAX_LENGTH = 50_000;
 const HEADS = { arrived: ">>", "in flight": ")", lost: "x" };
 
 /**
@@ -22,15 +24,18 @@ export function mermaid(steps, history, naming) {
   const declared = (/** @type {string} */ place) =>
     withNames(place, naming) === place ? place : `${place} as ${withNames(place, naming)}`;
 
-  const lines = [
-    ...participants.map((place) => `participant ${declared(place)}`),
-    ...steps.map((step) => {
-      const text = withNames(step.text, naming);
-      if (step.kind === "note") return `Note over ${step.place ?? all}: ${wrapped(text)}`;
-      return `${step.from}${step.isReply ? "--" : "-"}${HEADS[step.fate]}${step.to}: ${escaped(text)}`;
-    }),
-  ];
-  return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join("")}`;
+  const head = `sequenceDiagram\n${participants.map((place) => `  participant ${declared(place)}\n`).join("")}`;
+  const lines = steps.map((step) => {
+    const text = withNames(step.text, naming);
+    if (step.kind === "note") return `  Note over ${step.place ?? all}: ${wrapped(text)}\n`;
+    return `  ${step.from}${step.isReply ? "--" : "-"}${HEADS[step.fate]}${step.to}: ${escaped(text)}\n`;
+  });
+
+  const body = lines.join("");
+  if (head.length + body.length <= MAX_LENGTH) return head + body;
+
+  const start = `${head}  Note over ${all}: earlier events`;
+  return start + body.slice(body.indexOf("\n", start.length + body.length - MAX_LENGTH));
 }
 
 /**
@@ -50,9 +55,10 @@ function wrapped(text) {
 }
 
 /**
- * Escapes the characters that are special in Mermaid as numeric entities.
+ * Escapes the characters that are special in Mermaid as numeric entities. A colon before a space stays readable, because
+ * Mermaid only takes the others for part of a style.
  * @param {string} text
  */
 function escaped(text) {
-  return text.replace(/[#;<>&%$`"\\{}]/g, (character) => `#${character.charCodeAt(0)};`);
+  return text.replace(/[#;<>&%$`"\\{}]|:(?! )/g, (character) => `#${character.charCodeAt(0)};`);
 }

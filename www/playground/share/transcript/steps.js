@@ -21,12 +21,12 @@ import { LOST } from "./record.js";
 /** @typedef {{ kind: "note", place?: string, text: string }} NoteStep */
 /** @typedef {(MessageStep | NoteStep) & { position: number, at: number }} Step */
 
-/** The maximum number of steps. A longer diagram would be unreadable. */
-const MAX_STEPS = 50;
+/** How many events a diagram goes back, not counting heartbeats. That is more than Mermaid can draw. */
+export const MAX_DIAGRAM_EVENTS = 3_000;
 const VERDICTS = { yes: "✓", no: "✗" };
 
 /**
- * Returns the last steps of a diagram.
+ * Returns the steps of a diagram.
  * @param {History} history
  * @param {Info} info
  * @param {Message[]} messages these say why a message was lost, and when a late one was sent
@@ -39,7 +39,7 @@ export function stepsOf(history, info, messages) {
 
   /** @param {Arrow[]} arrows */
   const listed = (arrows) => arrows.map((arrow) => messageStep(arrow, info, journeys.get(arrow.message.id)));
-  const steps = happenings.flatMap(({ event: { position, at }, ended, notes }, n) => {
+  return happenings.flatMap(({ event: { position, at }, ended, notes }, n) => {
     const own = [
       ...listed(ended.filter(({ isLost }) => !isLost)),
       ...notes.map((note) => noteStep(labelText(note), note.place)),
@@ -48,10 +48,6 @@ export function stepsOf(history, info, messages) {
     ];
     return own.map((step) => ({ ...step, position, at }));
   });
-  if (steps.length <= MAX_STEPS) return steps;
-
-  const [{ position, at }, ...latest] = steps.slice(-MAX_STEPS - 1);
-  return [{ ...noteStep("earlier events"), position, at }, ...latest];
 }
 
 /**

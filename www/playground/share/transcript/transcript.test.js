@@ -39,7 +39,7 @@ test("user-supplied text is never interpreted as Markdown", async () => {
   expect(text).toContain("\\<img\\> \\*a\\* \\`b\\`? Raft, 3 servers.");
 });
 
-test("a diagram is valid Mermaid and short enough to read", async () => {
+test("a diagram is valid Mermaid, and starts at the beginning", async () => {
   for (const [protocol, lines] of [
     ["raft", 'partition n1 | n2 n3\nrun 2s\nheal\nsubmit c1 set x="a;b#<i>"\nrun 1s\ncrash leader\nrun 3s\n'],
     ["zab", "crash leader\nrun 3s\n"],
@@ -54,7 +54,7 @@ test("a diagram is valid Mermaid and short enough to read", async () => {
       `^  (?:participant ${place}|Note over ${place}(?:,${place})?: ${text}|${place}--?(?:>>|x|\\))${place}: ${text})$`,
     );
     for (const line of rest) expect(line, protocol).toMatch(known);
-    expect(rest.length, protocol).toBeLessThan(60);
+    expect(rest.join(), protocol).not.toContain("earlier events");
   }
 });
 
@@ -145,9 +145,7 @@ run 150ms
   expect(places).toEqual([...places].sort((a, b) => a - b));
   expect(places[0]).toBeGreaterThan(text.indexOf("leader, term 1"));
   const long = scenario + "submit c1 set x=2\nrun 300ms\n".repeat(8);
-  const lines = (await written(long, "text")).text.split("\n");
-  expect(lines[0]).toMatch(/ n2 leads\.$/);
-  expect(lines[2]).toMatch(/ earlier events$/);
+  expect((await written(long, "text")).text).toMatch(/leader, term 1.* n2 leads\./s);
 });
 
 test("Mermaid has the diagram's notes, values and verdicts, and leaves the captions to the Markdown", async () => {
