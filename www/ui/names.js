@@ -1,10 +1,12 @@
 // Calls the servers by the names that a scenario gives them. The engine and stored captions always say `n1`, so this
 // happens just before text is shown. A server can't be named after another, so doing it twice changes nothing.
 
+import { IN_LATIN_WORD } from "./letters.js";
+
 /** @typedef {{ labels?: string[], isRecording?: boolean } | null | undefined} Naming a run's `Info` will do */
 
 /** Matches a server in a sentence, but not the key or the value of a command such as `x=n1`. */
-const SERVER = /(?<![\w=])n([1-9]\d*)(?![\w=])/g;
+const SERVER = new RegExp(`(?<!=|${IN_LATIN_WORD})n([1-9]\\d*)(?!=|${IN_LATIN_WORD})`, "gu");
 /** Matches markup that ends inside a tag, unless it's in an attribute that people read or hear. */
 const IN_TAG = /<[^>]*$/;
 const IN_LABEL = /\s(aria-label|title)=("[^"]*)?$/;

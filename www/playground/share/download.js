@@ -1,5 +1,7 @@
 // Saves a file that the page has made.
 
+import { wordsOf } from "../../ui/letters.js";
+
 const MAX_NAME = 80;
 
 /**
@@ -8,7 +10,7 @@ const MAX_NAME = 80;
  * @param {string} extension
  */
 export function download(file, title, extension) {
-  const words = title.toLowerCase().match(/[\p{L}\d]+/gu) ?? ["consensus"];
+  const words = wordsOf(title.toLowerCase()) ?? ["consensus"];
   const name = `${words.join("-").slice(0, MAX_NAME)}.${extension}`;
 
   const href = URL.createObjectURL(file);

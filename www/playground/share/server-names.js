@@ -1,5 +1,7 @@
 // Reads the names that an author types for the servers, and takes them out of a caption before it is stored.
 
+import { IN_WORD, wholeWord } from "../../ui/letters.js";
+
 /** The scenario language's limit on a name, in characters. */
 const MAX_LENGTH = 12;
 const COMMA = /[,，、]/;
@@ -67,7 +69,7 @@ function seriesFrom(first, length) {
 function problemWith(names, count) {
   for (const [n, name] of names.entries()) {
     if (/\s/.test(name)) return `A name can't contain a space. Try “${name.replace(/\s+/g, "-")}”.`;
-    if (!/^[\p{L}\p{N}_-]+$/u.test(name))
+    if (!new RegExp(`^(${IN_WORD}|-)+$`, "u").test(name))
       return "A name can only have letters, digits, hyphens and underscores.";
     if ([...name].length > MAX_LENGTH) return `“${name}” is too long. The limit is ${MAX_LENGTH} characters.`;
     if (/^c\d+$/.test(name)) return `“${name}” would be mistaken for a client.`;
@@ -86,13 +88,13 @@ function problemWith(names, count) {
  */
 export function withoutNames(typed, names, before = "") {
   /** @param {string} word */
-  const wholeWord = (word) => new RegExp(`(?<![\\w=])${word}(?![\\w=])`, "g");
+  const patternOf = (word) => new RegExp(wholeWord(word), "gu");
   /** @type {(text: string, word: string) => number} */
-  const countOf = (text, word) => text.match(wholeWord(word))?.length ?? 0;
+  const countOf = (text, word) => text.match(patternOf(word))?.length ?? 0;
 
   return names.reduce((text, name, n) => {
     const server = `n${n + 1}`;
     const isServer = /\D\d+$/.test(name) || countOf(text, name) <= countOf(before, server);
-    return isServer ? text.replace(wholeWord(name), server) : text;
+    return isServer ? text.replace(patternOf(name), server) : text;
   }, typed);
 }

@@ -1,7 +1,7 @@
 // Finds what the text on screen names, so that the log grid can keep it in view. Headlines and step cards are typed
 // data. An author's caption is free text, so it is searched, as it is for its command chips.
 
-import { partsOf } from "../player/commands.js";
+import { commandStates, partsOf } from "../player/commands.js";
 import { MAX_COLUMNS } from "./widths.js";
 
 /** @import { Cell, Frame, Headline, StepCard } from "../../engine/types" */
@@ -30,11 +30,12 @@ const ENTRY_NAME = /(?<!\bstate)\[([\d–]+)\]$/;
 /**
  * Returns what a caption, a question or an answer names.
  * @param {string} text
+ * @param {Frame | null} [frame] its commands are found in any script
  * @returns {Mentions}
  */
-export function mentionsInText(text) {
+export function mentionsInText(text, frame) {
   return {
-    commands: partsOf(text, () => null).flatMap((part) => (part.kind === "entry" ? part.text : [])),
+    commands: partsOf(text, commandStates(frame)).flatMap((part) => (part.kind === "entry" ? part.text : [])),
     indexes: [...text.matchAll(POSITIONS)].flatMap(([, list]) => indexesIn(list)),
     variables: text.match(VARIABLE) ?? [],
   };

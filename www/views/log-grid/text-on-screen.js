@@ -21,8 +21,8 @@ export class TextOnScreen {
 
   /** Reads the caption and the card. Call it when either changes. */
   read() {
-    const { caption, card } = this.host;
-    this.named = merged(mentionsInText(caption), ...(card ? [mentionsInCard(card)] : []));
+    const { caption, card, frame } = this.host;
+    this.named = merged(mentionsInText(caption, frame), ...(card ? [mentionsInCard(card)] : []));
   }
 
   /** True if the caption or the card names a command or an index. */

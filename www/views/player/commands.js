@@ -1,6 +1,7 @@
 // Finds the commands in plain text, such as an author's caption, and looks up what has become of them in a frame.
 // The engine's headlines and feed don't need this, because their typed parts say which entry each command means.
 
+import { IN_LATIN_WORD, IN_SPACED_WORD, wholeWord } from "../../ui/letters.js";
 import { stateOfEntry } from "../draw/entry.js";
 import { openAnswers } from "./story/picture-answers.js";
 
@@ -8,8 +9,9 @@ import { openAnswers } from "./story/picture-answers.js";
 /** @import { Cell, Frame, SentencePart } from "../../engine/types" */
 
 /**
- * Returns the state and term of a command such as `x=1`, or null if it has no state to show.
- * @typedef {(command: string) => EntryStatus | null} CommandStates
+ * Returns the state and term of a command such as `x=1`, or null if it has no state to show. `commands` lists the
+ * run's own commands.
+ * @typedef {((command: string) => EntryStatus | null) & { commands?: () => string[] }} CommandStates
  */
 
 /**
@@ -18,8 +20,26 @@ import { openAnswers } from "./story/picture-answers.js";
  *   | { kind: "entry", text: string, state: EntryState | null, term?: string }} Part
  */
 
-/** Matches a write, as authors and the engine name it. */
-const COMMAND = /\b([a-z]\w*=\w+)/;
+const LATIN_KEY = String.raw`(?<!${IN_LATIN_WORD})(?=\p{Ll})${IN_LATIN_WORD}+`;
+const OTHER_KEY = String.raw`(?<!${IN_SPACED_WORD})(?=[\p{Ll}\p{Lo}])(?:(?!\p{sc=Latin})${IN_SPACED_WORD})+`;
+/** Matches a write, as authors and the engine name it. A capital starts a formula instead, such as `N=3`. */
+const WRITE = `(?:${LATIN_KEY}|${OTHER_KEY})=${IN_SPACED_WORD}+`;
+const COMMAND = new RegExp(`(${WRITE})`, "u");
+const NON_ASCII = /\P{ASCII}/u;
+
+/**
+ * Returns the pattern for the commands in a sentence. Without spaces, only the run can say where one starts and ends.
+ * @param {string} text
+ * @param {CommandStates} stateOf
+ */
+function patternFor(text, { commands }) {
+  const all = NON_ASCII.test(text) ? new Set(commands?.()) : [];
+  const own = [...all].filter((one) => one.includes("=") && NON_ASCII.test(one) && text.includes(one));
+  if (own.length === 0) return COMMAND;
+
+  const longestFirst = own.sort((a, b) => b.length - a.length).map(wholeWord);
+  return new RegExp(`(${longestFirst.join("|")}|${WRITE})`, "u");
+}
 
 /**
  * Splits plain text into parts, with an entry for each command.
@@ -29,7 +49,7 @@ const COMMAND = /\b([a-z]\w*=\w+)/;
  */
 export function partsOf(text, stateOf) {
   return text
-    .split(COMMAND)
+    .split(patternFor(text, stateOf))
     .map((piece, n) =>
       n % 2 === 1
         ? { kind: "entry", text: piece, state: null, ...stateOf(piece) }
@@ -69,10 +89,22 @@ export function plainText(sentence) {
 export function commandStates(frame, history = []) {
   if (!frame) return () => null;
   const sides = frame.sides ?? [frame];
-  return (command) => {
+  /** @param {string} command */
+  const stateOf = (command) => {
     const state = sharedState(sides.map((side) => stateIn(side, command, history)));
     return state && { state, term: termOf(command, sides) };
   };
+  return Object.assign(stateOf, { commands: () => sides.flatMap(commandsIn) });
+}
+
+/**
+ * Returns the commands that a frame's clients have sent or its logs hold.
+ * @param {Frame} frame
+ */
+function commandsIn({ clients, nodes }) {
+  return [...clients.flatMap(({ ops }) => ops), ...nodes.flatMap(({ cells }) => cells)].map(
+    ({ chip }) => chip,
+  );
 }
 
 /**

@@ -201,7 +201,8 @@ export class StepList extends BaseElement {
   renderCaption({ caption }, n) {
     const [first, ...rest] = sentencesOf(this.withNames(caption));
     // A command's state differs from step to step, and the preview shows it.
-    const neutral = () => null;
+    const commands = () => this.draft?.actions.map(({ info }) => info.label) ?? [];
+    const neutral = Object.assign(() => null, { commands });
 
     return html`
       <button class="caption" dir=${directionOf(caption)} title="Show and reword this step" @click=${() => this.choose("select", n)}>

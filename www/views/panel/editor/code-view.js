@@ -5,6 +5,7 @@ import { defaultKeymap, history, historyKeymap, isolateHistory } from "@codemirr
 import { lintKeymap, setDiagnostics } from "@codemirror/lint";
 import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, MatchDecorator, ViewPlugin } from "@codemirror/view";
+import { IN_WORD } from "../../../ui/letters.js";
 import { difference, rangeOf } from "./positions.js";
 
 /** @import { CompletionContext, CompletionResult } from "@codemirror/autocomplete" */
@@ -102,7 +103,7 @@ export function codeView({ root, parent, onchange, onrun, offers }) {
  */
 async function complete(context, offers) {
   const { pos, state, explicit } = context;
-  const begun = context.matchBefore(/[\w-]*/)?.text ?? "";
+  const begun = context.matchBefore(new RegExp(`(?:${IN_WORD}|-)*$`, "u"))?.text ?? "";
   const follows = context.matchBefore(/[ .({]/) !== null && !context.matchBefore(/^ +/);
   if (!explicit && !begun && !follows) return null;
 

@@ -1,6 +1,11 @@
 // Converts between text positions. The engine counts lines and characters, while the editor uses UTF-16
 // offsets from the start of the text.
 
+import { IN_WORD } from "../../../ui/letters.js";
+
+/** Matches the word or the string that a remark points at. */
+const TOKEN = new RegExp(String.raw`^(?:${IN_WORD}|[.-])+|^"(?:[^"\\]|\\.)*"?`, "u");
+
 /** @import { Remark } from "../../../engine/types" */
 
 /**
@@ -18,7 +23,7 @@ export function rangeOf(text, { line, column }) {
   const before = Array.from(written)
     .slice(0, column - 1)
     .join("").length;
-  const word = /^[\w.-]+|^"(?:[^"\\]|\\.)*"?/.exec(written.slice(before))?.[0].length ?? 1;
+  const word = TOKEN.exec(written.slice(before))?.[0].length ?? 1;
 
   const to = Math.min(written.length, before + word);
   // If something is missing at the end of the line, underline the last character.
