@@ -246,7 +246,7 @@ export class Menu extends BaseElement {
     event.stopPropagation();
     if (event.key === "Escape" || event.key === "Tab") this.dismiss();
     else if (to !== undefined) items[(to + items.length) % items.length].focus();
-    else if (/^[a-z0-9]$/i.test(event.key)) this.jump(event.key, at);
+    else if (/^[\p{L}\p{N}]$/u.test(event.key)) this.jump(event.key, at);
     else return;
     event.preventDefault();
   }

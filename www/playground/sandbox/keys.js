@@ -1,6 +1,6 @@
 // The sandbox's keyboard shortcuts. Those that it shares with stories are in player/keys.js.
 
-import { isHandledByTarget, moveOf } from "../../views/player/keys.js";
+import { isHandledByTarget, keyOf, moveOf } from "../../views/player/keys.js";
 import { shiftRate } from "./speed.js";
 
 /** @import { Sandbox } from "./sandbox.js" */
@@ -57,7 +57,7 @@ export function onKey(sandbox, event) {
     ...((!owner.bar || isAfterClick) && { toggle: () => sandbox.move("play") }),
   };
 
-  const name = moveOf(event) ?? key.toLowerCase();
+  const name = moveOf(event) ?? keyOf(event).toLowerCase();
   if (!Object.hasOwn(shortcuts, name)) return false;
   event.preventDefault();
   // A held key mustn't queue up moves that go on after it is released.

@@ -23,22 +23,37 @@ const MOVES = {
   End: "last",
 };
 
+/** Matches what a key types on a layout that doesn't have Latin letters. */
+const OTHER_SCRIPT = /^[^\p{sc=Latin}\p{sc=Common}]+$/u;
+/** @type {Record<string, string>} */
+const PUNCTUATION = { Period: ".", Comma: ",", Minus: "-", Equal: "=" };
+
 /**
- * @param {Pick<KeyboardEvent, "key" | "shiftKey" | "ctrlKey" | "altKey" | "metaKey">} event
+ * Returns the key of a shortcut. One that types another script counts as the key in its place on a US keyboard.
+ * @param {Pick<KeyboardEvent, "key" | "code">} event
+ */
+export function keyOf({ key, code }) {
+  if (!OTHER_SCRIPT.test(key)) return key;
+  return PUNCTUATION[code] ?? /^(?:Key|Digit)(.)$/.exec(code)?.[1].toLowerCase() ?? key;
+}
+
+/**
+ * @param {Pick<KeyboardEvent, "key" | "code" | "shiftKey" | "ctrlKey" | "altKey" | "metaKey">} event
  * @returns {Move | null}
  */
 export function moveOf(event) {
   if (event.ctrlKey || event.altKey || event.metaKey) return null;
-  return MOVES[event.shiftKey && event.key.startsWith("Arrow") ? `shift ${event.key}` : event.key] ?? null;
+  return MOVES[event.shiftKey && event.key.startsWith("Arrow") ? `shift ${event.key}` : keyOf(event)] ?? null;
 }
 
 /**
  * Returns the server whose point of view a key selects, or an empty string for the overview.
- * @param {Pick<KeyboardEvent, "key" | "shiftKey" | "ctrlKey" | "altKey" | "metaKey">} event
+ * @param {Pick<KeyboardEvent, "key" | "code" | "shiftKey" | "ctrlKey" | "altKey" | "metaKey">} event
  * @returns {string | null} null if the key doesn't select a point of view
  */
-export function pointOfViewKey({ key, ctrlKey, altKey, metaKey }) {
-  if (ctrlKey || altKey || metaKey || !/^\d$/.test(key)) return null;
+export function pointOfViewKey(event) {
+  const key = plainKeyOf(event);
+  if (!/^\d$/.test(key)) return null;
   return key === "0" ? "" : `n${key}`;
 }
 
@@ -47,8 +62,9 @@ export function pointOfViewKey({ key, ctrlKey, altKey, metaKey }) {
  * @param {KeyboardEvent} event
  * @param {number} count the number of answers
  */
-export function answerKey({ key, ctrlKey, altKey, metaKey }, count) {
-  const index = ctrlKey || altKey || metaKey || !/^[1-9]$/.test(key) ? -1 : Number(key) - 1;
+export function answerKey(event, count) {
+  const key = plainKeyOf(event);
+  const index = /^[1-9]$/.test(key) ? Number(key) - 1 : -1;
   return index < count ? index : -1;
 }
 
@@ -56,8 +72,16 @@ export function answerKey({ key, ctrlKey, altKey, metaKey }, count) {
  * True if a key opens presentation mode.
  * @param {KeyboardEvent} event
  */
-export function isPresentKey({ key, ctrlKey, altKey, metaKey }) {
-  return key.toLowerCase() === "p" && !ctrlKey && !altKey && !metaKey;
+export function isPresentKey(event) {
+  return plainKeyOf(event).toLowerCase() === "p";
+}
+
+/**
+ * Returns the key of a shortcut, or an empty string if a modifier other than Shift is held.
+ * @param {Pick<KeyboardEvent, "key" | "code" | "ctrlKey" | "altKey" | "metaKey">} event
+ */
+function plainKeyOf(event) {
+  return event.ctrlKey || event.altKey || event.metaKey ? "" : keyOf(event);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answerKey, moveOf } from "./keys.js";
+import { answerKey, keyOf, moveOf } from "./keys.js";
 
 test("keys match the shortcuts dialog and are ignored with Ctrl", () => {
   const key = (name, more = {}) =>
@@ -23,4 +23,17 @@ test("a digit selects an answer if that answer exists", () => {
     0, 2, -1, -1, -1,
   ]);
   expect(chosen("1", 0)).toBe(-1);
+});
+
+test.each([
+  ["Russian", "ч", "KeyX", "x"],
+  ["Russian", "ю", "Period", "."],
+  ["Arabic", "لا", "KeyB", "b"],
+  ["Persian", "۲", "Digit2", "2"],
+  ["Hindi", "े", "KeyS", "s"],
+  ["AZERTY", "q", "KeyA", "q"],
+  ["AZERTY", "é", "Digit2", "é"],
+  ["Dvorak", ".", "KeyE", "."],
+])("on a %s layout, %s on %s counts as %s", (_, key, code, expected) => {
+  expect(keyOf({ key, code })).toBe(expected);
 });

@@ -4,13 +4,14 @@ import { search, searchKeymap } from "@codemirror/search";
 import { EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { css } from "../../ui/element.js";
+import { keyOf } from "../../views/player/keys.js";
 
 /**
  * True for Ctrl+F, or Command+F on a Mac.
  * @param {KeyboardEvent} event
  */
-export function isFindKey({ key, ctrlKey, metaKey }) {
-  return key === "f" && (ctrlKey || metaKey);
+export function isFindKey(event) {
+  return keyOf(event) === "f" && (event.ctrlKey || event.metaKey);
 }
 
 export const find = [

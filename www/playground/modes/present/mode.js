@@ -3,7 +3,7 @@
 
 import { css, html } from "../../../ui/element.js";
 import { menuItem } from "../../../ui/menu-item.js";
-import { moveOf } from "../../../views/player/keys.js";
+import { keyOf, moveOf } from "../../../views/player/keys.js";
 import { ALONE } from "../../../views/player/story/content.js";
 import { phoneLink } from "../../app/phone-link.js";
 import { renderCode } from "../../share/qr-code.js";
@@ -137,7 +137,7 @@ export class Presentation {
    * @returns {(() => unknown) | null}
    */
   handlerFor(event) {
-    const key = event.key.toLowerCase();
+    const key = keyOf(event).toLowerCase();
     if (this.shown && (key === "escape" || moveOf(event))) return () => this.toggleCover("");
     if (key === "b") return () => this.toggleCover("blank");
     if (key === "q" && !this.page.modes.replacingMode) return () => this.showCode();
