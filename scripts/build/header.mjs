@@ -24,7 +24,7 @@ export function headerOf({ section = "", root = "./", isHeading = false } = {}) 
 <button role="link" data-press="skip">Skip to content</button>
 <button class="icon" popovertarget="sections" aria-label="Menu">${icon(ICONS.menu)}</button>
 <nav id="sections" popover aria-label="Menu"><a href="${root}">Home</a>${links}<hr>${search}<button data-press="help">Help</button><button data-press="theme">Switch theme</button></nav>
-<${tag} class="name"><a href="${root}">${SITE_NAME}</a>${here ? `<span class="here">${here.name}</span>` : ""}</${tag}>
+<${tag} class="name"><a href="${root}" translate="no">${SITE_NAME}</a>${here ? `<span class="here">${here.name}</span>` : ""}</${tag}>
 <nav class="sections" aria-label="Sections">${links}</nav>
 <span class="space"></span>
 ${search}

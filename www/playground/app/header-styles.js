@@ -55,6 +55,12 @@ const liveHeader = css`
     display: none;
     width: 18px;
   }
+  /* The run's name gives up its room before the sections do. */
+  @media (min-width: 960px) {
+    header.site .path {
+      flex-shrink: 999999;
+    }
+  }
   /* Search shrinks to an icon, to leave room for a lesson's name or the sandbox's controls. */
   @media (960px <= width < 1600px) {
     header.site:has(.chapter, .setup) > .to-search {

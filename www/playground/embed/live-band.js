@@ -46,6 +46,7 @@ function detailOf({ live, player, presenter, shown }, { stateOfCommand }) {
 
   if (state === "playing" || live.results.isResting) return { detail: "", sentences };
   if (live.isAtStart) return { detail: hasPicture(shown.parts) ? `${INVITATION} ${CRASH}` : INVITATION };
+  if (card?.earlier) return { detail: card.title };
   if (card) return { detail: frame.told?.position === card.position ? frame.told.text : card.title };
 
   const isWaiting = state === "paused" && presenter.reaction.captionPosition === frame.position;
@@ -76,7 +77,7 @@ export function renderLiveControls(figure) {
   const label = steps.hasStory ? `Back to step ${Math.max(story.now, 0) + 1}` : "Start again";
   const startAgain = () => live.isAtStart || figure.reportErrors(live.startAgain());
   // Without a caption, there is no corner for the label to move to when the row is too narrow for it.
-  const text = shown.parts.has("caption") ? label : nothing;
+  const text = shown.parts.has("caption") ? html`<b>${label}</b>` : nothing;
 
   return html`
     <playground-toolbar slot="toolbar" compact splits .owner=${live} .frame=${player.frame}></playground-toolbar>

@@ -173,7 +173,7 @@ export class Toolbar extends BaseElement {
       ({ side, server }, n) => html`
         <button class="half" title="Submit ${this.shortCommand} to ${server}"
           @click=${() => this.submit((frame) => sidesToWriteTo(frame)[n]?.server)}>
-          Submit to <small>${side}</small>
+          <span>Submit to</span> <small>${side}</small>
         </button>`,
     );
     const whole = html`
@@ -185,7 +185,7 @@ export class Toolbar extends BaseElement {
       <span class="group submit">${halves.length > 0 ? halves : whole}</span>
       <span class="group network">
         <button ?disabled=${nodes.length < 2 && !isCut} @click=${this.togglePartition}>
-          ${icon(isCut ? "link" : "cut")}${isCut ? "Heal" : "Partition"}
+          ${icon(isCut ? "link" : "cut")}<span>${isCut ? "Heal" : "Partition"}</span>
         </button>
       </span>`;
   }

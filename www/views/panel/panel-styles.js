@@ -18,10 +18,13 @@ export const panelStyles = css`
     border-bottom: 1px solid var(--line);
   }
   .tabs {
-    display: flex;
-    flex: 1;
+    display: grid;
+    grid-auto-flow: column;
+    grid-auto-columns: minmax(0, max-content);
+    flex: auto;
     justify-content: space-between;
     gap: 0 4px;
+    min-width: 0;
     max-width: 320px;
     margin-right: auto;
     padding-right: 6px;
@@ -48,6 +51,11 @@ export const panelStyles = css`
     font-weight: 600;
     box-shadow: inset 0 -2px var(--ink);
   }
+  [role="tab"],
+  .more span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
   /* A hidden bold copy of its name keeps a tab's width the same when it's selected. */
   [role="tab"]::after {
     content: attr(data-name);
@@ -58,12 +66,14 @@ export const panelStyles = css`
   }
   .more {
     display: flex;
+    flex-shrink: 99999;
     align-items: center;
     justify-content: end;
     gap: 4px;
     min-width: 32px;
   }
   .more svg {
+    flex: none;
     width: 16px;
     fill: none;
     stroke: currentColor;
