@@ -15,13 +15,37 @@ export function define(name, element) {
   if (!customElements.get(name)) customElements.define(name, element);
 }
 
+/** @type {WeakMap<import("lit").CSSResult, import("lit").CSSResult>} */
+const shielded = new WeakMap();
+
+/**
+ * Hides styles from Dark Reader, which would give a picture's labels the colour of their backgrounds. A figure follows
+ * a darkened page by itself. The query is always true, but Dark Reader skips one that starts with `print`.
+ * @param {import("lit").CSSResult} styles
+ */
+function shield(styles) {
+  const result = shielded.get(styles) ?? media("print, not print", styles);
+  shielded.set(styles, result);
+  return result;
+}
+
+/** Restores the colours in SVG attributes, which Dark Reader overrides element by element. */
+const ownPaint = css`
+  svg [data-darkreader-inline-fill] {
+    fill: revert-layer !important;
+  }
+  svg [data-darkreader-inline-stroke] {
+    stroke: revert-layer !important;
+  }
+`;
+
 /**
  * Adds styles that were loaded on demand to a shadow root, unless it already has them.
  * @param {ShadowRoot} root
  * @param {import("lit").CSSResult[]} styles
  */
 export function addStyles(root, ...styles) {
-  const sheets = styles.flatMap(({ styleSheet }) => styleSheet ?? []);
+  const sheets = styles.map(shield).flatMap(({ styleSheet }) => styleSheet ?? []);
   root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, ...sheets])];
 }
 
@@ -62,7 +86,7 @@ export const onSend = (send) => (/** @type {Event} */ event) => {
 export class BaseElement extends LitElement {
   /** Created before the element is connected, because subclasses use it in their constructors. */
   renderRoot = /** @type {ShadowRoot} */ (this.createRenderRoot());
-  texts = new TranslationGuard(this.renderRoot);
+  texts = new TranslationGuard(this.renderRoot, () => this.measured && this.measure());
   /**
    * The element whose size affects the rendering. `measure` is called whenever it is resized.
    * @type {Element | null}
@@ -70,13 +94,22 @@ export class BaseElement extends LitElement {
   measured = null;
   #resizeObserver = new ResizeObserver(() => this.measure());
 
+  /** @param {import("lit").CSSResultGroup} [styles] */
+  static finalizeStyles(styles) {
+    return /** @type {import("lit").CSSResult[]} */ (LitElement.finalizeStyles([styles ?? [], ownPaint])).map(
+      shield,
+    );
+  }
+
   connectedCallback() {
     super.connectedCallback();
+    this.texts.connect();
     if (this.measured) this.#resizeObserver.observe(this.measured);
   }
 
   disconnectedCallback() {
     super.disconnectedCallback();
+    this.texts.disconnect();
     this.#resizeObserver.disconnect();
   }
 

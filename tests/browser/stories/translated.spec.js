@@ -1,72 +1,144 @@
-// Simulates Google Translate, which replaces each text node with a <font> element containing the translation.
+// Reads the site through a translator that is started once, and then left to notice changes as Chrome's does.
 
-import { caption, halt, open, proceed, server } from "../support/cluster.js";
-import { playToStop } from "../support/playback.js";
+import { bar, caption, open, proceed, SMALL_CLUSTER, server, storyButton } from "../support/cluster.js";
+import { playFor, playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
+import { crowdedControls, englishOnScreen, startTranslator } from "../support/translator.js";
 
-/** A lesson whose captions contain glossary terms. */
-const LESSON = "#a-split-vote-elects-nobody";
-/** Every word is translated to this one. */
-const WORD = "Wort";
+/** A lesson whose captions contain glossary terms and commands. */
+const LESSON = "#which-write-will-stay";
+const SANDBOX = "?play=sandbox";
+const LIVE_FIGURE = `embed.html${SMALL_CLUSTER}`;
 
-/**
- * Translates all text, including in shadow roots. With `ignoresOptOut`, it ignores `translate=no`. Runs in
- * the page.
- */
-function translate({ ignoresOptOut, WORD }) {
-  const each = (root) => {
-    const texts = [];
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_ELEMENT | NodeFilter.SHOW_TEXT);
-    while (walker.nextNode()) {
-      const { currentNode: node } = walker;
-      if (node.shadowRoot) each(node.shadowRoot);
-      const { parentElement } = node;
-      const isLeft =
-        parentElement?.closest("style, font") || (!ignoresOptOut && parentElement?.closest("[translate=no]"));
-      if (node instanceof Text && /\p{L}/u.test(node.data) && !isLeft) texts.push(node);
-    }
-    for (const text of texts) {
-      const [outer, inner] = [document.createElement("font"), document.createElement("font")];
-      inner.textContent = text.data.replace(/[\p{L}\p{N}]+/gu, WORD);
-      outer.append(inner);
-      text.parentNode.insertBefore(outer, text);
-      text.remove();
-    }
-  };
-  each(document.body);
+const expectNoEnglish = (page) => expect.poll(() => page.evaluate(englishOnScreen)).toEqual([]);
+const shownCaption = async (page) => (await caption(page).textContent()).trim();
+const isAtLastStep = (page) =>
+  page.locator("consensus-app").evaluate(({ story }) => story.now === story.steps.length - 1);
+
+async function openTranslated(page, address, method) {
+  await open(page, address);
+  await page.evaluate(startTranslator, method);
+  await expectNoEnglish(page);
 }
 
-/** Returns the caption that is on screen. */
-const shownCaption = (page) => caption(page).evaluate((element) => element.textContent.trim());
-/** Returns the caption that the story bar should be showing. */
-const expectedCaption = (page) =>
-  page.evaluate(() => {
-    const { text, headline } = document.querySelector("consensus-app").page.runMode.content;
-    return [text, headline].filter(Boolean).join(" ");
+/** Chooses the first answer, or else presses the main button. */
+async function advance(page) {
+  const answer = bar(page).locator(".answer:enabled").first();
+  await settled(page);
+  await ((await answer.isVisible()) ? answer.click() : proceed(page));
+  await playToStop(page);
+}
+
+/** Clicks something, lets the run play for a while, and waits for everything to be translated. */
+async function press(page, selector) {
+  await settled(page);
+  await page.locator(selector).first().click();
+  await playFor(page, 3_000);
+  await expectNoEnglish(page);
+}
+
+for (const address of [
+  "",
+  LESSON,
+  "#a-split-vote-elects-nobody",
+  "#a-leader-in-the-minority-talks-to-itself",
+  "#rules/raft/one-vote-per-term",
+])
+  test(`every step of ${address || "the first story"} is translated`, async ({ page }) => {
+    await openTranslated(page, address);
+    do {
+      await advance(page);
+      await expectNoEnglish(page);
+    } while (!(await isAtLastStep(page)));
   });
 
-test("a caption is never half translated, and servers keep their names", async ({ page }) => {
-  await open(page, LESSON);
-  await page.evaluate(translate, { ignoresOptOut: false, WORD });
-  await expect(caption(page)).toContainText(WORD);
-  for (const [n, ignoresOptOut] of [true, false, true].entries()) {
-    await proceed(page);
-    await playToStop(page);
-    expect(await page.evaluate(() => document.querySelector("consensus-app").story.now)).toBe(n + 1);
-    await halt(page);
-    const words = await shownCaption(page);
-    expect(words).toBe(await expectedCaption(page));
-    await expect(server(page, "n1").locator("text.name")).toHaveText("n1");
-    await page.evaluate(translate, { ignoresOptOut, WORD });
-    expect(await shownCaption(page)).toMatch(/^(Wort|\P{L})+$/u);
+test("a round of a game is translated", async ({ page }) => {
+  await openTranslated(page, "?play=build-paxos");
+  const secondRound = page.getByText(
+    await page.evaluate(() => globalThis.translator.translated("Round 2 of")),
+  );
+  while ((await secondRound.count()) === 0) {
+    await advance(page);
+    await expectNoEnglish(page);
   }
 });
 
-test("unchanged text stays translated after a re-render", async ({ page }) => {
-  await open(page, LESSON);
-  await halt(page);
-  await page.evaluate(translate, { ignoresOptOut: false, WORD });
-  const words = await shownCaption(page);
-  await page.evaluate(() => document.querySelector("consensus-app").page.runMode.bar.renderNow());
-  expect(await shownCaption(page)).toBe(words);
+test("the sandbox's card, headline, feed, causes and dialogs are translated", async ({ page }) => {
+  await openTranslated(page, SANDBOX);
+  for (let n = 0; n < 4; n += 1) await press(page, ".playback .first");
+  await press(page, "playground-toolbar .network button");
+  await press(page, "playground-feed button[aria-expanded]");
+
+  for (const dialog of ["help", "share"]) {
+    await press(page, `[data-press=${dialog}]`);
+    await page.keyboard.press("Escape");
+  }
 });
+
+test("a live figure is translated", async ({ page }) => {
+  await openTranslated(page, LIVE_FIGURE);
+  for (const button of [".go", ".go", ".submit button", ".network button", ".half", ".network button"])
+    await press(page, button);
+});
+
+test("a figure that loads after the page was translated is translated too", async ({ page }) => {
+  await page.goto("./article.html");
+  await page.evaluate(startTranslator);
+  const figure = page.locator("consensus-playground").last();
+  await figure.scrollIntoViewIfNeeded();
+  await expect(caption(figure)).toHaveText(/\p{sc=Cyrillic}/u);
+});
+
+test("search results are translated", async ({ page }) => {
+  await page.goto("./course.html");
+  await page.evaluate(startTranslator);
+  for (const query of ["split vote", "snapshot"]) {
+    await page.getByRole("searchbox").fill(query);
+    await expect(page.locator("#found li").first()).toBeVisible();
+    await expectNoEnglish(page);
+  }
+});
+
+for (const method of ["font", "in place", "rebuilding"])
+  test(`a late translation doesn't cover a newer sentence, which is requested whole: ${method}`, async ({
+    page,
+  }) => {
+    await open(page, LESSON);
+    await page.evaluate(`(${startTranslator})("${method}"); translator.isHeld = true`);
+    await advance(page);
+    const english = await shownCaption(page);
+
+    await page.evaluate(() => Object.assign(globalThis.translator, { isHeld: false }));
+    await expect(caption(page)).toHaveText(
+      await page.evaluate((text) => globalThis.translator.translated(text), english),
+    );
+    expect(await page.evaluate(() => globalThis.translator.requests)).toContain("n2 keeps x=3.");
+    await expect(server(page, "n1").locator("text.name")).toHaveText("n1");
+
+    await advance(page);
+    await expectNoEnglish(page);
+  });
+
+test("returning to the original brings back the caption's chips", async ({ page }) => {
+  await openTranslated(page, `${LESSON}/3`);
+  await page.evaluate(() => {
+    globalThis.translator.isHeld = true;
+    document.documentElement.lang = "en";
+    document.documentElement.classList.remove("translated-ltr");
+  });
+
+  await expect(caption(page)).toContainText("n2 keeps x=3.");
+  await expect(caption(page).locator(".chip")).toBeVisible();
+  await expect(storyButton(page)).toHaveText("Next");
+});
+
+for (const width of [1366, 390])
+  for (const [name, address] of Object.entries({ lesson: LESSON, sandbox: SANDBOX, figure: LIVE_FIGURE }))
+    test(`longer words leave the controls of a ${name} usable at ${width} pixels`, async ({ page }) => {
+      await page.setViewportSize({ width, height: 660 });
+      await openTranslated(page, address);
+
+      const rows = page.locator("header.site, playground-toolbar, playground-panel .bar, .acts");
+      const controls = rows.locator(":is(a, button, input):not([data-press=skip]):visible");
+      expect(await controls.evaluateAll(crowdedControls)).toEqual([]);
+    });

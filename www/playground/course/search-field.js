@@ -83,7 +83,8 @@ function rowOf(item, rank) {
 
   const row = element("li", {}, heading, " ", element("span", { className: "minutes" }, note));
   if (name) row.append(element("p", {}, answer));
-  if (whenOff && (rank === 0 || !name)) row.append(element("p", { className: "off" }, whenOff));
+  if (whenOff && (rank === 0 || !name))
+    row.append(element("p", { className: "off" }, element("strong", {}, "Without it: "), whenOff));
   return row;
 }
 

@@ -69,6 +69,7 @@ class LoadingLine extends BaseElement {
   }
 
   disconnectedCallback() {
+    super.disconnectedCallback();
     listeners.delete(this.follow);
     this.follow(null);
   }

@@ -427,7 +427,8 @@ export class WritePage extends BaseElement {
 
   /** The cluster is created before the page renders, so its slotted content is rendered separately. */
   updated() {
-    render(html`${renderClusterStatus(this)}${this.showsCluster ? renderTask(this) : nothing}`, this.cluster);
+    const slotted = html`${renderClusterStatus(this)}${this.showsCluster ? renderTask(this) : nothing}`;
+    this.texts.during(() => render(slotted, this.cluster));
 
     const task = this.renderRoot.querySelector(".task");
     const heading = task?.querySelector("h1")?.textContent ?? "";

@@ -163,6 +163,7 @@ class TextEditor extends BaseElement {
   }
 
   disconnectedCallback() {
+    super.disconnectedCallback();
     this.timer?.cancel();
     this.author.leave();
   }
@@ -346,7 +347,7 @@ class TextEditor extends BaseElement {
           @change=${this.onFile}>
       </div>
       ${this.newest === null ? nothing : this.renderMismatch()}
-      <div class="code" @keydown=${stopKeysExceptEscape}></div>
+      <div class="code" translate="no" @keydown=${stopKeysExceptEscape}></div>
       <div class="said" role="status">${remark ? this.renderRemark(remark) : this.statusMessage}</div>`;
   }
 

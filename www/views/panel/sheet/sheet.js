@@ -162,7 +162,7 @@ export class Sheet extends BaseElement {
   /** @param {SheetBoxView} box */
   renderIndexEntry(box) {
     const scroll = () =>
-      this.renderRoot.querySelector(`[aria-label="${box.title}"]`)?.parentElement?.scrollIntoView();
+      this.renderRoot.querySelector(`[data-box="${box.title}"]`)?.parentElement?.scrollIntoView();
     return html`
       <button tabindex="-1" class=${this.litIn(box).length > 0 ? "lit" : ""} @click=${scroll}>${box.title}</button>`;
   }
@@ -203,7 +203,7 @@ export class Sheet extends BaseElement {
    * @param {string} stop
    */
   renderLines({ title, lines }, stop) {
-    return html`<ul aria-label=${title}>${lines.map((line) => renderLine(this, line, stop))}</ul>`;
+    return html`<ul aria-label=${title} data-box=${title}>${lines.map((line) => renderLine(this, line, stop))}</ul>`;
   }
 
   /**
