@@ -96,6 +96,7 @@ export function page(about, body, up, site, scripts = []) {
     <meta charset="utf-8">
     <meta http-equiv="Content-Security-Policy" content="${escaped(metaPolicy)}">
     <meta name="viewport" content="width=device-width, initial-scale=1">
+    <meta name="darkreader-lock">
     <title>${escaped(about.title)} · ${NAME}</title>
     <meta name="description" content="${escaped(about.description)}">
     ${previewTags(about, site)}

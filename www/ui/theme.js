@@ -8,6 +8,7 @@ import { storedText, storeText } from "./storage.js";
 
 const KEY = "consensus-playground.theme";
 const system = matchMedia("(prefers-color-scheme: dark)");
+const forcedColours = matchMedia("(forced-colors: active)");
 const sheet = new CSSStyleSheet();
 /** @type {Set<() => void>} */
 const listeners = new Set();
@@ -16,9 +17,12 @@ const stored = storedText(KEY);
 /** @type {Theme | null} */
 let chosen = stored === "light" || stored === "dark" ? stored : null;
 
-/** @returns {Theme} */
+/**
+ * Forced colours replace the backgrounds but not a picture's strokes, so they overrule the user's choice.
+ * @returns {Theme}
+ */
 export function theme() {
-  return chosen ?? (system.matches ? "dark" : "light");
+  return (forcedColours.matches ? null : chosen) ?? (system.matches ? "dark" : "light");
 }
 
 /** Switches the theme and remembers the choice. */
@@ -44,5 +48,5 @@ function apply() {
 }
 
 document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
-system.addEventListener("change", apply);
+for (const query of [system, forcedColours]) query.addEventListener("change", apply);
 apply();

@@ -135,6 +135,7 @@ export async function oneFile(address) {
     <meta charset="utf-8">
     <meta http-equiv="Content-Security-Policy" content="${escaped(policy)}">
     <meta name="viewport" content="width=device-width, initial-scale=1">
+    <meta name="darkreader-lock">
     <title>${NAME}</title>
     ${address && [...canonicalLink(address, ""), LESSON_PAGES].join("\n    ")}
     <link rel="icon" href="data:image/svg+xml;base64,${icon}">

@@ -172,3 +172,32 @@ test("a scenario can be loaded from a file, even behind a login", async ({ page,
   await page.locator("consensus-playground").evaluate((figure) => figure.setAttribute("src", "4.scenario"));
   await expect(servers(page)).toHaveCount(4);
 });
+
+/** Returns the colours of every shape and label in a figure's ring and sequence diagram. */
+const paintsOf = (page) =>
+  page
+    .locator("playground-stage, playground-diagram")
+    .locator("text, rect, path, circle")
+    .evaluateAll((shapes) =>
+      shapes.map((shape) => getComputedStyle(shape)).map(({ fill, stroke }) => `${fill} ${stroke}`),
+    );
+const LIGHT_FIGURE =
+  '<consensus-playground link="#which-write-will-stay/3" show="stage messages" theme="light"></consensus-playground>';
+
+test("Dark Reader leaves a figure's pictures alone", async ({ page, show }) => {
+  await show(LIGHT_FIGURE);
+  await settled(page);
+  const paints = await paintsOf(page);
+
+  await page.addScriptTag({ content: read("node_modules/darkreader/darkreader.js") });
+  await page.evaluate(() => globalThis.DarkReader.enable({}));
+  await expect(page.locator("[data-darkreader-inline-fill]").first()).toBeAttached();
+  expect(await paintsOf(page)).toEqual(paints);
+});
+
+test("a chosen theme gives way to forced colours", async ({ page, show }) => {
+  await show(LIGHT_FIGURE);
+  await settled(page);
+  await page.emulateMedia({ colorScheme: "dark", forcedColors: "active" });
+  await expect(page.locator("playground-figure")).toHaveJSProperty("colours", "dark");
+});

@@ -6,6 +6,7 @@ import { unsafeCSS } from "../../ui/element.js";
 /** @import { Theme } from "../../ui/colour.js" */
 
 const prefersDark = globalThis.matchMedia?.("(prefers-color-scheme: dark)");
+const forcedColours = globalThis.matchMedia?.("(forced-colors: active)");
 /** The minimum alpha (out of 255) for a background to count as opaque. */
 const OPAQUE = 128;
 
@@ -13,11 +14,14 @@ const OPAQUE = 128;
 const sheets = new Map();
 
 /**
- * Returns the theme that the author set, or else the one that suits the background behind the figure.
+ * Returns the theme that the author set, or else the one that suits the background behind the figure. Forced colours
+ * replace that background but not a picture's strokes, so they overrule the author.
  * @param {Element} element
  * @returns {Theme}
  */
 export function themeFor(element) {
+  if (forcedColours?.matches) return prefersDark?.matches ? "dark" : "light";
+
   const wanted = element.getAttribute("theme");
   if (wanted === "light" || wanted === "dark") return wanted;
 
@@ -120,12 +124,12 @@ export function onPageColours(listener) {
   // Sites usually record their theme in an attribute on one of these.
   for (const element of [document.documentElement, document.body])
     changes.observe(element, { attributes: true });
-  prefersDark?.addEventListener("change", listener);
+  for (const query of [prefersDark, forcedColours]) query?.addEventListener("change", listener);
   document.addEventListener("transitionend", onTransitionEnd);
 
   return () => {
     changes.disconnect();
-    prefersDark?.removeEventListener("change", listener);
+    for (const query of [prefersDark, forcedColours]) query?.removeEventListener("change", listener);
     document.removeEventListener("transitionend", onTransitionEnd);
   };
 }
