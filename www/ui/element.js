@@ -96,9 +96,8 @@ export class BaseElement extends LitElement {
 
   /** @param {import("lit").CSSResultGroup} [styles] */
   static finalizeStyles(styles) {
-    return /** @type {import("lit").CSSResult[]} */ (LitElement.finalizeStyles([styles ?? [], ownPaint])).map(
-      shield,
-    );
+    const sheets = LitElement.finalizeStyles([styles ?? [], ownPaint]);
+    return /** @type {import("lit").CSSResult[]} */ (sheets).map(shield);
   }
 
   connectedCallback() {

@@ -1,6 +1,6 @@
 // Moves programs between the editor and the user's files.
 
-import { IN_WORD } from "../../ui/letters.js";
+import { wordsOf } from "../../ui/letters.js";
 import { decodeText } from "../../views/panel/editor/decode-text.js";
 
 /** @import { Draft } from "./drafts.js" */
@@ -30,10 +30,7 @@ export function pickFile(onpick) {
 
 /** @param {Draft} draft */
 export function download({ name, source }) {
-  const words = name
-    .replace(/\.m?js$/i, "")
-    .toLowerCase()
-    .match(new RegExp(`${IN_WORD}+`, "gu")) ?? ["program"];
+  const words = wordsOf(name.replace(/\.m?js$/i, "").toLowerCase()) ?? ["program"];
 
   const href = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
   Object.assign(document.createElement("a"), { href, download: `${words.join("-")}.js` }).click();
