@@ -127,14 +127,43 @@ export function answerText({ text, kind, key, chip, outcome, reply, replyKind, s
   return kind === "get" ? `${key} is ${reply}` : `${text} → ${reply}`;
 }
 
-const SENTENCE_BREAK = /(?<=[.?!؟…][”"]?)\s+|(?<=[。？！][」』）”]?)(?![」』）”？！])\s*/;
+const SENTENCE_BREAK = /(?<=[.?!؟…][”"]?)\s+|(?<=[。？！][」』）”]?)(?![」』）”？！])\s*/g;
+/** Matches two or more single letters with full stops, such as "e.g." or the German "z. B.". */
+const ABBREVIATION = /(?<![^\s(])\p{L}\.(?:\s?\p{L}\.)+/gu;
+
+/**
+ * Returns the gaps between a text's sentences.
+ * @param {string} text
+ */
+function sentenceBreaks(text) {
+  const masked = text.replace(ABBREVIATION, (letters) => letters.replaceAll(".", "_"));
+  return Array.from(masked.matchAll(SENTENCE_BREAK), ({ 0: gap, index }) => ({
+    from: index,
+    to: index + gap.length,
+  }));
+}
 
 /**
  * Splits text into sentences. Chinese and Japanese have full stops of their own, and no space after them.
  * @param {string} text
  */
 export function sentencesOf(text) {
-  return text.split(SENTENCE_BREAK).filter(Boolean);
+  const breaks = sentenceBreaks(text);
+  const starts = [0, ...breaks.map(({ to }) => to)];
+  return starts.map((start, n) => text.slice(start, breaks[n]?.from)).filter(Boolean);
+}
+
+/**
+ * Separates a question from the statements that lead up to it. Consecutive questions stay together.
+ * @param {string} text
+ */
+export function splitQuestion(text) {
+  const gap = sentenceBreaks(text).findLast(({ from, to }) => {
+    const punctuation = text.substring(from - 2, from); // it may include a closing quote
+    return to < text.length && !/[?؟？]/.test(punctuation);
+  });
+
+  return gap ? { lead: text.slice(0, gap.from), question: text.slice(gap.to) } : { lead: "", question: text };
 }
 
 /**

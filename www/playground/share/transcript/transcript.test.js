@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { momentOf, openRun } from "../../../../scripts/picture/draw.mjs";
-import { transcript } from "./transcript.js";
+import { titleSentence, transcript } from "./transcript.js";
 
 const BROKEN = `consensus 1
 protocol raft
@@ -154,4 +154,8 @@ test("Mermaid has the diagram's notes, values and verdicts, and leaves the capti
   expect(text).toContain("n2-->>n1: ✓ vote\n  Note over n1: leader, term 1\n  n2-->>n3: ✗ no vote\n");
   expect(text).toContain("n1->>n2: AppendEntries indexes 1–2 [no-op] [x=1]\n");
   expect((await written(scenario, "markdown")).text).toContain("```\n\n1. n1 leads.\n");
+});
+
+test("a title only gets a full stop if it has no punctuation of its own, in any script", () => {
+  expect(["A split", "谁会当选？"].map(titleSentence)).toEqual(["A split. ", "谁会当选？ "]);
 });

@@ -1,6 +1,6 @@
 // Splits the story bar's text into a bold title and the plain lines around it.
 
-import { sentencesOf } from "../../../ui/format.js";
+import { sentencesOf, splitQuestion } from "../../../ui/format.js";
 import { plainText } from "../commands.js";
 
 /** @import { Content } from "./story-bar.js" */
@@ -11,8 +11,6 @@ import { plainText } from "../commands.js";
  */
 const MAX_UNSPLIT_LENGTH = 56;
 const MAX_LARGE_TITLE = 90;
-/** Splits a text into its last sentence and what comes before it. */
-const LAST_SENTENCE = /^(.+[.!…][”"]?)\s+(.+)$/s;
 
 /**
  * Returns a text's length in Latin characters. A Chinese or Japanese one is as wide as two.
@@ -45,11 +43,10 @@ export function captionParts({ text, headline, tone }) {
  */
 export function steadyParts({ text, headline, steps, answers }) {
   const isAsking = steps.length > 0 && answers.length > 0;
-  const [, lead, question = ""] =
-    (isAsking && LAST_SENTENCE.exec(`${text} ${plainText(headline)}`.trim())) || [];
+  const { lead, question } = splitQuestion(isAsking ? `${text} ${plainText(headline)}`.trim() : "");
 
   const { title, below } = captionParts(
     lead ? { text: lead, headline: "", tone: "" } : { text, headline, tone: "standalone" },
   );
-  return { above: "", title, below, question, size: "" };
+  return { above: "", title, below, question: lead ? question : "", size: "" };
 }

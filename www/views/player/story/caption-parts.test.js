@@ -7,6 +7,9 @@ test.each([
   ["n1 is down.", "Who leads?", "n1 is down.", "Who leads?"],
   ["", "n1 is down. Who leads?", "n1 is down.", "Who leads?"],
   ["", "Who leads?", "Who leads?", ""],
+  ["n1 is down.", "Who leads? Why?", "n1 is down.", "Who leads? Why?"],
+  ["n1 is down.", "Can a follower, e.g. n2, lead?", "n1 is down.", "Can a follower, e.g. n2, lead?"],
+  ["", "n1崩溃了。谁会当选？", "n1崩溃了。", "谁会当选？"],
 ])(
   "in a bar with a fixed title, a question goes below its introduction: %s %s",
   (text, headline, title, question) => {
@@ -22,4 +25,12 @@ test("a puzzle's goal stays the title, above the result of the last move", () =>
 test("a Chinese caption's first sentence is its title", () => {
   const [title, below] = ["n5仍然认为自己是领导者。", "但是它只能联系到五台服务器中的两台，所以无法提交。"];
   expect(captionParts({ text: title + below, headline: "", tone: "" })).toMatchObject({ title, below });
+});
+
+test.each([
+  ["Drei Server wählen z. B. München zum Anführer.", "Dessen Zeitgeber läuft zuerst ab."],
+  ["Нужно большинство, т. е. два сервера из трёх.", "Один сервер ничего не решает."],
+  ["A follower (e.g. n2) is asked to read x.", "It forwards the request to the leader."],
+])("an abbreviation doesn't end a caption's title: %s", (title, below) => {
+  expect(captionParts({ text: `${title} ${below}`, headline: "", tone: "" })).toMatchObject({ title, below });
 });

@@ -1,6 +1,7 @@
 // The state of a story: its steps, the current step, the user's answers and the autoplay timer. Rendering is
 // done by story-bar.js.
 
+import { splitQuestion } from "../../../ui/format.js";
 import { readingTime } from "../captions.js";
 import { answerAt, openAnswers } from "./picture-answers.js";
 
@@ -232,7 +233,7 @@ export class Story {
       ({ without }, n) => without.length > 0 && (isRight ? n !== asked.right : n === answer),
     );
 
-    const question = asked.text.split(/(?<=[.!]) /).at(-1) ?? "";
+    const { question } = splitQuestion(asked.text);
     return { isRight, line: asked.line, question, words: asked.answers[answer].text, shown };
   }
 
