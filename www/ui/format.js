@@ -127,7 +127,7 @@ export function answerText({ text, kind, key, chip, outcome, reply, replyKind, s
   return kind === "get" ? `${key} is ${reply}` : `${text} → ${reply}`;
 }
 
-const SENTENCE_BREAK = /(?<=[.?!؟…][”"]?)\s+|(?<=[。？！][」』）”]?)(?![」』）”？！])\s*/g;
+const SENTENCE_BREAK = /(?<=[\p{Sentence_Terminal}…][”"]?)\s+|(?<=[。？！][」』）”]?)(?![」』）”？！])\s*/gu;
 /** Matches two or more single letters with full stops, such as "e.g." or the German "z. B.". */
 const ABBREVIATION = /(?<![^\s(])\p{L}\.(?:\s?\p{L}\.)+/gu;
 

@@ -10,6 +10,8 @@ test.each([
   ["n1 is down.", "Who leads? Why?", "n1 is down.", "Who leads? Why?"],
   ["n1 is down.", "Can a follower, e.g. n2, lead?", "n1 is down.", "Can a follower, e.g. n2, lead?"],
   ["", "n1崩溃了。谁会当选？", "n1崩溃了。", "谁会当选？"],
+  ["", "n1 बंद है। नेता कौन है?", "n1 बंद है।", "नेता कौन है?"],
+  ["", "n1 بند ہے۔ رہنما کون ہے؟", "n1 بند ہے۔", "رہنما کون ہے؟"],
 ])(
   "in a bar with a fixed title, a question goes below its introduction: %s %s",
   (text, headline, title, question) => {
