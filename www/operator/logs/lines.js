@@ -201,7 +201,7 @@ class LogDetails extends BaseElement {
    * @param {LogsMode} mode
    * @param {(position: number) => void} seek
    */
-  renderEvents({ page, moments, formatTime }, seek) {
+  renderEvents({ page, moments, observed }, seek) {
     const { position = 0 } = page.player.frame ?? {};
     const now = moments.findLast((moment) => moment.position <= position);
     const items = moments.map(
@@ -209,7 +209,7 @@ class LogDetails extends BaseElement {
         <li>
           <button class=${moment.grade} aria-current=${moment === now ? "step" : nothing}
             @click=${() => seek(moment.position)}>
-            <span class="when">${formatTime(moment.at)}</span><span>${moment.text}</span>
+            <span class="when">${observed?.times[moment.position]}</span><span>${moment.text}</span>
           </button>
         </li>`,
     );

@@ -3,7 +3,6 @@
 
 import "./lines.js";
 import { html } from "../../ui/element.js";
-import { formatPosition } from "../../ui/format.js";
 import { hasMouse } from "../../ui/media-queries.js";
 import { chooseFiles, dropStyles, renderDrop } from "../drop-zone.js";
 import { answer, event, question } from "./bar-content.js";
@@ -149,17 +148,11 @@ export class LogsMode {
   }
 
   /**
-   * Formats an event's time by the logs' own clock.
-   * @param {number} at microseconds since the first line
+   * Returns the time on a server's own line. The timeline's axis only orders the lines, so it can't give that.
+   * @param {number} lane
+   * @param {number} at the line's place on the axis
    */
-  formatTime = (at) => {
-    const begins = this.observed?.begins ?? null;
-    if (begins === null) return formatPosition("time", at);
-
-    const last = begins + this.page.player.visited.time / 1000;
-    const format = dayOf(begins) === dayOf(last) ? timeOfDay : dayAndTime;
-    return format((Math.round(begins * 1000) + at) / 1000);
-  };
+  timeInLane = (lane, at) => this.observed?.lanes[lane]?.[at] ?? "";
 
   barContent() {
     const { content, page } = this;
@@ -173,10 +166,11 @@ export class LogsMode {
     if (!observed) return question();
     if (!this.hasMoved || !frame) return answer(observed);
 
-    const { told, position, at } = frame;
+    const { told, position } = frame;
     // A timeline event needn't change any server, so the frame's caption may belong to an earlier line.
     const step = told?.position === position ? null : observed.steps.find((it) => it.position === position);
-    return event(step ?? told, step?.when ?? this.formatTime(told?.at ?? at), position >= observed.lines);
+    const when = step?.when ?? observed.times[told?.position ?? position] ?? "";
+    return event(step ?? told, when, position >= observed.lines);
   }
 
   /** @returns {import("../../playground/modes/types").Wants} */
@@ -210,21 +204,3 @@ export class LogsMode {
     Object.assign(this, { observed: null, isAsking: false, showsAll: false, moments: [], line: "" });
   }
 }
-
-/**
- * Formats a time as `12:00:03.250`.
- * @param {number} at milliseconds since 1970
- */
-const timeOfDay = (at) => new Date(at).toISOString().slice(11, 23);
-
-/**
- * Formats a date as `2026-03-01`.
- * @param {number} at
- */
-const dayOf = (at) => new Date(at).toISOString().slice(0, 10);
-
-/**
- * Formats a time as `03-01 12:00:03.250`, for logs that span several days.
- * @param {number} at
- */
-const dayAndTime = (at) => `${dayOf(at).slice(5)} ${timeOfDay(at)}`;

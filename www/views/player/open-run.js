@@ -29,8 +29,8 @@ const BRANCH_SWITCHES = ["switchRule", "setOption", "switchBranch", "toStory"];
  */
 
 /**
- * A run that was read from a real cluster's logs. `formatTime` formats a time by the logs' own clock.
- * @typedef {Companion & { formatTime: (at: number) => string }} Recording
+ * A run that was read from a real cluster's logs. `timeInLane` gives the time that a server logged for a moment.
+ * @typedef {Companion & { timeInLane: (lane: number, at: number) => string }} Recording
  */
 
 export class OpenRun extends RemoteRun {

@@ -2,11 +2,11 @@
 // labels don't overlap.
 
 import { answerText } from "../../ui/format.js";
-import { LOG_ENDS, lanesOf, UNDATED } from "./window.js";
+import { LOG_ENDS, lanesOf } from "./window.js";
 
 /** @import { Player } from "../player/player.js" */
 
-/** @typedef {{ at: number, text: string, isFailure: boolean }} Milestone */
+/** @typedef {{ at: number, lane?: number, text: string, isFailure: boolean }} Milestone */
 
 /** The number of moments whose labels fit. */
 const MAX_MOMENTS = 5;
@@ -44,12 +44,11 @@ export function momentsOf({ window, frame, info, cursor = 0 }) {
   // Logs from a real cluster have no seed, and their servers are often shut down on purpose.
   const stops = info.seed === "" ? "stops" : "crashes";
   const turns = lanesOf(window).flatMap(({ lane, from, flags, leads, isDown }) => {
-    const loss = flags & UNDATED ? `${stops} after` : stops;
-    const text = flags & LOG_ENDS ? "log ends" : isDown ? loss : leads ? info.protocol.leads : "";
+    const text = flags & LOG_ENDS ? "log ends" : isDown ? stops : leads ? info.protocol.leads : "";
     const isNew = text !== last.get(lane);
     last.set(lane, text);
     const name = info.labels?.[lane] ?? `n${lane + 1}`;
-    return text && isNew ? [{ at: from, text: `${name} ${text}`, isFailure: isDown }] : [];
+    return text && isNew ? [{ at: from, lane, text: `${name} ${text}`, isFailure: isDown }] : [];
   });
 
   return [...answers, ...turns].sort((a, b) => a.at - b.at).slice(-MAX_MOMENTS);

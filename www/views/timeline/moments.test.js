@@ -45,12 +45,12 @@ test("a server in a real cluster is labelled as stopping, since it may have been
   expect(momentsOf({ ...player, info: { ...player.info, seed: "" } })[2].text).toBe("n1 stops");
 });
 
-test("a log that just ends isn't called a stop, and an undated crash comes after its last timestamp", () => {
-  const lanes = Float64Array.from([0, 300, 300, 0, 0, 8, 0, 0, 1, 400, 900, 1, 0, 5, 0, 1]);
+test("a log that just ends isn't called a stop", () => {
+  const lanes = Float64Array.from([0, 300, 300, 0, 0, 8, 0, 0, 1, 400, 900, 1, 0, 1, 0, 1]);
   const logs = { ...player, window: { to: 900, lanes, ops: [] }, info: { ...player.info, seed: "" } };
   expect(momentsOf(logs)).toEqual([
-    { at: 300, text: "n1 log ends", isFailure: false },
-    { at: 400, text: "n2 stops after", isFailure: true },
+    { at: 300, lane: 0, text: "n1 log ends", isFailure: false },
+    { at: 400, lane: 1, text: "n2 stops", isFailure: true },
   ]);
 });
 

@@ -171,7 +171,7 @@ export class Overview extends Scrubber {
  */
 function renderRun(geometry, { cursor, run: { recording } }, window) {
   return [
-    renderMoments(geometry, cursor, recording?.formatTime),
+    renderMoments(geometry, cursor, recording?.timeInLane),
     renderLanes(geometry),
     renderRoles(geometry, window),
     renderPlayhead(geometry, cursor),
@@ -182,10 +182,10 @@ function renderRun(geometry, { cursor, run: { recording } }, window) {
  * Renders a line and a label for each moment.
  * @param {Geometry} geometry
  * @param {number} cursor
- * @param {(at: number) => string} [clock] formats a wall-clock time, for a run that can be compared with other records
+ * @param {(lane: number, at: number) => string} [clock] gives the time that a real server logged for a moment
  */
 function renderMoments({ moments, bottom, left, right }, cursor, clock) {
-  return moments.map(({ at, text, isFailure }, n) => {
+  return moments.map(({ at, lane = 0, text, isFailure }, n) => {
     const x = left + fractionOfMoment(n) * (right - left);
     const className = at > cursor ? "later" : isFailure ? "fault" : "";
     // A narrow timeline only shows the last label, and the one three steps before it if that doesn't run into it.
@@ -197,7 +197,7 @@ function renderMoments({ moments, bottom, left, right }, cursor, clock) {
       <g class="moment">
         <line x1=${x} x2=${x} y1="-4" y2=${bottom}></line>
         <text class="${className} ${isSpaced ? "spaced" : ""}" x=${x} y=${bottom} dy="1.3em">${text}</text>
-        ${clock ? svg`<text class="later" x=${x} y=${bottom} dy="2.6em">${clock(at)}</text>` : nothing}
+        ${clock ? svg`<text class="later" x=${x} y=${bottom} dy="2.6em">${clock(lane, at)}</text>` : nothing}
       </g>`;
   });
 }

@@ -8,8 +8,7 @@ import { WIDTHS } from "../../engine/window-format.js";
 export const LEADING = 2;
 /** The flag of a crashed server. */
 export const DOWN = 1;
-/** In a real cluster's logs, the flags of a crash without a timestamp, and of the end of a server's log. */
-export const UNDATED = 4;
+/** In a real cluster's logs, the flag that marks the end of a server's log. */
 export const LOG_ENDS = 8;
 
 /**

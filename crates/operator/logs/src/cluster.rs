@@ -52,8 +52,6 @@ pub(crate) struct Server {
     /// True if it only counts as stopped because it started sealed.
     pub(crate) is_sealed: bool,
     stopped_at: Option<i64>,
-    /// True if the line in which it last stopped has no timestamp of its own, so it may have stopped later.
-    pub(crate) is_stop_undated: bool,
     /// True for a leader that the others have lost, until it logs its role again. Waking up doesn't restore it to office.
     pub(crate) is_silent: bool,
     /// True once its log has ended for good, and the others are missing it.
@@ -180,7 +178,6 @@ impl Server {
         self.is_down = true;
         self.is_sealed = line.symptom == Some(Symptom::Sealed);
         self.stopped_at = line.at;
-        self.is_stop_undated = line.is_time_borrowed;
         self.leader = None;
         self.commit = None;
     }

@@ -4,17 +4,13 @@
 //! Most programs name the group in each line. Where they don't, lines belong to different groups if two
 //! containers claim the same server ID, or if no line connects their servers.
 
-use crate::MINUTE;
-use crate::line::{Lifecycle, Line, Members, Symptom};
+use crate::line::{Line, Members, Symptom};
 use crate::names::{MAX_SERVERS, Names, too_many};
 use crate::parse::{GroupLines, Logs, SkippedLine};
 use crate::program::Program;
 use protocol::NodeId;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// A group without a leader complains again within this time.
-const RECENT: u64 = 2 * MINUTE;
 
 /// The Raft group that was analysed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,10 +19,6 @@ pub struct Group {
     pub name: String,
     /// The other groups in the same logs, busiest first.
     pub others: Vec<String>,
-    /// How many of the others last reported having a leader.
-    pub others_with_leader: usize,
-    /// How many of the others last reported having no leader, and did so recently.
-    pub others_without_leader: usize,
 }
 
 /// The lines of the selected group.
@@ -74,36 +66,11 @@ pub(crate) fn select(logs: &mut Logs) -> Result<Selection, String> {
             groups.insert("the metadata group".to_owned(), metadata);
         }
         let others = busiest_first(groups.iter().map(|(name, group)| (name.clone(), weight(group))));
-        let (others_with_leader, others_without_leader) = count_states(&groups);
-        selection.group = Some(Group { name, others, others_with_leader, others_without_leader });
+        selection.group = Some(Group { name, others });
     }
 
     selection.limit_servers();
     Ok(selection)
-}
-
-/// Counts the groups whose last relevant line shows a leader, and those where it shows none.
-fn count_states(groups: &BTreeMap<String, GroupLines>) -> (usize, usize) {
-    let end = groups.values().flat_map(|group| group.files.iter().flatten()).filter_map(|line| line.at).max();
-    let mut with_leader = 0;
-    let mut without_leader = 0;
-
-    for group in groups.values() {
-        let relevant = group.files.iter().flatten().filter(|line| {
-            line.shows_leader() || line.shows_no_leader() || line.lifecycle == Some(Lifecycle::Stopped)
-        });
-        // A shutdown leaves the group's state open.
-        let Some(last) = relevant.max_by_key(|line| line.at).filter(|line| line.lifecycle.is_none()) else {
-            continue;
-        };
-        if last.shows_leader() {
-            with_leader += 1;
-        } else if last.at.zip(end).is_none_or(|(at, end)| end.abs_diff(at) < RECENT) {
-            without_leader += 1;
-        }
-    }
-
-    (with_leader, without_leader)
 }
 
 fn busiest_first(weights: impl Iterator<Item = (String, usize)>) -> Vec<String> {
@@ -151,8 +118,7 @@ impl Selection {
             .map(|(other, lines)| (other.clone(), lines.len()));
         let foreigner = self.foreign_member(&partition, selected);
         if foreigner.is_none() {
-            self.group =
-                Some(Group { name: name.clone(), others: busiest_first(others), ..Group::default() });
+            self.group = Some(Group { name: name.clone(), others: busiest_first(others) });
         }
 
         for (file, lines) in self.files.iter_mut().enumerate() {

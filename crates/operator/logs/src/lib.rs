@@ -13,6 +13,9 @@
 //! 5. `diagnosis` works out the cluster's state, the cause and the evidence, as typed data.
 //! 6. `render` puts that into words or a [`Summary`], and [`display`] presents the logs as a run that can be stepped through.
 //!
+//! Only a server's own lines say what it did, and when. Others' reports may stand in for a missing log, but never
+//! contradict one.
+//!
 //! Logs are incomplete: they get filtered, rotated and rate-limited, and a killed process logs nothing. So
 //! whatever no line states remains unknown, and a missing line never counts as a violation.
 //!
@@ -57,6 +60,10 @@ const MILLISECOND: u64 = 1_000;
 const SECOND: u64 = 1_000 * MILLISECOND;
 const MINUTE: u64 = 60 * SECOND;
 
+/// Different machines' timestamps don't show which line came first unless they are further apart than this. It allows
+/// for five seconds of skew, and for timestamps in whole seconds.
+const MAX_SKEW: u64 = 6 * SECOND;
+
 /// The cluster size to assume if no line lists the voters. A smaller cluster can't survive a failure.
 const MIN_VOTERS: usize = 3;
 
@@ -74,7 +81,7 @@ pub struct File<'a> {
 pub struct Observed {
     /// The recognised lines of all files, merged into one order. There is at least one.
     pub lines: Vec<Line>,
-    /// The time of each line, in microseconds since the first.
+    /// Each line's place on a common time axis, in microseconds since the first. [`Observed::when`] gives its own time.
     pub times: Vec<u64>,
     /// The timestamp of the first line, in microseconds since 1970 or since the log's own origin.
     pub start: Option<i64>,
@@ -84,7 +91,7 @@ pub struct Observed {
     pub servers: Vec<String>,
     /// The name of each log. A rotated log is named after its newest file.
     pub files: Vec<String>,
-    /// What was added to each server's times to correct its clock, in microseconds.
+    /// What was added to each server's times to put the lines in order, in microseconds.
     pub clock_shifts: Vec<i64>,
     /// The first invalid lines.
     pub skipped: Vec<SkippedLine>,
@@ -102,6 +109,7 @@ pub struct Observed {
     pub verdict: Verdict,
     /// The files as they were given, in the order in which they were read.
     parts: Vec<parse::Part>,
+    file_ends: Vec<Option<parse::FileEnd>>,
     diagnosis: Diagnosis,
     names: ServerNames,
     /// The servers that some line mentions. The others only fill gaps in the numbering.
@@ -187,6 +195,7 @@ impl Observed {
             program: logs.recogniser.program(),
             utc_offset: logs.utc_offset.unwrap_or(0),
             parts: logs.parts,
+            file_ends: logs.file_ends,
             files: logs.files,
             skipped: logs.skipped,
             skipped_count: logs.skipped_count,

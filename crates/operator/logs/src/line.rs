@@ -354,7 +354,7 @@ pub struct Line {
     pub text: String,
     /// The timestamp, in microseconds by the server's own clock.
     pub at: Option<i64>,
-    /// True for a crash without a timestamp. `at` is then that of an earlier line, which may be hours older.
+    /// True if it has no timestamp. `at` is then that of a nearby line, which orders it but is never printed.
     pub is_time_borrowed: bool,
     /// The last repeat of this complaint. The others are dropped.
     pub last_repeat: Option<Box<Repeat>>,
@@ -415,6 +415,11 @@ impl Line {
     /// Creates a line that says nothing yet.
     pub(crate) fn new(location: Location, server: NodeId) -> Line {
         Line { location, server, ..Line::default() }
+    }
+
+    /// Returns the timestamp that is on the line itself.
+    pub(crate) fn own_time(&self) -> Option<i64> {
+        self.at.filter(|_| !self.is_time_borrowed)
     }
 
     /// Returns how long the server went on repeating this complaint, in microseconds.

@@ -36,7 +36,8 @@ pub(crate) struct WriterState {
     pub(crate) initial_members: Option<Vec<NodeId>>,
     /// True while it's challenging a healthy leader. If it loses, it still has that leader.
     pub(crate) is_taking_over: bool,
-    /// The voters it has listed, minus those it has referred to as peers. It's one of them.
+    /// The voters it has listed, minus those it has referred to as peers. It's one of them, unless it has
+    /// said that it isn't a voter, which empties the set.
     pub(crate) possible_ids: Option<BTreeSet<NodeId>>,
 }
 
@@ -236,7 +237,7 @@ impl Names {
     /// Returns true if a server is an unidentified writer that has listed the voters, itself among them.
     pub(crate) fn is_unidentified_voter(&self, server: NodeId) -> bool {
         let state = self.unidentified_writer(server).and_then(|writer| self.states.get(&writer));
-        state.is_some_and(|state| state.possible_ids.is_some())
+        state.and_then(|state| state.possible_ids.as_ref()).is_some_and(|ids| !ids.is_empty())
     }
 
     /// Names each unidentified writer after its source, or after its file if it has none.

@@ -98,16 +98,16 @@ impl Program {
 
 /// Strings that are typical of each program's logs, whatever a line is about, as they are after [`normalise`].
 const MARKERS: [(Program, &[&str]); 18] = [
-    (Program::Etcd, &["etcdserver", "etcdmain", "rafthttp", "[etcd] ", "local-member-id", "embed/etcd.go"]),
-    (Program::Consul, &["agent.server", "] consul: ", "Consul agent", " consul["]),
     (
-        Program::Nomad,
-        &["] nomad:", "] nomad.", "nomad.raft", "\"@module\":\"nomad", "Nomad agent", " nomad["],
+        Program::Etcd,
+        &["etcdserver", "etcdmain", "rafthttp", "[etcd] ", "local-member-id", "embed/etcd.go", "etcd["],
     ),
-    (Program::Vault, &["storage.raft", "Vault server", "] core: ", " vault["]),
-    (Program::Rqlite, &["[rqlited]", "[store] "]),
+    (Program::Consul, &["agent.server", "] consul: ", "Consul agent", "consul["]),
+    (Program::Nomad, &["] nomad:", "] nomad.", "nomad.raft", "\"@module\":\"nomad", "Nomad agent", "nomad["]),
+    (Program::Vault, &["storage.raft", "Vault server", "] core: ", "vault["]),
+    (Program::Rqlite, &["[rqlited]", "rqlited[", "[store] "]),
     (Program::HashicorpRaft, &["] memberlist: ", "] serf: "]),
-    (Program::TiKv, &["[region_id=", "Welcome to TiKV"]),
+    (Program::TiKv, &["[region_id=", "Welcome to TiKV", "tikv-server["]),
     (Program::Kafka, &["(kafka.", "org.apache.kafka"]),
     (
         Program::MongoDb,
@@ -126,7 +126,7 @@ const MARKERS: [(Program, &[&str]); 18] = [
     (Program::RabbitMq, &["] <0."]),
     (Program::Ratis, &["org.apache.ratis", "@group-", "RaftServerConfigKeys"]),
     (Program::Nats, &["nats-server", "JetStream", " - rid:", " - cid:"]),
-    (Program::CockroachDb, &["CockroachDB", "kv/kvserver/"]),
+    (Program::CockroachDb, &["CockroachDB", "kv/kvserver/", "cockroach["]),
     (Program::Openraft, &["openraft"]),
 ];
 

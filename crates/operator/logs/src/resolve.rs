@@ -3,16 +3,13 @@
 use crate::line::{Line, Role, Symptom};
 use crate::names::Names;
 use crate::parse::Logs;
+use crate::{MAX_SKEW, SECOND};
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How long before a leader's election another server may name it, in microseconds.
-const MAX_NAMED_BEFORE: i64 = 100_000;
-/// How long after a leader's election another server may name it, in microseconds.
-const MAX_NAMED_AFTER: i64 = 1_000_000;
-
 /// Attributes every line to a real server, and drops the lines that could belong to several.
 pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) {
+    link_nats_ids(files, names);
     identify_leaders(files, names);
     names.name_writers(&logs.files, &logs.sources);
     let resolved = names.resolved();
@@ -21,6 +18,21 @@ pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) {
     let resolver = Resolver::new(files, names, &resolved);
     for lines in files {
         lines.retain_mut(|line| resolver.apply(line));
+    }
+}
+
+/// In debug mode, NATS logs each new leader twice in a row: by its Raft ID, and then by its name.
+fn link_nats_ids(files: &[Vec<Line>], names: &mut Names) {
+    for [first, second] in files.iter().flat_map(|lines| lines.array_windows()) {
+        if let Some((id, name)) = first.leader.zip(second.leader)
+            && first.server == second.server
+            && first.at.zip(second.at).is_some_and(|(at, later)| at.abs_diff(later) < SECOND)
+            && first.text.contains("RAFT [")
+            && second.text.contains("new metadata leader")
+        {
+            let [id, name] = [id, name].map(|server| names.id(server).to_owned());
+            names.add_alias(&id, &name);
+        }
     }
 }
 
@@ -35,11 +47,22 @@ fn identify_leaders(files: &[Vec<Line>], names: &mut Names) {
     let named_leader =
         |line: &Line| line.leader.or(line.transfer_target()).filter(|leader| !authors.contains(leader));
     let by_time: BTreeMap<i64, NodeId> = all().filter_map(|line| line.at.zip(named_leader(line))).collect();
+    // The clocks can't tell a winner from the leader before or after it, but its own log may name those as peers.
+    let peer = |line: &Line| match line.symptom {
+        Some(Symptom::LostLeader(peer) | Symptom::Unreachable(peer, _)) => Some(peer),
+        _ => line.transfer_target(),
+    };
+    let peers: BTreeSet<(NodeId, NodeId)> =
+        all().filter_map(|line| Some((line.server, peer(line)?))).collect();
 
     for line in reliable().filter(|line| line.role == Some(Role::Leader)) {
         let around = |at: i64| {
-            let window = at.saturating_sub(MAX_NAMED_BEFORE)..at.saturating_add(MAX_NAMED_AFTER);
-            by_time.range(window).next().map(|(_, leader)| leader)
+            let window = at.saturating_sub_unsigned(MAX_SKEW)..at.saturating_add_unsigned(MAX_SKEW);
+            let mut named = by_time
+                .range(window)
+                .map(|(_, leader)| leader)
+                .filter(|leader| !peers.contains(&(line.server, **leader)));
+            named.next().filter(|first| named.all(|other| other == *first))
         };
         let leader = line.term.and_then(|term| by_term.get(&term)).or_else(|| around(line.at?));
         if let Some(leader) = leader {

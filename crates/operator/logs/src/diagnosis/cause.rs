@@ -5,7 +5,7 @@
 
 use super::context::Context;
 use super::outage::{LOG_LAG, Outage};
-use super::symptoms::{Candidacy, Symptoms};
+use super::symptoms::Symptoms;
 use super::{Cause, CauseKind, Position, Servers};
 use crate::line::{DiskFault, Ineligibility, Line, Rejection, Symptom};
 use protocol::NodeId;
@@ -293,15 +293,13 @@ impl Detector<'_> {
         })
     }
 
-    /// Detects servers that are candidates at the same time in most terms.
+    /// Detects servers that are candidates against each other in most terms.
     fn split_vote(&self) -> Found {
         let terms = &self.symptoms.candidacies;
-        let contested: Vec<BTreeMap<NodeId, Position>> =
-            terms.values().map(overlapping).filter(|rivals| rivals.len() > 1).collect();
+        let contested = Vec::from_iter(terms.values().filter(|rivals| rivals.len() > 1));
         // A single split vote is normal.
-        let rivals =
-            contested.last().filter(|_| contested.len() > 1 && contested.len() * 2 > terms.len())?.clone();
-        Some((CauseKind::SplitVote(rivals.keys().copied().collect()), rivals.into_values().collect()))
+        let rivals = contested.last().filter(|_| contested.len() > 1 && contested.len() * 2 > terms.len())?;
+        Some((CauseKind::SplitVote(rivals.keys().copied().collect()), rivals.values().copied().collect()))
     }
 
     /// Detects a candidate that logs its requests but too few replies. A single round may just be unfinished.
@@ -319,16 +317,4 @@ impl Detector<'_> {
             matters.then(|| (CauseKind::NoReplies { candidate, peers }, vec![search.last]))
         })
     }
-}
-
-/// Returns the candidates of one term whose candidacies overlap, and the line at which each began.
-pub(super) fn overlapping(candidates: &BTreeMap<NodeId, Candidacy>) -> BTreeMap<NodeId, Position> {
-    let lasts_until = |one: &Candidacy, other: &Candidacy| one.until.is_none_or(|until| until >= other.from);
-    let has_rival = |server: &NodeId, own: &Candidacy| {
-        candidates
-            .iter()
-            .any(|(rival, other)| rival != server && lasts_until(own, other) && lasts_until(other, own))
-    };
-    let rivals = candidates.iter().filter(|(server, candidacy)| has_rival(server, candidacy));
-    rivals.map(|(server, candidacy)| (*server, candidacy.from)).collect()
 }

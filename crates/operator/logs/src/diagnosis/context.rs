@@ -3,11 +3,11 @@
 use super::events::{self, Event};
 use super::leadership::{self, Leadership};
 use super::{MINUTE, Onset, Position, SECOND, Servers, strays};
-use crate::MIN_VOTERS;
 use crate::cluster::Server;
 use crate::line::{Lifecycle, Line};
 use crate::order::Clocks;
 use crate::parse::{FileEnd, MAX_SHUTDOWN};
+use crate::{MAX_SKEW, MIN_VOTERS};
 use protocol::NodeId;
 use std::collections::BTreeMap;
 
@@ -88,7 +88,7 @@ impl<'a> Context<'a> {
             lines,
             times,
             end: 0,
-            leaderships: leadership::collect(&events, &observed),
+            leaderships: leadership::collect(lines, &events, &observed),
             events,
             voters: Voters::new(&input, &strays),
             cluster,
@@ -115,8 +115,7 @@ impl<'a> Context<'a> {
 
         let Some(stop) = self.last_lifecycle(server) else { return true };
         let Line { location, source, at, .. } = self.lines[stop];
-        let last_line =
-            self.lines.iter().rposition(|line| line.server == server).map(|at| self.last_seen(at));
+        let last_line = self.last_line(server).map(|at| self.last_seen(at));
         let end = self.log_end(server).max(last_line.filter(|_| !self.lines[stop].is_time_borrowed));
         let survives =
             self.input.survivors.get(&(location.file, source)).is_some_and(|later| Some(*later) > at);
@@ -134,10 +133,13 @@ impl<'a> Context<'a> {
         self.elapsed(file, self.input.file_ends.get(file)?.as_ref()?.at)?.try_into().ok()
     }
 
-    /// Returns true if the order of different servers' lines can't be trusted. A full trace is ordered by its
-    /// messages, and its clocks may start anywhere.
-    pub(super) fn are_clocks_uncertain(&self) -> bool {
-        self.input.clocks.is_uncertain && self.lines.iter().any(|line| line.is_sparse)
+    /// Returns true if one line came after another by more than their clocks may differ. A full trace is ordered by its messages.
+    pub(super) fn is_clearly_after(&self, later: Position, earlier: Position) -> bool {
+        let [one, other] = [later, earlier].map(|at| &self.lines[at]);
+        if one.server == other.server || !one.is_sparse || !self.has_timestamps() {
+            return later > earlier;
+        }
+        self.between(earlier, later) > MAX_SKEW
     }
 
     pub(super) fn has_timestamps(&self) -> bool {
@@ -195,16 +197,17 @@ impl<'a> Context<'a> {
     /// Returns the time at which a server's log ends. It's unknown if the server shares a file with others,
     /// or if the last line of a file has no timestamp.
     pub(super) fn log_end(&self, server: NodeId) -> Option<u64> {
-        let mut end = None;
-        for file in (0..self.writers.len()).filter(|file| self.writers[*file].contains(&server)) {
-            self.sole_writer(file)?;
-            self.input.file_ends[file].filter(|end| end.is_exact)?;
-            end = end.max(self.file_end(file));
-        }
+        let last_line = self.last_line(server)?;
+        let file = self.lines[last_line].location.file;
+        self.sole_writer(file)?;
+        self.input.file_ends[file].as_ref().filter(|end| end.is_exact)?;
 
-        let last_line = self.lines.iter().rposition(|line| line.server == server)?;
         // The last line of a file that is out of order may not be its latest.
-        end.filter(|end| *end >= self.times[last_line])
+        self.file_end(file).filter(|end| *end >= self.times[last_line])
+    }
+
+    pub(super) fn last_line(&self, server: NodeId) -> Option<Position> {
+        self.lines.iter().rposition(|line| line.server == server)
     }
 
     /// Returns true unless a server has stopped, or its log has.

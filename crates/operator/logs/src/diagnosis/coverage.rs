@@ -8,7 +8,7 @@ use super::context::Context;
 use super::leadership::Leadership;
 use super::outage::LOG_LAG;
 use super::symptoms::{Search, Symptoms};
-use super::{Doubt, Finding, LeaderLoss, Position, Servers, State};
+use super::{Doubt, Fact, Finding, LeaderLoss, Position, Servers, State};
 use crate::line::{Lifecycle, Line, Role, Symptom};
 use protocol::NodeId;
 use std::collections::BTreeMap;
@@ -126,8 +126,9 @@ pub(super) fn vanished<'a>(
     missed.retain(has_vanished);
 
     // Without such a line, the end of the log itself has to do.
-    let ended = findings.iter().filter_map(|finding| match *finding {
-        Finding::LogEnds { server, time } => {
+    let ended = findings.iter().filter_map(|finding| match finding.fact {
+        Fact::LogEnds(server) => {
+            let time = context.log_end(server)?;
             let after = context.times.partition_point(|own| *own <= time);
             Some((server, after.min(context.lines.len() - 1)))
         }

@@ -38,8 +38,10 @@ pub(super) fn weaken(context: &Context, state: &State, open: Option<&Outage>) ->
         };
     }
 
-    if context.are_clocks_uncertain() && last.end.is_none() {
-        return Some(last_seen(last, Doubt::Clocks));
+    if let Some(doubt) =
+        open.filter(|_| state.is_outage()).and_then(|open| unclear_outage(context, last, open))
+    {
+        return Some(last_seen(last, doubt));
     }
 
     // The last leadership is the right one, but it may not have a quorum yet, or any more.
@@ -60,8 +62,17 @@ pub(super) fn weaken(context: &Context, state: &State, open: Option<&Outage>) ->
 
 /// Returns true if a line announces a role in ZooKeeper, and no later line shows that a quorum has formed.
 fn is_pending(context: &Context, at: Position) -> bool {
-    let mut reports = context.lines[at..].iter().filter(|line| line.shows_leader());
-    context.lines[at].join == Some(Join::Pending) && reports.all(|line| line.join.is_some())
+    let announcement = &context.lines[at];
+    let mut confirmed = Servers::new();
+    for line in &context.lines[at..] {
+        if line.shows_leader() && line.join.is_none() {
+            confirmed.insert(line.server);
+        } else if line.role == Some(Role::Candidate) && line.server != announcement.server {
+            // Its clock may be fast, so that it had joined an earlier leader.
+            confirmed.remove(&line.server);
+        }
+    }
+    announcement.join == Some(Join::Pending) && confirmed.is_empty()
 }
 
 /// Returns the last line that shows a leadership.
@@ -83,6 +94,20 @@ fn higher_term<'a>(context: &'a Context, last: &Leadership) -> Option<&'a Leader
         .filter(|highest| last.term.is_some() && highest.term > last.term)
 }
 
+/// Detects searches for a leader that only the clocks put after its election, and by no more than they may differ.
+fn unclear_outage(context: &Context, leadership: &Leadership, open: &Outage) -> Option<Doubt> {
+    let Leadership { leader, term, from, end, .. } = *leadership;
+    let may_be_earlier = |(server, search): (&NodeId, &Search)| {
+        let knew_leader =
+            *server == leader || search.lost == Some(leader) || leadership.followers.contains_key(server);
+        let has_later_term = term.zip(search.terms.last()).is_some_and(|(elected, own)| *own > elected);
+        !knew_leader && !has_later_term && !context.is_clearly_after(search.last, from)
+    };
+
+    let has_won = end.is_none() && context.lines[from].role == Some(Role::Leader);
+    (has_won && open.symptoms.searches.iter().all(may_be_earlier)).then_some(Doubt::Clocks { at: open.from })
+}
+
 /// Detects that so many voters' own logs end without this leader that it can't have a quorum.
 fn absent_quorum(context: &Context, leadership: &Leadership, absent: &Servers) -> Option<Doubt> {
     let voters = absent & &context.voters.known;
@@ -94,6 +119,8 @@ fn absent_quorum(context: &Context, leadership: &Leadership, absent: &Servers) -
 fn disputed(context: &Context, leadership: &Leadership, absent: &Servers) -> Option<Doubt> {
     let leader = leadership.leader;
     let is_comparable = |server: NodeId| context.input.clocks.agree(server, leader);
+    let has_later_term =
+        |server: NodeId| leadership.term.is_some() && context.cluster[server.slot()].term > leadership.term;
     let is_confirmed = !leadership.followers.is_empty()
         || context
             .observed
@@ -119,16 +146,23 @@ fn disputed(context: &Context, leadership: &Leadership, absent: &Servers) -> Opt
         context.voters.contains(server)
             && !is_comparable(server)
             && (!context.down.contains(&server) || has_led(server))
-            && !is_accounted_for(server)
+            && (has_later_term(server) || !is_accounted_for(server))
     };
 
     let servers: Servers = absent.iter().copied().filter(is_unexplained).collect();
     (!is_confirmed && !servers.is_empty()).then_some(Doubt::Disputed(servers))
 }
 
-/// Returns true if a server's log ends in a term before the leader's. Whatever it did came before the election.
+/// Returns true if a server's log ends in a term or epoch before the leader's. Whatever it did came before the election.
 fn is_behind(context: &Context, leadership: &Leadership, server: NodeId) -> bool {
-    context.cluster[server.slot()].term.zip(leadership.term).is_some_and(|(own, elected)| own < elected)
+    let last_epoch = |server| {
+        let own = context.lines.iter().rev().filter(move |line| line.server == server);
+        own.take_while(|line| !line.shows_no_leader()).find_map(|line| line.epoch)
+    };
+    let terms = context.cluster[server.slot()].term.zip(leadership.term);
+    terms
+        .or_else(|| last_epoch(server).zip(last_epoch(leadership.leader)))
+        .is_some_and(|(own, elected)| own < elected)
 }
 
 /// Returns true if a server's own log ends without this leader.
@@ -156,6 +190,7 @@ fn is_absent(context: &Context, leadership: &Leadership, server: NodeId) -> bool
     }
 
     let missed_election = term.is_none()
+        && line.leader != Some(leader)
         && context.lines[from].role == Some(Role::Leader)
         && context.between(at, from) > MAX_REPLY;
     // Gossip may announce a leader long after it has stopped.
@@ -199,14 +234,14 @@ fn lost_since(context: &Context, leadership: &Leadership, open: Option<&Outage>)
 
 /// Returns true if the leader's log goes on after another server's line, or a server hears from it later.
 fn is_alive_after(context: &Context, leadership: &Leadership, position: Position) -> bool {
-    let Leadership { leader, from, .. } = *leadership;
+    let leader = leadership.leader;
     let Context { lines, input, .. } = context;
     let witness = lines[position].server;
 
     // A witness that names the leader long before its election may have a slow clock.
-    let election =
-        (from..lines.len()).find(|at| lines[*at].server == leader && lines[*at].role == Some(Role::Leader));
-    if lines[from].server == witness && election.is_some_and(|at| context.between(from, at) > MAX_REPLY) {
+    let wins = |at: &Position| lines[*at].server == leader && lines[*at].role == Some(Role::Leader);
+    let times = leadership.followers.get(&witness).zip((leadership.from..lines.len()).find(wins));
+    if times.is_some_and(|(report, election)| context.is_clearly_after(election, *report)) {
         return false;
     }
 

@@ -3,7 +3,7 @@
 //! Few programs log that a problem has ended. So a finding is dropped as soon as a later line suggests that
 //! it's over, and the rest carry the time at which they were logged.
 
-use super::cause::{LOOPBACKS, overlapping};
+use super::cause::LOOPBACKS;
 use super::context::Context;
 use super::coverage::replaced_leader;
 use super::events::{Event, EventKind, MAX_TRANSFER};
@@ -12,8 +12,8 @@ use super::outage::{LOG_LAG, MAX_DETECTION, Outage, SAME_OUTAGE};
 use super::state::MAX_REPLY;
 use super::symptoms::{Search, Symptoms};
 use super::{
-    Cause, CauseKind, Departure, Finding, LONG_OUTAGE, LeaderLoss, LossReason, MINUTE, Position, Quote,
-    Servers, State,
+    Cause, CauseKind, Citation, Departure, Fact, Finding, LONG_OUTAGE, LeaderLoss, LossReason, MINUTE,
+    Position, Quote, Servers, State,
 };
 use crate::line::{Kind, Lifecycle, Line, LinkErrorKind, Rejection, Role, Symptom};
 use crate::order::TOLERANCE;
@@ -167,7 +167,7 @@ impl Collector<'_> {
         }
 
         let strays = self.context.strays.iter();
-        findings.extend(strays.map(|(&server, &at)| Finding::SeparateCluster { server, at }));
+        findings.extend(strays.map(|(&server, &at)| Fact::SeparateCluster(server).at(at)));
         findings.extend(self.lost_data());
         findings.extend(self.stopped_servers());
         findings.extend(self.removed_voters());
@@ -191,7 +191,7 @@ impl Collector<'_> {
             && self.context.has_timestamps()
             && self.context.end - self.context.times[since.at] < MAX_REPLY
         {
-            findings.push(Finding::LogsEndEarly);
+            findings.push(Fact::LogsEndEarly.at(since.at));
         }
         findings
     }
@@ -209,10 +209,10 @@ impl Collector<'_> {
             |at: &Position| cleared.is_none_or(|cleared| self.context.between(cleared, *at) > LOG_LAG);
         let at =
             (0..lines.len()).filter(is_after).find(|at| lines[*at].symptom == Some(Symptom::SpaceAlarm))?;
-        Some(Finding::SpaceAlarm { server: lines[at].server, at })
+        Some(Fact::SpaceAlarm(lines[at].server).at(at))
     }
 
-    /// Reports the largest correction to a clock, and the servers that needed it.
+    /// Reports the largest offset of a clock, and the servers that needed it.
     fn clocks(&self) -> Option<Finding> {
         let Context { input, observed, lines, .. } = self.context;
         let shift_of = |server: &NodeId| input.clocks.shifts[server.slot()];
@@ -226,20 +226,18 @@ impl Collector<'_> {
         };
 
         let servers: Servers = shifted_by(shift).collect();
-        let is_exact = !input.clocks.is_uncertain;
-        let is_compared =
-            |peer: &NodeId| !is_exact || servers.iter().any(|server| input.clocks.agree(*server, *peer));
-        let peers: Servers = shifted_by(0).filter(is_compared).collect();
+        let peers: Servers = shifted_by(0).collect();
+        let at = lines.iter().position(|line| Some(line.location) == input.clocks.evidence)?;
 
         (shift.saturating_abs() > TOLERANCE && lines.iter().any(|line| line.is_sparse))
-            .then_some(Finding::ClocksDisagree { servers, peers, shift, is_exact })
+            .then_some(Fact::ClocksDisagree { servers, peers, shift }.at(at))
     }
 
     /// Reports a cluster mismatch and a refused connection. A line that names the peer says more.
     fn misconfiguration(&self) -> Vec<Finding> {
         let is_cause = matches!(self.cause_kind(), Some(CauseKind::ClusterMismatch { .. }));
         let mismatch = self.current.mismatches.iter().find_map(|(&server, peers)| {
-            peers.first_key_value().map(|(&peer, &at)| Finding::ClusterMismatch { server, peer, at })
+            peers.first_key_value().map(|(&peer, &at)| Fact::ClusterMismatch { server, peer }.at(at))
         });
 
         let is_unreported =
@@ -247,14 +245,14 @@ impl Collector<'_> {
         let refusals = self.current.refusals.values().filter(|(kind, _)| is_unreported(kind));
         let refusal = refusals
             .max_by_key(|(_, quote)| quote.at)
-            .map(|(kind, quote)| Finding::Refused(*kind, quote.clone()));
+            .map(|(kind, quote)| Fact::Refused(*kind, quote.clone()).at(quote.at));
         mismatch.filter(|_| !is_cause).into_iter().chain(refusal).collect()
     }
 
     fn unjoined_winner(&self) -> Option<Finding> {
         let lines = self.context.lines;
         let at = lines.iter().rposition(|line| line.symptom == Some(Symptom::Elected))?;
-        (!self.state.has_leader()).then_some(Finding::Elected { server: lines[at].server, at })
+        (!self.state.has_leader()).then_some(Fact::Elected(lines[at].server).at(at))
     }
 
     /// Reports how the elections of the current outage went, which may be all that a short excerpt shows.
@@ -267,16 +265,14 @@ impl Collector<'_> {
         let is_duplicate = |line: &Line| line.symptom == Some(Symptom::DuplicateVoteRequest);
         let since = leaderships.last().map_or(0, |last| last.from);
         let voted = (since..lines.len()).rfind(|at| is_duplicate(&lines[*at]));
-        let mut findings =
-            Vec::from_iter(voted.map(|at| Finding::AlreadyVoted { server: lines[at].server, at }));
+        let mut findings = Vec::from_iter(voted.map(|at| Fact::AlreadyVoted(lines[at].server).at(at)));
 
         let Some(Outage { symptoms, .. }) = self.open else { return findings };
         let are_pre_votes = symptoms.searches.values().any(Search::is_stuck_in_pre_vote);
         if !are_pre_votes && !matches!(self.cause_kind(), Some(CauseKind::SplitVote(_))) {
-            findings.extend(symptoms.candidacies.iter().rev().find_map(|(&term, candidates)| {
-                let rivals = overlapping(candidates);
-                let at = *rivals.values().max()?;
-                Some(Finding::SplitVote { candidates: rivals.into_keys().collect(), term, at })
+            findings.extend(symptoms.candidacies.iter().rev().find_map(|(&term, rivals)| {
+                let at = *rivals.values().max().filter(|_| rivals.len() > 1)?;
+                Some(Fact::SplitVote { candidates: rivals.keys().copied().collect(), term }.at(at))
             }));
         }
 
@@ -288,10 +284,8 @@ impl Collector<'_> {
             (count, is_pre_vote, server)
         });
         let most = attempts.max().filter(|(count, ..)| *count >= MANY_ELECTIONS);
-        findings.extend(most.map(|(count, is_pre_vote, server)| Finding::RepeatedElections {
-            server,
-            count,
-            is_pre_vote,
+        findings.extend(most.map(|(count, is_pre_vote, server)| {
+            Fact::RepeatedElections { server, count, is_pre_vote }.at(symptoms.searches[&server].last)
         }));
 
         findings
@@ -324,8 +318,9 @@ impl Collector<'_> {
         match previous.end {
             Some((at, Departure::LostQuorum | Departure::HigherTerm { .. } | Departure::SteppedDown)) => {
                 let is_late = context.between(current.from, at) > LOG_LAG
+                    && context.is_clearly_after(at, current.from)
                     && !context.has_started(server, previous.from, at);
-                is_late.then_some(Finding::LateStepDown { server, at })
+                is_late.then_some(Fact::LateStepDown(server).at(at))
             }
             Some(_) => None,
             None => {
@@ -333,7 +328,8 @@ impl Collector<'_> {
                     line.server == server && (line.is_leader_only || line.role == Some(Role::Leader))
                 })?;
                 let is_leader = context.cluster[server.slot()].role == Some(Role::Leader);
-                (is_leader && at > current.from).then_some(Finding::StaleLeader { server, at })
+                (is_leader && context.is_clearly_after(at, current.from))
+                    .then_some(Fact::StaleLeader(server).at(at))
             }
         }
     }
@@ -353,12 +349,12 @@ impl Collector<'_> {
                 // election.
                 if context.between(leadership.from, search.last) > MAX_REPLY && context.is_recent(search.last)
                 {
-                    findings.push(Finding::Ineligible { server, reason, at: search.last });
+                    findings.push(Fact::Ineligible { server, reason }.at(search.last));
                 }
             } else if search.rounds() > 1 {
-                findings.push(Finding::StillSearching { server, at: search.last });
+                findings.push(Fact::StillSearching(server).at(search.last));
             } else if search.timeouts > 0 && leadership.followers.contains_key(&server) {
-                findings.push(Finding::LostLeader { server, at: search.first, has_recovered: false });
+                findings.push(Fact::LostLeader { server, has_recovered: false }.at(search.first));
             }
         }
 
@@ -368,7 +364,7 @@ impl Collector<'_> {
         {
             let server = context.lines[at].server;
             if leadership.followers.get(&server).is_some_and(|followed| *followed > at) {
-                findings.push(Finding::LostLeader { server, at, has_recovered: true });
+                findings.push(Fact::LostLeader { server, has_recovered: true }.at(at));
             }
         }
 
@@ -381,7 +377,7 @@ impl Collector<'_> {
             (leadership.from..lines.len()).rev().take_while(|at| end - times[*at] <= MAX_TRANSFER);
         recent.find_map(|at| {
             let to = lines[at].transfer_target().filter(|_| lines[at].server == leadership.leader)?;
-            Some(Finding::TransferStarted { to, at })
+            Some(Fact::TransferStarted(to).at(at))
         })
     }
 
@@ -393,7 +389,7 @@ impl Collector<'_> {
         if matches!(self.cause_kind(), Some(CauseKind::LostData(_))) {
             return Vec::new();
         }
-        self.servers_without_data().into_iter().map(|(server, at)| Finding::LostData { server, at }).collect()
+        self.servers_without_data().into_iter().map(|(server, at)| Fact::LostData(server).at(at)).collect()
     }
 
     fn stopped_servers(&self) -> Vec<Finding> {
@@ -406,7 +402,7 @@ impl Collector<'_> {
                 return None;
             }
             if context.cluster[server.slot()].is_sealed {
-                return Some(Finding::Sealed { server, at: context.last_lifecycle(server)? });
+                return Some(Fact::Sealed(server).at(context.last_lifecycle(server)?));
             }
 
             let at = first_stop(context, server).filter(|_| !without_data.contains_key(&server))?;
@@ -415,7 +411,7 @@ impl Collector<'_> {
                 .is_some_and(|departure| context.between(departure, at) <= LOG_LAG);
             let has_crashed = has_crashed(context, at);
             let error = exit_error(context, server);
-            (!is_reported).then_some(Finding::Stopped { server, at, has_crashed, error })
+            (!is_reported).then_some(Fact::Stopped { server, has_crashed, error }.at(at))
         };
         context.down.iter().filter_map(finding).collect()
     }
@@ -431,7 +427,7 @@ impl Collector<'_> {
             }
         }
         removed.retain(|_, at| self.state.is_outage() || self.context.is_recent(*at));
-        removed.into_iter().map(|(server, at)| Finding::Removed { server, at }).collect()
+        removed.into_iter().map(|(server, at)| Fact::Removed(server).at(at)).collect()
     }
 
     fn connections(&self) -> Vec<Finding> {
@@ -455,7 +451,7 @@ impl Collector<'_> {
         };
 
         let (links, _) = current.broken_links(context, is_unreported);
-        links.into_iter().map(Finding::Unreachable).collect()
+        links.iter().map(|links| Fact::Unreachable(links.clone()).at(links.latest)).collect()
     }
 
     /// Reports failed connections to addresses that may be wrong, or may be a known server's other address.
@@ -466,7 +462,7 @@ impl Collector<'_> {
                 let (at, error) = addresses.values().max()?.clone();
                 let same_error = addresses.iter().filter(|(_, (_, other))| *other == error);
                 let addresses = same_error.map(|(address, _)| address.clone()).collect();
-                Some(Finding::UnknownAddresses { server, addresses, error, at })
+                Some(Fact::UnknownAddresses { server, addresses, error }.at(at))
             })
             .collect()
     }
@@ -491,9 +487,9 @@ impl Collector<'_> {
         missed
             .map(|(&server, &at)| match lines[at].symptom.clone() {
                 Some(Symptom::Moved { address, configured }) => {
-                    Finding::Moved { server, address, configured }
+                    Fact::Moved { server, address, configured }.at(at)
                 }
-                _ => Finding::ListensOnLoopback(server),
+                _ => Fact::ListensOnLoopback(server).at(at),
             })
             .collect()
     }
@@ -542,15 +538,16 @@ impl Collector<'_> {
         let disk = disks.clone().max_by_key(|(_, quote)| quote.at).map(|(fault, quote)| {
             let alike = disks.filter(|(other, _)| other == fault).map(|(_, other)| other.server);
             let others = alike.filter(|other| *other != quote.server).collect();
-            Finding::Disk { fault: *fault, quote: quote.clone(), others }
+            Fact::Disk { fault: *fault, quote: quote.clone(), others }.at(quote.at)
         });
 
         let stall = sources.iter().flat_map(|symptoms| symptoms.stalls.values()).max_by_key(|quote| quote.at);
         let errors = self.current.errors.values().filter(|quote| is_unreported(quote)).filter(is_running);
         let error = errors.max_by_key(|quote| quote.at);
 
-        let findings = [disk, stall.cloned().map(Finding::Stall), error.cloned().map(Finding::Error)];
-        findings.into_iter().flatten().collect()
+        let stall = stall.map(|quote| Fact::Stall(quote.clone()).at(quote.at));
+        let error = error.map(|quote| Fact::Error(quote.clone()).at(quote.at));
+        [disk, stall, error].into_iter().flatten().collect()
     }
 
     fn rejections(&self) -> Option<Finding> {
@@ -568,7 +565,7 @@ impl Collector<'_> {
         let is_running = |voter, _| self.context.is_running(voter);
         let (rejected, lines) =
             reasons.into_iter().find_map(|reason| self.current.most_rejected(reason, is_running))?;
-        Some(Finding::Rejected { rejected, at: lines.into_iter().max()? })
+        Some(Fact::Rejected(rejected).at(lines.into_iter().max()?))
     }
 
     /// Reports a quorum that fails to elect a leader for no recognised reason. ZooKeeper and NATS log no
@@ -589,9 +586,10 @@ impl Collector<'_> {
         };
 
         let servers: Servers = context.voters.known.iter().copied().filter(is_searching).collect();
+        let at = servers.iter().map(|server| symptoms.searches[server].last).max()?;
         let is_prolonged = context.end.saturating_sub(context.times[*since]) > LONG_OUTAGE;
         (is_prolonged && servers.len() * 2 > context.voters.count)
-            .then_some(Finding::QuorumSearching(servers))
+            .then_some(Fact::QuorumSearching(servers).at(at))
     }
 
     /// Reports the missing servers whose logs simply stop, as they do when a process is killed or paused.
@@ -627,7 +625,9 @@ impl Collector<'_> {
 
         missing
             .into_iter()
-            .filter_map(|server| Some(Finding::LogEnds { server, time: context.log_end(server)? }))
+            .filter_map(|server| {
+                Some(Fact::LogEnds(server).at(Citation::FileEnd(context.last_line(server)?)))
+            })
             .collect()
     }
 
@@ -635,8 +635,7 @@ impl Collector<'_> {
         let Context { leaderships, times, end, .. } = self.context;
         let old = leaderships.partition_point(|leadership| end - times[leadership.from] > ELECTION_WINDOW);
         let (first, later) = leaderships[old..].split_first()?;
-        (later.len() >= MANY_ELECTIONS)
-            .then_some(Finding::FrequentElections { count: later.len(), after: first.from })
+        (later.len() >= MANY_ELECTIONS).then_some(Fact::FrequentElections(later.len()).at(first.from))
     }
 
     /// Reports the last vote where the leader is unknown, or else whatever a server last did.
@@ -648,7 +647,7 @@ impl Collector<'_> {
 
         let vote = events.find_map(|&Event { position: at, server: voter, ref kind }| match *kind {
             EventKind::GrantedVote(candidate) => {
-                Some(Finding::Vote { voter, candidate, is_granted: true, at })
+                Some(Fact::Vote { voter, candidate, is_granted: true }.at(at))
             }
             _ => None,
         });
@@ -661,11 +660,11 @@ impl Collector<'_> {
             if let Some(request) =
                 line.received().filter(|message| matches!(message.kind, Kind::RequestVote | Kind::PreVote))
             {
-                Some(Finding::Vote { voter: server, candidate: request.from, is_granted: false, at })
+                Some(Fact::Vote { voter: server, candidate: request.from, is_granted: false }.at(at))
             } else if line.lifecycle == Some(Lifecycle::Started) {
-                Some(Finding::Started { server, at })
+                Some(Fact::Started(server).at(at))
             } else {
-                (line.role == Some(Role::Follower)).then_some(Finding::Follower { server, at })
+                (line.role == Some(Role::Follower)).then_some(Fact::Follower(server).at(at))
             }
         })
     }

@@ -3,6 +3,7 @@
 
 use super::events::{Event, EventKind};
 use super::{Departure, Position, Servers};
+use crate::line::{Line, Role};
 use protocol::NodeId;
 use std::collections::BTreeMap;
 
@@ -20,8 +21,13 @@ pub(crate) struct Leadership {
 }
 
 /// Returns all leaderships, oldest first. `observed` are the servers that have lines of their own.
-pub(super) fn collect(events: &[Event], observed: &Servers) -> Vec<Leadership> {
-    let mut collector = Collector::default();
+pub(super) fn collect(lines: &[Line], events: &[Event], observed: &Servers) -> Vec<Leadership> {
+    let writers = |of: fn(&Line) -> bool| {
+        lines.iter().filter(move |line| of(line)).map(|line| line.server).collect::<Servers>()
+    };
+    let winners = &writers(Line::shows_no_leader) & &writers(|line| line.role == Some(Role::Leader));
+
+    let mut collector = Collector { winners, ..Collector::default() };
     for event in events {
         match event.kind {
             EventKind::LeaderSeen(leader, term) => collector.report(event, leader, term, observed),
@@ -35,6 +41,8 @@ pub(super) fn collect(events: &[Event], observed: &Servers) -> Vec<Leadership> {
 /// The leaderships found so far, and three indexes into them.
 #[derive(Default)]
 struct Collector {
+    /// The servers that log both their search for a leader and their victory.
+    winners: Servers,
     leaderships: Vec<Leadership>,
     latest_by_leader: BTreeMap<NodeId, usize>,
     by_term: BTreeMap<(NodeId, u64), usize>,
@@ -49,16 +57,13 @@ impl Collector {
             term.is_some() && other.term == term && other.leader != leader && observed.contains(&other.leader)
         };
 
+        let speaks_for_itself =
+            self.winners.contains(&leader) || (observed.contains(&leader) && !self.leaderships.is_empty());
+
         let index = match self.find(server, leader, term) {
             Some(index) => index,
             // Hearsay can be minutes late, as Consul's gossip is. The leader's own log is more reliable.
-            None if term.is_none()
-                && leader != server
-                && observed.contains(&leader)
-                && !self.leaderships.is_empty() =>
-            {
-                return;
-            }
+            None if term.is_none() && leader != server && speaks_for_itself => return,
             // A term only has one leader. After a vote, RabbitMQ names its old one with the new term.
             None if leader != server && self.leaderships.last().is_some_and(has_won_term) => return,
             None => {

@@ -9,13 +9,14 @@
 //!    `coverage` says which of those periods the logs can speak for.
 //! 3. `state` decides how the logs end, `doubts` checks that the evidence supports naming a leader, and `cause`
 //!    looks for the reason if there is none.
-//! 4. `findings`, `errors` and `timeline` add the supporting detail.
+//! 4. `past`, `findings`, `errors` and `timeline` add the supporting detail.
 //!
 //! Operators act on the result during an outage, so a thin diagnosis is better than a wrong one. Three rules
 //! follow from that: a cause must precede its effect, a problem that has ended is not current, and a missing
 //! line proves nothing.
 
 mod cause;
+mod citation;
 mod context;
 mod coverage;
 mod doubts;
@@ -25,11 +26,13 @@ mod findings;
 mod leadership;
 mod model;
 mod outage;
+mod past;
 mod state;
 mod strays;
 mod symptoms;
 mod timeline;
 
+pub(crate) use citation::{Citation, CitedLine};
 pub(crate) use context::Input;
 pub(crate) use errors::ErrorSummary;
 pub(crate) use leadership::Leadership;
@@ -37,12 +40,12 @@ pub(crate) use model::*;
 
 use crate::line::begins_with_start;
 use crate::parse::ErrorLine;
-use crate::{MILLISECOND, MINUTE, SECOND};
+use crate::{MAX_SKEW, MILLISECOND, MINUTE, SECOND};
 use context::Context;
-use outage::{LOG_LAG, Outage};
+use outage::Outage;
 use protocol::NodeId;
 use state::MAX_REPLY;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use symptoms::Symptoms;
 
 /// How many of the most recent outages are analysed.
@@ -71,7 +74,7 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
     if let State::Leader { leader, .. } = state
         && let Some(isolation) = isolation(context, &current, open, leader)
     {
-        state = State::LeaderWithoutQuorum { leader };
+        state = State::LeaderWithoutQuorum { leader, at: isolation.evidence[0] };
         cause = Some(isolation);
     }
     if let Some(weaker) = doubts::weaken(context, &state, open) {
@@ -81,7 +84,7 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
     }
 
     let leader_loss = leader_loss(context, &state, last, open);
-    let past_outages = if state.has_leader() { past_outages(context, &closed, last) } else { Vec::new() };
+    let past_outages = if state.has_leader() { past::outages(context, &closed, last) } else { Vec::new() };
     let collector = findings::Collector {
         context,
         state: &state,
@@ -159,7 +162,8 @@ fn isolation(context: &Context, current: &Symptoms, open: Option<&Outage>, leade
 
     let (links, evidence) = current.broken_links(context, |server, peer| server == leader || peer == leader);
     // Failures that stopped a while ago would have cost it its leadership if they had been real.
-    let is_ongoing = links.iter().all(|links| context.end.saturating_sub(links.last_seen) < MINUTE);
+    let is_ongoing =
+        links.iter().all(|links| context.end.saturating_sub(links.last_seen) < MINUTE - MAX_SKEW);
     let kind = CauseKind::Unreachable { links, voters: None };
     (is_ongoing && !evidence.is_empty()).then_some(Cause { kind, evidence, is_current: true })
 }
@@ -174,7 +178,7 @@ fn leader_loss(
     let by_own_account = |leadership: &Leadership, until: Position| {
         let reason = match leadership.end {
             Some((at, how)) if at <= until => LossReason::Departed { how, at, error: None },
-            _ => LossReason::Unknown,
+            _ => LossReason::Unknown { at: leadership.from },
         };
         LeaderLoss { leader: leadership.leader, reason, may_be_earlier: false }
     };
@@ -222,63 +226,6 @@ fn leader_loss(
     }
 }
 
-/// Returns the longest outage with a known cause, and the one that the current leader ended.
-fn past_outages(context: &Context, closed: &[Outage], last: Option<&Outage>) -> Vec<PastOutage> {
-    let described = closed.iter().filter_map(|outage| past_outage(context, outage));
-    let longest = described.filter(|outage| outage.cause.is_some()).max_by_key(|outage| outage.length);
-    let latest =
-        last.filter(|outage| outage.previous.is_some()).and_then(|outage| past_outage(context, outage));
-    // An older outage only adds something if it was much longer.
-    let older =
-        longest.filter(|longest| latest.as_ref().is_none_or(|latest| longest.length / 2 > latest.length));
-    latest.into_iter().chain(older).collect()
-}
-
-fn past_outage(context: &Context, outage: &Outage) -> Option<PastOutage> {
-    let to = outage.until.filter(|_| context.has_timestamps())?;
-    // Without every log, another server may have led in between.
-    let is_cluster_wide = outage.is_cluster_wide && context.has_all_logs() && outage.gap_end.is_none();
-    let (server, from) = if is_cluster_wide {
-        (None, outage.since)
-    } else {
-        let searches = outage.symptoms.searches.iter();
-        let is_continuous = |server: NodeId, first: Position| !context.has_started(server, first + 1, to);
-        let searches = searches.filter(|(server, search)| {
-            search.timeouts > 0 && !search.is_follower_again && is_continuous(**server, search.first)
-        });
-        searches.map(|(server, search)| (Some(*server), search.first)).min_by_key(|(_, first)| *first)?
-    };
-    let length = context.between(from, to);
-
-    // The recovery cancels the symptoms, so look at the outage as it stood part of the way through.
-    let cause_after = |quarters: u64| {
-        let time = context.times[from] + length / 4 * quarters;
-        let count = context.events.partition_point(|event| context.times[event.position] <= time);
-        let then = Outage::between(context, &context.events[..count], outage.previous, None)?;
-        cause::find(context, &then, false)
-    };
-    let cause = if length > LONG_OUTAGE { [2, 3, 1].into_iter().find_map(cause_after) } else { None };
-
-    // A timestamp in whole seconds, as in etcd's text logs, may be up to a second early.
-    let at_least = |from: Position, to: Position| {
-        let start = &context.lines[from];
-        let is_rounded =
-            start.is_sparse && start.at.is_some_and(|at| at.unsigned_abs().is_multiple_of(SECOND));
-        context.between(from, to).saturating_sub(if is_rounded { SECOND } else { 0 })
-    };
-
-    // The difference between two servers' timestamps may only be the difference between their clocks.
-    let start = &context.lines[from];
-    let is_comparable = |at: Position| {
-        let line = &context.lines[at];
-        !line.is_sparse || context.input.clocks.agree(line.server, context.lines[to].server)
-    };
-    let searches = outage.symptoms.searches.values().map(|search| search.first);
-    let first = searches.chain([from]).filter(|at| is_comparable(*at)).min()?;
-    let length = at_least(first.max(from), to);
-    (length >= LOG_LAG && !start.is_time_borrowed).then_some(PastOutage { server, length, until: to, cause })
-}
-
 fn missing_logs(context: &Context) -> Option<MissingLogs> {
     let missing = &context.voters.known - &context.observed;
     if !missing.is_empty() {
@@ -313,33 +260,39 @@ fn evidence(context: &Context, diagnosis: &Diagnosis) -> Vec<Citation> {
         State::LastSeen { doubt, .. } => doubt.position(),
         _ => None,
     };
-    let loss = diagnosis.leader_loss.as_ref().and_then(LeaderLoss::position);
+    let loss = diagnosis.explained_loss().map(LeaderLoss::position);
     let cause = diagnosis.cause.iter().flat_map(|cause| cause.evidence.iter().copied());
     let past_causes =
         diagnosis.past_outages.iter().filter_map(|outage| outage.cause.as_ref()?.evidence.first().copied());
     let main = state.into_iter().chain(doubt).chain(cause).chain(loss).chain(past_causes);
 
-    let findings = diagnosis.findings.iter().filter_map(Finding::citation);
+    let findings = diagnosis.findings.iter().map(|finding| finding.line);
     // A connection's latest failure may not give the error that the finding names.
-    let errors = diagnosis.findings.iter().filter_map(Finding::position).map(Citation::from);
+    let errors = diagnosis.findings.iter().filter_map(|finding| match &finding.fact {
+        Fact::Unreachable(links) => Some(Citation::Line(links.line)),
+        _ => None,
+    });
 
-    let mut lines = BTreeSet::new();
-    for line in main.map(Citation::from).chain(findings).chain(errors) {
+    // One line of a file can yield several events, but is only quoted once.
+    let mut lines = BTreeMap::new();
+    for citation in main.map(Citation::from).chain(findings).chain(errors) {
         if lines.len() < MAX_EVIDENCE {
-            lines.insert(line);
+            lines.insert(citation.resolve(context.lines, context.input.file_ends).location, citation);
         }
     }
 
-    let mut lines = Vec::from_iter(lines);
-    lines
-        .sort_by_key(|line| if line.is_repeat { context.last_seen(line.at) } else { context.times[line.at] });
+    let mut lines = Vec::from_iter(lines.into_values());
+    lines.sort_by_key(|citation| match *citation {
+        Citation::Line(at) => (context.times[at], at),
+        Citation::LastRepeat(at) | Citation::FileEnd(at) => (context.last_seen(at), at),
+    });
     lines
 }
 
 /// Returns the first line at which a picture of the cluster agrees with the diagnosis.
 fn decisive_position(context: &Context, diagnosis: &Diagnosis, open: Option<&Outage>) -> Position {
     let last_line = context.lines.len() - 1;
-    let last_evidence = diagnosis.evidence.iter().map(|line| line.at).max().unwrap_or(last_line);
+    let last_evidence = diagnosis.evidence.iter().map(|line| line.position()).max().unwrap_or(last_line);
     let last_evidence = diagnosis.vanished.values().copied().fold(last_evidence, usize::max);
 
     let has_later_start = context.lines[last_evidence..].iter().any(|line| line.starts_process());

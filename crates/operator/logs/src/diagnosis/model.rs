@@ -1,5 +1,6 @@
 //! The types that make up a diagnosis. They hold facts only; `render` turns them into sentences.
 
+use super::Citation;
 use super::errors::ErrorSummary;
 use super::leadership::Leadership;
 use crate::line::{DiskFault, Ineligibility, LinkError, LinkErrorKind, Rejection};
@@ -8,20 +9,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// An index into the merged lines. Each line records its file, line number and time.
 pub(crate) type Position = usize;
-
-/// A line to quote as evidence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Citation {
-    pub(crate) at: Position,
-    /// True to quote the line's last repeat, which has no position of its own.
-    pub(crate) is_repeat: bool,
-}
-
-impl From<Position> for Citation {
-    fn from(at: Position) -> Citation {
-        Citation { at, is_repeat: false }
-    }
-}
 
 /// A set of servers.
 pub(crate) type Servers = BTreeSet<NodeId>;
@@ -65,6 +52,13 @@ pub(crate) struct Diagnosis {
     pub(crate) unjoined: Option<Position>,
 }
 
+impl Diagnosis {
+    /// Returns the loss of the previous leader, if a line shows how it happened.
+    pub(crate) fn explained_loss(&self) -> Option<&LeaderLoss> {
+        self.leader_loss.as_ref().filter(|loss| !matches!(loss.reason, LossReason::Unknown { .. }))
+    }
+}
+
 /// The state of the cluster when the logs end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum State {
@@ -73,7 +67,7 @@ pub(crate) enum State {
     /// A server was the leader at this line, but the evidence that it still is falls short.
     LastSeen { leader: NodeId, term: Option<u64>, at: Position, doubt: Doubt },
     /// The leader hasn't logged that it stepped down, but it's cut off from a quorum.
-    LeaderWithoutQuorum { leader: NodeId },
+    LeaderWithoutQuorum { leader: NodeId, at: Position },
     /// A server had a leader, which can't be matched to any known server.
     UnidentifiedLeader { witness: NodeId, at: Position, name: Option<String> },
     /// So many voters are down or without a leader that the cluster can't have a working one.
@@ -91,7 +85,7 @@ pub(crate) enum State {
 }
 
 impl State {
-    /// Returns the line that shows the state, if a single line does.
+    /// Returns the line that shows the state, unless it's unknown.
     pub(crate) fn position(&self) -> Option<Position> {
         match *self {
             State::Leader { since, .. } | State::NoLeader { since } | State::NoLeaderOn { since, .. } => {
@@ -99,10 +93,11 @@ impl State {
             }
             State::UnidentifiedLeader { at, .. }
             | State::LastSeen { at, .. }
+            | State::LeaderWithoutQuorum { at, .. }
             | State::SuccessorUnknown { at, .. }
             | State::WinnerUnknown { at, .. } => Some(at),
             State::NoLeaderEarlier { span, .. } => Some(span.from),
-            State::LeaderWithoutQuorum { .. } | State::Unknown => None,
+            State::Unknown => None,
         }
     }
 
@@ -126,8 +121,8 @@ impl State {
 /// Why the last known leader can't be named as the current one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Doubt {
-    /// The clocks disagree by an unknown amount.
-    Clocks,
+    /// This line contradicts it if it came later, and only the clocks could show whether it did.
+    Clocks { at: Position },
     /// Going by the timestamps, this server led later, although in an older term.
     OlderTerm { leader: NodeId, at: Position },
     /// It won a ZooKeeper election, but no line shows that a quorum joined it.
@@ -143,8 +138,8 @@ pub(crate) enum Doubt {
 impl Doubt {
     pub(crate) fn position(&self) -> Option<Position> {
         match *self {
-            Doubt::OlderTerm { at, .. } | Doubt::Lost { at, .. } => Some(at),
-            Doubt::Clocks | Doubt::NotJoined | Doubt::NoQuorum(_) | Doubt::Disputed(_) => None,
+            Doubt::Clocks { at } | Doubt::OlderTerm { at, .. } | Doubt::Lost { at, .. } => Some(at),
+            Doubt::NotJoined | Doubt::NoQuorum(_) | Doubt::Disputed(_) => None,
         }
     }
 }
@@ -282,12 +277,12 @@ impl LeaderLoss {
         Some((self.leader, at))
     }
 
-    pub(crate) fn position(&self) -> Option<Position> {
+    pub(crate) fn position(&self) -> Position {
         match self.reason {
             LossReason::Departed { at, .. }
             | LossReason::LostContact { at, .. }
-            | LossReason::Challenged { at, .. } => Some(at),
-            LossReason::Unknown => None,
+            | LossReason::Challenged { at, .. }
+            | LossReason::Unknown { at } => at,
         }
     }
 }
@@ -296,22 +291,13 @@ impl LeaderLoss {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum LossReason {
     /// The leader logged its own departure, possibly with an error.
-    Departed {
-        how: Departure,
-        at: Position,
-        error: Option<Quote>,
-    },
+    Departed { how: Departure, at: Position, error: Option<Quote> },
     /// A follower stopped hearing from it.
-    LostContact {
-        follower: NodeId,
-        at: Position,
-    },
+    LostContact { follower: NodeId, at: Position },
     /// Another server started an election without timing out first.
-    Challenged {
-        candidate: NodeId,
-        at: Position,
-    },
-    Unknown,
+    Challenged { candidate: NodeId, at: Position },
+    /// This line shows that it was the leader, and none shows why that ended.
+    Unknown { at: Position },
 }
 
 /// An outage that ended with an election.
@@ -326,214 +312,90 @@ pub(crate) struct PastOutage {
     pub(crate) cause: Option<Cause>,
 }
 
-/// An observation that an operator would want to know about.
+/// An observation that an operator would want to know about, and the line that shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Finding {
+pub(crate) struct Finding {
+    pub(crate) fact: Fact,
+    pub(crate) line: Citation,
+}
+
+/// What a finding says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Fact {
     /// etcd's NOSPACE alarm was raised, and no later line clears it.
-    SpaceAlarm {
-        server: NodeId,
-        at: Position,
-    },
-    /// These servers' times were moved by this many microseconds to fit those of `peers`, which doesn't show
-    /// whose clock is right. If the shift isn't exact, it's a lower bound.
-    ClocksDisagree {
-        servers: Servers,
-        peers: Servers,
-        shift: i64,
-        is_exact: bool,
-    },
+    SpaceAlarm(NodeId),
+    /// These servers' lines were ordered as if they were this many microseconds later, to fit those of `peers`.
+    /// That doesn't show whose clock is right.
+    ClocksDisagree { servers: Servers, peers: Servers, shift: i64 },
     /// A server won the latest ZooKeeper election, but no quorum has joined it.
-    Elected {
-        server: NodeId,
-        at: Position,
-    },
+    Elected(NodeId),
     /// A connection between servers was refused because of credentials or the cluster's identity.
     Refused(LinkErrorKind, Quote),
-    /// These servers were candidates at the same time in one term.
-    SplitVote {
-        candidates: Servers,
-        term: u64,
-        at: Position,
-    },
+    /// These servers were candidates in the same term.
+    SplitVote { candidates: Servers, term: u64 },
     /// A server has started this many elections or pre-votes in the current outage.
-    RepeatedElections {
-        server: NodeId,
-        count: usize,
-        is_pre_vote: bool,
-    },
+    RepeatedElections { server: NodeId, count: usize, is_pre_vote: bool },
     /// An unnamed candidate asked a server for its vote in a term in which it had already voted.
-    AlreadyVoted {
-        server: NodeId,
-        at: Position,
-    },
+    AlreadyVoted(NodeId),
     /// A replaced leader was still acting as leader.
-    StaleLeader {
-        server: NodeId,
-        at: Position,
-    },
+    StaleLeader(NodeId),
     /// A replaced leader only stepped down well after its successor was elected.
-    LateStepDown {
-        server: NodeId,
-        at: Position,
-    },
+    LateStepDown(NodeId),
     /// A server was still looking for a leader, although the others have one.
-    StillSearching {
-        server: NodeId,
-        at: Position,
-    },
+    StillSearching(NodeId),
     /// A follower lost the current leader, and may have found it again.
-    LostLeader {
-        server: NodeId,
-        at: Position,
-        has_recovered: bool,
-    },
+    LostLeader { server: NodeId, has_recovered: bool },
     /// The leader began a transfer just before the logs end.
-    TransferStarted {
-        to: NodeId,
-        at: Position,
-    },
-    /// There were this many elections after the given line.
-    FrequentElections {
-        count: usize,
-        after: Position,
-    },
-    Ineligible {
-        server: NodeId,
-        reason: Ineligibility,
-        at: Position,
-    },
-    LostData {
-        server: NodeId,
-        at: Position,
-    },
+    TransferStarted(NodeId),
+    /// There were this many elections after the finding's line.
+    FrequentElections(usize),
+    /// A server may not start an election.
+    Ineligible { server: NodeId, reason: Ineligibility },
+    /// A server's disk lacks entries that it had acknowledged.
+    LostData(NodeId),
     /// A server started as a cluster of its own, and elected itself.
-    SeparateCluster {
-        server: NodeId,
-        at: Position,
-    },
+    SeparateCluster(NodeId),
     /// These voters are enough for a quorum, yet have looked for a leader for longer than an election takes.
     QuorumSearching(Servers),
     /// The leader took a server out of the set of voters.
-    Removed {
-        server: NodeId,
-        at: Position,
-    },
+    Removed(NodeId),
     /// A server stopped, and hasn't logged a start since.
-    Stopped {
-        server: NodeId,
-        at: Position,
-        has_crashed: bool,
-        error: Option<Quote>,
-    },
+    Stopped { server: NodeId, has_crashed: bool, error: Option<Quote> },
     /// A Vault server started sealed, and hasn't logged that it was unsealed.
-    Sealed {
-        server: NodeId,
-        at: Position,
-    },
-    /// A server's log ends well before the others, at this many microseconds since the first line.
-    LogEnds {
-        server: NodeId,
-        time: u64,
-    },
+    Sealed(NodeId),
+    /// A server's log ends well before the others.
+    LogEnds(NodeId),
+    /// These connections failed, and aren't known to work again.
     Unreachable(BrokenLinks),
     /// A server couldn't connect to addresses that can't be matched to any known server.
-    UnknownAddresses {
-        server: NodeId,
-        addresses: Vec<String>,
-        error: Option<LinkError>,
-        at: Position,
-    },
-    ClusterMismatch {
-        server: NodeId,
-        peer: NodeId,
-        at: Position,
-    },
-    Rejected {
-        rejected: Rejected,
-        at: Position,
-    },
+    UnknownAddresses { server: NodeId, addresses: Vec<String>, error: Option<LinkError> },
+    /// A server and its peer belong to different clusters.
+    ClusterMismatch { server: NodeId, peer: NodeId },
+    /// Running voters rejected a candidate.
+    Rejected(Rejected),
     /// A server listens on a different address from the one in the cluster's configuration.
-    Moved {
-        server: NodeId,
-        address: String,
-        configured: String,
-    },
+    Moved { server: NodeId, address: String, configured: String },
+    /// A server that its peers can't reach listens on a loopback address.
     ListensOnLoopback(NodeId),
     /// One server's disk problem, and the other servers that have the same kind.
-    Disk {
-        fault: DiskFault,
-        quote: Quote,
-        others: Servers,
-    },
+    Disk { fault: DiskFault, quote: Quote, others: Servers },
+    /// A server was paused or overloaded.
     Stall(Quote),
+    /// A server logged an error whose effect on elections isn't known.
     Error(Quote),
     /// The logs end so soon after the outage began that an election may still succeed.
     LogsEndEarly,
     /// The latest vote, or request for one, where the winner is unknown.
-    Vote {
-        voter: NodeId,
-        candidate: NodeId,
-        is_granted: bool,
-        at: Position,
-    },
-    Started {
-        server: NodeId,
-        at: Position,
-    },
+    Vote { voter: NodeId, candidate: NodeId, is_granted: bool },
+    /// A server started, and its log shows nothing else.
+    Started(NodeId),
     /// A server was a follower, but didn't log its leader.
-    Follower {
-        server: NodeId,
-        at: Position,
-    },
+    Follower(NodeId),
 }
 
-impl Finding {
-    /// Returns the line whose time the finding gives, if there is one.
-    pub(crate) fn citation(&self) -> Option<Citation> {
-        match self {
-            Finding::Unreachable(links) => Some(links.latest),
-            _ => self.position().map(Citation::from),
-        }
-    }
-
-    /// Returns the line that shows the finding, if a single line does.
-    pub(crate) fn position(&self) -> Option<Position> {
-        match self {
-            Finding::StaleLeader { at, .. }
-            | Finding::SpaceAlarm { at, .. }
-            | Finding::Elected { at, .. }
-            | Finding::SplitVote { at, .. }
-            | Finding::AlreadyVoted { at, .. }
-            | Finding::LateStepDown { at, .. }
-            | Finding::StillSearching { at, .. }
-            | Finding::LostLeader { at, .. }
-            | Finding::TransferStarted { at, .. }
-            | Finding::Ineligible { at, .. }
-            | Finding::LostData { at, .. }
-            | Finding::SeparateCluster { at, .. }
-            | Finding::Removed { at, .. }
-            | Finding::Stopped { at, .. }
-            | Finding::Sealed { at, .. }
-            | Finding::ClusterMismatch { at, .. }
-            | Finding::UnknownAddresses { at, .. }
-            | Finding::Rejected { at, .. }
-            | Finding::Vote { at, .. }
-            | Finding::Started { at, .. }
-            | Finding::Follower { at, .. } => Some(*at),
-            Finding::Unreachable(links) => Some(links.line),
-            Finding::Disk { quote, .. }
-            | Finding::Refused(_, quote)
-            | Finding::Stall(quote)
-            | Finding::Error(quote) => Some(quote.at),
-            Finding::FrequentElections { .. }
-            | Finding::ClocksDisagree { .. }
-            | Finding::RepeatedElections { .. }
-            | Finding::QuorumSearching(_)
-            | Finding::LogEnds { .. }
-            | Finding::Moved { .. }
-            | Finding::ListensOnLoopback(_)
-            | Finding::LogsEndEarly => None,
-        }
+impl Fact {
+    pub(super) fn at(self, line: impl Into<Citation>) -> Finding {
+        Finding { fact: self, line: line.into() }
     }
 }
 

@@ -6,6 +6,7 @@ use super::events::{Event, EventKind, SAME_ACTION};
 use super::leadership::Leadership;
 use super::symptoms::{Search, Symptoms};
 use super::{Departure, LeaderLoss, LossReason, MINUTE, Onset, Position, SECOND};
+use crate::MAX_SKEW;
 use crate::line::{Ineligibility, Role, Symptom};
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,7 +48,9 @@ impl<'a> Outage<'a> {
         next: Option<&Leadership>,
     ) -> Option<Outage<'a>> {
         let times = context.times;
-        let start = previous.map_or(0, |leadership| leadership.from + 1);
+        let start = previous.map_or(0, |previous| {
+            next.and_then(|_| earlier_loss(context, previous)).unwrap_or(previous.from + 1)
+        });
         let until = next.map(|leadership| leadership.from);
         let limit = until.unwrap_or(usize::MAX);
         let index = |position: Position| events.partition_point(|event| event.position < position);
@@ -217,7 +220,12 @@ impl<'a> Outage<'a> {
         let reason = match (first(&has_lost_contact), first(&Search::has_campaigned)) {
             (Some((follower, at)), _) => LossReason::LostContact { follower, at },
             (None, Some((candidate, at))) => LossReason::Challenged { candidate, at },
-            (None, None) => LossReason::Unknown,
+            (None, None) => {
+                let names_it =
+                    |at: &Position| context.lines[*at].symptom == Some(Symptom::LostLeader(leader));
+                let at = previous.map(|previous| previous.from);
+                LossReason::Unknown { at: at.or_else(|| (self.from..context.lines.len()).find(names_it))? }
+            }
         };
         Some(LeaderLoss { leader, reason, may_be_earlier: false })
     }
@@ -235,6 +243,14 @@ impl<'a> Outage<'a> {
             _ => false,
         }
     }
+}
+
+/// Returns the line in which a server lost a leader that first appears when another server rejects its candidacy.
+fn earlier_loss(context: &Context, leadership: &Leadership) -> Option<Position> {
+    let Leadership { leader, from, .. } = *leadership;
+    context.lines[from].rejection?;
+    let mut recent = (0..from).rev().take_while(|at| context.between(*at, from) < MAX_SKEW);
+    recent.find(|at| context.lines[*at].symptom == Some(Symptom::LostLeader(leader)))
 }
 
 /// The last line in which each server had a leader. Any search before that line has been resolved.

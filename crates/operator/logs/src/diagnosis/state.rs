@@ -6,13 +6,13 @@
 
 use super::context::Context;
 use super::coverage::begins_searching;
-use super::events::EventKind;
+use super::events::{Event, EventKind};
 use super::leadership::Leadership;
-use super::outage::{LOG_LAG, MAX_DETECTION, Outage, SAME_OUTAGE};
+use super::outage::{MAX_DETECTION, Outage, SAME_OUTAGE};
 use super::symptoms::Search;
 use super::{Position, SECOND, Servers, Span, State};
-use crate::MINUTE;
 use crate::line::{Ineligibility, Lifecycle, LinkErrorKind, Rejection, Role, Symptom};
+use crate::{MAX_SKEW, MINUTE};
 use protocol::NodeId;
 
 /// The time that any supported program may take to answer a request or to connect to a new leader.
@@ -31,7 +31,7 @@ pub(super) fn decide(context: &Context, last: Option<&Outage>, open: Option<&Out
 
     if let Some(at) = quorum_down(context) {
         return match in_office.filter(|leadership| !context.down.contains(&leadership.leader)) {
-            Some(leadership) => State::LeaderWithoutQuorum { leader: leadership.leader },
+            Some(leadership) => State::LeaderWithoutQuorum { leader: leadership.leader, at },
             None => match open.filter(|open| open.is_cluster_wide && context.has_all_logs()) {
                 Some(open) => State::NoLeader { since: open.onset(context, open.since, false) },
                 None => {
@@ -414,11 +414,12 @@ impl<'a> Tally<'a> {
             });
 
         // Servers that never followed it may log a search just after another server has named it.
-        let never_followed = searchers
-            .iter()
-            .all(|server| !followers.contains_key(server) && symptoms.searches[server].rounds() > 1);
-        let is_confirmation =
-            |at: Position| at >= open.from || (never_followed && context.between(at, open.from) < LOG_LAG);
+        let never_followed = searchers.iter().all(|server| !followers.contains_key(server));
+        let keep_searching = searchers.iter().all(|server| symptoms.searches[server].rounds() > 1);
+        let is_confirmation = |at: Position| {
+            let is_same_search = keep_searching || context.lines[at].rejection.is_some();
+            at >= open.from || (never_followed && is_same_search && context.between(at, open.from) < MAX_SKEW)
+        };
 
         followers.iter().any(|(server, at)| is_confirmation(*at) && !searchers.contains(server))
             || searchers.iter().all(|server| symptoms.cannot_reach(leader, *server))
@@ -467,13 +468,22 @@ fn is_superseded(context: &Context, last: &Leadership, found: Position) -> bool 
     }
 
     let last_report = last.followers.values().copied().fold(last.from, usize::max);
-    // A follower that doesn't name its leader may just be slow to connect to the one that was elected.
-    let grace = if context.lines[found].unresolved_leader.as_deref() == Some("") { MAX_REPLY } else { 0 };
-    context.events.iter().any(|event| {
-        let is_waiting_to_join = matches!(event.kind, EventKind::Symptom(Symptom::Ineligible(_)));
-        event.kind.is_search()
+    let is_unnamed = context.lines[found].unresolved_leader.as_deref() == Some("");
+    let has_predecessor =
+        context.lines.iter().any(|line| line.server == last.leader && line.unresolved_leader.is_some());
+
+    let mut joined = Servers::new();
+    context.events.iter().any(|&Event { position, server, ref kind }| {
+        let has_leader = *kind == EventKind::FollowsUnidentified && context.lines[position].join.is_none();
+        joined.extend((has_leader && !context.is_clearly_after(last.from, position)).then_some(server));
+
+        // A follower that doesn't name its leader may just be slow to connect to the one that was elected.
+        let has_left = joined.contains(&server) && !has_predecessor;
+        let is_connecting = is_unnamed && !has_left && context.between(last_report, position) < MAX_REPLY;
+        let is_waiting_to_join = matches!(kind, EventKind::Symptom(Symptom::Ineligible(_)));
+        kind.is_search()
             && !is_waiting_to_join
-            && (last_report + 1..found).contains(&event.position)
-            && context.between(last_report, event.position) >= grace
+            && !is_connecting
+            && (last_report + 1..found).contains(&position)
     })
 }

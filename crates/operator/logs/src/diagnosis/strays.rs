@@ -6,6 +6,7 @@
 
 use super::Position;
 use super::events::{Event, EventKind};
+use crate::MAX_SKEW;
 use crate::line::{Lifecycle, Line, Symptom};
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,7 +34,10 @@ fn lone_start(lines: &[Line], events: &[Event], server: NodeId) -> Option<Positi
         lines.iter().rposition(|line| line.server == server && line.lifecycle == Some(Lifecycle::Started))?;
     let own = || lines[start..].iter().filter(|line| line.server == server);
     let is_alone = own().rev().find_map(Line::voters)? == [server] && own().any(Line::shows_leader);
-    let is_refused = lines[start..].iter().any(|line| line.symptom == Some(Symptom::ClusterMismatch(server)));
+    let earliest = lines[start].at.map(|at| at.saturating_sub_unsigned(MAX_SKEW));
+    let is_refused = lines
+        .iter()
+        .any(|line| line.at >= earliest && line.symptom == Some(Symptom::ClusterMismatch(server)));
     // If the others have never had a leader, this server may be the cluster, and they the newcomers.
     let others_had_leader =
         events.iter().any(|event| event.server != server && matches!(event.kind, EventKind::LeaderSeen(..)));

@@ -62,13 +62,6 @@ pub(super) struct FailedLink {
     pub(super) error_at: Position,
 }
 
-/// The time during which a server was a candidate in one term.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Candidacy {
-    pub(super) from: Position,
-    pub(super) until: Option<Position>,
-}
-
 /// A vote rejection: the voter, the candidate and the reason.
 pub(super) type RejectionKey = (NodeId, NodeId, Option<Rejection>);
 
@@ -98,8 +91,8 @@ pub(super) struct Symptoms {
     pub(super) lost_data: BTreeMap<NodeId, Position>,
     /// The lines in which servers report an address that their peers may not be able to use.
     pub(super) suspect_addresses: BTreeMap<NodeId, Position>,
-    /// The candidates of each term.
-    pub(super) candidacies: BTreeMap<u64, BTreeMap<NodeId, Candidacy>>,
+    /// The candidates of each term, and the first line that shows each.
+    pub(super) candidacies: BTreeMap<u64, BTreeMap<NodeId, Position>>,
     /// Vote requests, as (candidate, voter).
     pub(super) requests: BTreeSet<(NodeId, NodeId)>,
     /// Granted votes and pre-votes, as (candidate, voter).
@@ -140,14 +133,6 @@ impl Symptoms {
             EventKind::Symptom(ref symptom) => self.add_symptom(position, server, symptom),
             EventKind::BecameFollower => {
                 self.searches.entry(server).and_modify(|search| search.is_follower_again = true);
-            }
-            EventKind::AbandonedElection => {
-                let term = self.searches.get(&server).and_then(|search| search.terms.last());
-                if let Some(candidacy) =
-                    term.and_then(|term| self.candidacies.get_mut(term)?.get_mut(&server))
-                {
-                    candidacy.until.get_or_insert(position);
-                }
             }
             EventKind::RequestedVote(voter) if position >= self.votes_from => {
                 self.requests.insert((server, voter));
@@ -271,11 +256,7 @@ impl Symptoms {
 
     fn add_candidacy(&mut self, server: NodeId, term: Option<u64>, from: Position) {
         if let Some(term) = term {
-            self.candidacies
-                .entry(term)
-                .or_default()
-                .entry(server)
-                .or_insert(Candidacy { from, until: None });
+            self.candidacies.entry(term).or_default().entry(server).or_insert(from);
         }
     }
 
@@ -360,8 +341,7 @@ impl Symptoms {
                 group.errors.entry(peer).or_default().extend(link.error.clone());
                 if context.last_seen(link.last) > group.last_seen {
                     group.last_seen = context.last_seen(link.last);
-                    group.latest =
-                        Citation { at: link.last, is_repeat: context.lines[link.last].last_repeat.is_some() };
+                    group.latest = Citation::LastRepeat(link.last);
                 }
                 evidence.push(if context.is_recent(link.error_at) { link.error_at } else { link.last });
             }

@@ -10,8 +10,6 @@ use std::mem::replace;
 
 // A lane's flags. `www/views/timeline/window.js` has the same values.
 const DOWN: u64 = 1;
-/// The server went down at an unknown time after the segment begins.
-const UNDATED: u64 = 4;
 /// The segment has no length, and marks the end of the server's log.
 const LOG_ENDS: u64 = 8;
 
@@ -170,7 +168,6 @@ fn lane_state(server: &Server) -> LaneState {
     let flags = match server {
         Server { is_down: false, .. } => 0,
         Server { is_sealed: true, .. } => return None,
-        Server { is_stop_undated: true, .. } => DOWN | UNDATED,
         _ => DOWN,
     };
     let is_known = server.is_observed && !server.has_vanished && !server.is_silent;

@@ -3,9 +3,11 @@
 use super::Recording;
 use crate::check::Violation;
 use crate::diagnosis::{Citation, ErrorSummary, Leadership};
+use crate::line::Role;
 use crate::rules::Rule;
 use crate::{Advice, Answer, Observed};
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// The diagnosis of a set of logs.
 #[derive(Clone, Debug, Serialize)]
@@ -29,6 +31,10 @@ pub struct ObservedView {
     pub span: [String; 2],
     /// The first line's local time in milliseconds since 1970, or null if it has no date.
     pub begins: Option<f64>, // tidy: float because the page counts in milliseconds
+    /// The formatted time of each line that has a caption, by its position.
+    pub times: BTreeMap<u32, String>,
+    /// For each server, the formatted times at which it leads, stops or ends its log, by their places on the time axis.
+    pub lanes: Vec<BTreeMap<u64, String>>,
     /// Notes on how the files were read.
     pub notes: Vec<String>,
     /// The whole answer: whether there is a leader, why not, and any other findings.
@@ -160,7 +166,7 @@ pub(super) fn position(line: usize) -> u32 {
     u32::try_from(line + 1).unwrap_or(u32::MAX)
 }
 
-pub(super) fn view(Recording { observed, arrows, .. }: &Recording) -> ObservedView {
+pub(super) fn view(Recording { observed, arrows, moments, .. }: &Recording) -> ObservedView {
     let answer = observed.answer();
     let text = answer.text();
     let Answer { headline, details, advice, timeline, open_questions, program } = answer;
@@ -181,6 +187,8 @@ pub(super) fn view(Recording { observed, arrows, .. }: &Recording) -> ObservedVi
         arrows: arrows.iter().filter(|arrow| !arrow.is_routine).count(),
         span: observed.span(),
         begins: observed.local_start().map(|begins| begins as f64 / 1e3), // tidy: float as above
+        times: moments.iter().map(|line| (position(line.position), observed.when(line.position))).collect(),
+        lanes: lane_times(observed),
         notes: observed.notes(),
         names: observed.names.to_vec(),
         labels: observed.names.labels(),
@@ -205,6 +213,21 @@ pub(super) fn view(Recording { observed, arrows, .. }: &Recording) -> ObservedVi
         kept: observed.verdict.held().collect(),
         untested: observed.verdict.unchecked().collect(),
     }
+}
+
+fn lane_times(observed: &Observed) -> Vec<BTreeMap<u64, String>> {
+    let mut lanes = vec![BTreeMap::new(); observed.servers.len()];
+    for (at, line) in observed.lines.iter().enumerate() {
+        if line.role == Some(Role::Leader) || line.stops_server() {
+            lanes[line.server.slot()].insert(observed.times[at], observed.when(at));
+        }
+    }
+
+    for (server, end) in &observed.diagnosis.log_ends {
+        let last = observed.lines.iter().rposition(|line| line.server == *server);
+        lanes[server.slot()].extend(last.map(|at| (*end, observed.when_cited(Citation::FileEnd(at)))));
+    }
+    lanes
 }
 
 /// The planner's limits on the number of servers, and on a pause in milliseconds.
@@ -248,8 +271,8 @@ fn witness(observed: &Observed, citation: Citation) -> WitnessLine {
     WitnessLine {
         place: observed.location(cited.location),
         text: cited.text.to_owned(),
-        position: position(citation.at),
-        when: cited.when,
+        position: position(citation.position()),
+        when: observed.when_cited(citation),
     }
 }
 

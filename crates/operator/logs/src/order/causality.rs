@@ -1,8 +1,9 @@
 //! Finds the lines of different servers whose order is certain, whatever their timestamps say.
 
+use crate::MAX_SKEW;
 use crate::line::{Kind, Line, Message, Role};
 use protocol::NodeId;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A stream, and an index into its lines.
 pub(super) type LineIndex = (usize, usize);
@@ -86,6 +87,36 @@ pub(super) fn constraints(streams: &[Vec<Line>]) -> Vec<Constraint> {
     found
 }
 
+/// Puts each victory before the reports of it that give no term. A report that seems to come moments before the
+/// victory can't be about an earlier one, unless the winner's own log shows that it had just been leading.
+pub(super) fn reports(streams: &[Vec<Line>]) -> Vec<Constraint> {
+    let all = || {
+        let lines = |stream: usize| (0..).map(move |index| (stream, index)).zip(&streams[stream]);
+        (0..streams.len()).flat_map(lines).filter_map(|(index, line)| Some((index, line, line.at?)))
+    };
+
+    // These are the times at which each server took office, and without a line, those at which it left.
+    let mut changes: BTreeMap<(NodeId, i64), Option<LineIndex>> = BTreeMap::new();
+    let mut leaders = BTreeSet::new();
+    for (index, line, at) in all() {
+        if line.role == Some(Role::Leader) {
+            changes.extend(leaders.insert(line.server).then_some(((line.server, at), Some(index))));
+        } else if (line.role.is_some() || line.lifecycle.is_some()) && leaders.remove(&line.server) {
+            changes.insert((line.server, at), None);
+        }
+    }
+
+    let constraint = |(report, line, at): (LineIndex, &Line, i64)| {
+        let is_news = line.is_sparse && line.term.is_none() && line.rejection.is_none();
+        let leader = line.leader.filter(|leader| is_news && *leader != line.server)?;
+        let around =
+            (leader, at.saturating_sub_unsigned(MAX_SKEW))..(leader, at.saturating_add_unsigned(MAX_SKEW));
+        let (_, victory) = changes.range(around).next()?;
+        Some(((*victory)?, report))
+    };
+    all().filter_map(constraint).collect()
+}
+
 /// Orders the elections in text logs by their terms or epochs. A full trace is ordered by its messages.
 fn succession(streams: &[Vec<Line>]) -> Vec<Constraint> {
     let mut elections: BTreeMap<u64, LineIndex> = BTreeMap::new();
@@ -93,9 +124,8 @@ fn succession(streams: &[Vec<Line>]) -> Vec<Constraint> {
         // HashiCorp's library only logs the term when the server becomes a candidate.
         let mut candidacy = None;
         let mut highest = 0;
-        let mut is_alone = false;
+        let is_alone = lines.iter().rev().find_map(Line::voters).is_some_and(|voters| voters.len() == 1);
         for (index, line) in lines.iter().enumerate().filter(|(_, line)| line.is_sparse) {
-            is_alone = line.voters().map_or(is_alone, |voters| voters == [line.server]);
             let term = line.epoch.or(line.term);
             // The terms of a cluster that was recreated start again.
             if term.is_some_and(|term| term < highest) {

@@ -1,13 +1,12 @@
-//! Works out how far the servers' clocks disagree.
+//! Works out the offsets that put different servers' lines in order. They never change a printed time.
 //!
-//! Followers find a new leader within moments of its election. So if two logs have no such moment in common,
-//! but would have if one of them were shifted, that shift is the difference between their clocks. Whatever
-//! still contradicts causality after that is shifted just far enough to fit, which only gives a lower bound.
+//! A clock only gets an offset if it's in another time zone, or if an effect would otherwise precede its cause.
+//! Any other delay between an election and its discovery may be real.
 
 use super::causality::{Constraint, LineIndex};
-use crate::line::{Line, Role};
+use crate::line::{Line, Location, Role};
 use protocol::NodeId;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 // Times and shifts are in microseconds.
@@ -20,13 +19,13 @@ const MAX_ZONE_DIFFERENCE: i64 = 26 * 60 * 60 * SECOND;
 /// How many of each log's last elections and discoveries are compared.
 const MAX_MOMENTS: usize = 16;
 
-/// The corrections to the servers' clocks.
+/// The offsets of the servers' clocks.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Clocks {
-    /// What is added to each server's timestamps. It's 0 for the clock that most servers agree with.
+    /// What is added to each server's timestamps to order them. It's 0 for the clock that most servers agree with.
     pub(crate) shifts: Vec<i64>,
-    /// True if the clocks disagree by an unknown amount, so that different servers' times can't be compared.
-    pub(crate) is_uncertain: bool,
+    /// The line that called for the largest offset.
+    pub(crate) evidence: Option<Location>,
     /// A number for each server, which is the same for those whose clocks are known to agree.
     groups: Vec<usize>,
 }
@@ -36,6 +35,7 @@ pub(crate) struct Clocks {
 struct Sighting {
     clock: usize,
     at: i64,
+    location: Location,
     is_election: bool,
     leader: Option<NodeId>,
     term: Option<u64>,
@@ -56,15 +56,17 @@ struct Bound {
     cause: usize,
     effect: usize,
     shift: i64,
+    /// The line of the effect.
+    location: Location,
 }
 
 impl Clocks {
-    /// Returns a line's corrected timestamp.
+    /// Returns the time by which a line is ordered.
     pub(super) fn time(&self, line: &Line) -> Option<i64> {
         Some(line.at?.saturating_add(self.shifts[line.server.slot()]))
     }
 
-    /// Returns true if the logs show that two servers' corrected times can be compared.
+    /// Returns true if the logs show that two servers' shifted times can be compared.
     pub(crate) fn agree(&self, one: NodeId, other: NodeId) -> bool {
         self.groups[one.slot()] == self.groups[other.slot()]
     }
@@ -77,30 +79,12 @@ impl Clocks {
         }
 
         let bounds = bounds(streams, constraints, &clock_of);
-        let sightings = last_sightings(streams, &clock_of);
-        let mut matcher =
-            Matcher { sightings, bounds: &bounds, shifts: vec![0; servers], groups: (0..servers).collect() };
+        let sightings = streams.iter().flat_map(|lines| sightings(lines, &clock_of)).collect();
+        let groups = (0..servers).collect();
+        let mut matcher = Matcher { sightings, bounds, shifts: vec![0; servers], groups, largest: None };
         while matcher.join_two_groups() {}
-        let matched = matcher.shifts.clone();
-
-        // This is Bellman-Ford. The fixed number of rounds also ends it if the bounds are contradictory.
-        let mut shifts = matched.clone();
-        for _ in 0..servers {
-            for Bound { cause, effect, shift } in &bounds {
-                let missing = shifts[*cause].saturating_add(*shift).saturating_sub(shifts[*effect]).max(0);
-                // A large correction also applies to the clocks that agree with this one.
-                let group = matcher.groups[*effect];
-                let moves_group = missing > TOLERANCE && group != matcher.groups[*cause];
-                for clock in (0..servers)
-                    .filter(|clock| clock == effect || (moves_group && matcher.groups[*clock] == group))
-                {
-                    shifts[clock] = shifts[clock].saturating_add(missing);
-                }
-            }
-        }
-
-        let is_uncertain =
-            shifts.iter().zip(&matched).any(|(shift, matched)| shift.saturating_sub(*matched) > TOLERANCE);
+        matcher.satisfy_bounds();
+        let Matcher { shifts, groups, largest, .. } = matcher;
 
         // The shifts are relative so far. Anchor them at the median, so that most clocks stay as they are.
         let writers: BTreeSet<usize> = streams.iter().flatten().map(|line| line.server.slot()).collect();
@@ -110,8 +94,8 @@ impl Clocks {
         let shift = |server| {
             if writers.contains(&server) { shifts[clock_of[server]].saturating_sub(median) } else { 0 }
         };
-        let groups = clock_of.iter().map(|clock| matcher.groups[*clock]).collect();
-        Clocks { shifts: (0..servers).map(shift).collect(), is_uncertain, groups }
+        let groups = clock_of.iter().map(|clock| groups[*clock]).collect();
+        Clocks { shifts: (0..servers).map(shift).collect(), evidence: largest.map(|(_, line)| line), groups }
     }
 }
 
@@ -119,35 +103,27 @@ impl Clocks {
 fn bounds(streams: &[Vec<Line>], constraints: &[Constraint], clock_of: &[usize]) -> Vec<Bound> {
     let clock_and_time = |(stream, index): LineIndex| {
         let line = &streams[stream][index];
-        Some((clock_of[line.server.slot()], line.at?))
+        Some((clock_of[line.server.slot()], line.own_time()?, line.location))
     };
 
     let mut bounds: Vec<Bound> = Vec::new();
-    for ((cause, before), (effect, after)) in
+    for ((cause, before, _), (effect, after, location)) in
         constraints.iter().filter_map(|(cause, effect)| clock_and_time(*cause).zip(clock_and_time(*effect)))
     {
         // Some programs log whole seconds, so the effect may have happened later in that second.
         let latest = if after % SECOND == 0 { after.saturating_add(SECOND - 1) } else { after };
         let shift = before.saturating_sub(if before > latest { after } else { latest });
         match bounds.iter_mut().find(|bound| (bound.cause, bound.effect) == (cause, effect)) {
-            Some(bound) => bound.shift = bound.shift.max(shift),
-            None if cause != effect => bounds.push(Bound { cause, effect, shift }),
-            None => {}
+            Some(bound) if shift > bound.shift => *bound = Bound { cause, effect, shift, location },
+            None if cause != effect => bounds.push(Bound { cause, effect, shift, location }),
+            _ => {}
         }
     }
 
     bounds
 }
 
-/// Returns the last [`MAX_MOMENTS`] on each clock.
-fn last_sightings(streams: &[Vec<Line>], clock_of: &[usize]) -> Vec<Sighting> {
-    let mut all: Vec<Sighting> = streams.iter().flat_map(|lines| sightings(lines, clock_of)).collect();
-    all.sort_by_key(|sighting| (sighting.clock, sighting.at));
-    let by_clock = all.chunk_by(|one, next| one.clock == next.clock);
-    by_clock.flat_map(|own| &own[own.len().saturating_sub(MAX_MOMENTS)..]).copied().collect()
-}
-
-/// Returns the lines of a text log in which its server takes office or finds a leader.
+/// Returns the last lines of a text log in which its server takes office or finds a leader.
 fn sightings(lines: &[Line], clock_of: &[usize]) -> Vec<Sighting> {
     let mut sightings: Vec<Sighting> = Vec::new();
     let mut is_searching = false;
@@ -165,55 +141,57 @@ fn sightings(lines: &[Line], clock_of: &[usize]) -> Vec<Sighting> {
                 leader.is_some() && sightings.last().is_some_and(|last| last.leader != leader);
             if !is_settled || is_new_leader {
                 let term = line.term.filter(|_| leader.is_some() && !line.is_ambiguous);
-                sightings.push(Sighting {
-                    clock: clock_of[line.server.slot()],
-                    at,
-                    is_election,
-                    leader,
-                    term,
-                });
+                let clock = clock_of[line.server.slot()];
+                sightings.push(Sighting { clock, at, location: line.location, is_election, leader, term });
             }
             is_settled = true;
         }
     }
 
-    sightings
-}
-
-/// An election and a discovery in two groups of clocks that may be the same moment.
-struct Pair {
-    /// The index of the election.
-    election: usize,
-    /// The index of the discovery.
-    discovery: usize,
-    /// The shift of the second group that makes them simultaneous.
-    shift: i64,
-    /// True if the discovery names the leader.
-    is_named: bool,
-    /// True if it does so before the election, going by the timestamps.
-    is_premature: bool,
-    /// True if it is premature, and another server names the same leader at the same time.
-    is_corroborated: bool,
+    sightings.split_off(sightings.len().saturating_sub(MAX_MOMENTS))
 }
 
 /// Joins groups of clocks that are known to agree once shifted, until nothing links any two groups.
-struct Matcher<'a> {
+struct Matcher {
     sightings: Vec<Sighting>,
-    bounds: &'a [Bound],
+    bounds: Vec<Bound>,
     shifts: Vec<i64>,
     /// The group of each clock.
     groups: Vec<usize>,
+    /// The size of the largest shift so far, and the line that called for it.
+    largest: Option<(u64, Location)>,
 }
 
-impl Matcher<'_> {
+impl Matcher {
+    /// Shifts the clocks just far enough that no effect precedes its cause. This is Bellman-Ford, and the fixed
+    /// number of rounds also ends it if the bounds are contradictory.
+    fn satisfy_bounds(&mut self) {
+        let Matcher { bounds, shifts, groups, largest, .. } = self;
+        for _ in 0..shifts.len() {
+            for &Bound { cause, effect, shift, location } in &*bounds {
+                let missing = shifts[cause].saturating_add(shift).saturating_sub(shifts[effect]).max(0);
+                *largest = (*largest).max(Some((missing.unsigned_abs(), location)));
+
+                // A large shift also applies to the clocks that agree with this one.
+                let moves_group = missing > TOLERANCE && groups[effect] != groups[cause];
+                for (clock, own) in shifts.iter_mut().enumerate() {
+                    if clock == effect || (moves_group && groups[clock] == groups[effect]) {
+                        *own = own.saturating_add(missing);
+                    }
+                }
+            }
+        }
+    }
+
     /// Joins the two groups that match best. Agreeing groups go first. Returns false if none match.
     fn join_two_groups(&mut self) -> bool {
         let groups: BTreeSet<usize> =
             self.sightings.iter().map(|sighting| self.groups[sighting.clock]).collect();
         let pairs = groups.iter().flat_map(|fixed| groups.range(fixed + 1..).map(|moved| (*fixed, *moved)));
         let matches = pairs.filter_map(|(fixed, moved)| Some((self.best_shift(fixed, moved)?, fixed, moved)));
-        let best = matches.max_by_key(|((support, shift), ..)| (*shift == 0, *support));
-        let Some(((_, shift), fixed, moved)) = best else { return false };
+        let best = matches.max_by_key(|((support, shift, _), ..)| (*shift == 0, *support));
+        let Some(((_, shift, line), fixed, moved)) = best else { return false };
+        self.largest = self.largest.max(Some((shift.unsigned_abs(), line)));
 
         for (group, own) in self.groups.iter_mut().zip(&mut self.shifts).filter(|(group, _)| **group == moved)
         {
@@ -223,50 +201,20 @@ impl Matcher<'_> {
         true
     }
 
-    /// Returns the number of sightings that support the best shift of the group `moved`, and that shift.
-    fn best_shift(&self, fixed: usize, moved: usize) -> Option<(usize, i64)> {
-        let pairs = self.pairs(fixed, moved);
+    /// Returns the difference in time zone, preferably none, at which two groups have elections in common. The
+    /// result is the number of those elections, the shift of the group `moved`, and the line of one election.
+    fn best_shift(&self, fixed: usize, moved: usize) -> Option<(usize, i64, Location)> {
         let allowed = self.allowed_shifts(fixed, moved);
-        let support = |shift: i64| self.support(&pairs, shift);
-
-        if allowed.contains(&0) && support(0) > 0 {
-            return Some((support(0), 0));
-        }
-
         let count =
             |group| self.sightings.iter().filter(|sighting| self.groups[sighting.clock] == group).count();
-        let is_named = |shift: i64| pairs.iter().any(|pair| pair.is_named && pair.shift == shift);
-        let is_convincing = |&(support, shift): &(usize, i64)| {
-            // Long logs match here and there by chance, and one match may be a server that joined late.
-            allowed.contains(&shift)
-                && support * 2 >= count(fixed).min(count(moved))
-                && (support > 1 || time_zone(shift).is_some() || (!allowed.contains(&0) && is_named(shift)))
-        };
+        // Long logs match here and there by chance.
+        let needed = count(fixed).min(count(moved)).div_ceil(2);
 
-        let shifts = pairs.iter().map(|pair| time_zone(pair.shift).unwrap_or(pair.shift));
-        let convincing = shifts.map(|shift| (support(shift), shift)).filter(is_convincing);
-        convincing.max_by_key(|(support, shift)| (*support, time_zone(*shift).is_some()))
-    }
-
-    /// Returns the number of independent observations that a shift would explain.
-    fn support(&self, pairs: &[Pair], shift: i64) -> usize {
-        let matching = || pairs.iter().filter(|pair| pair.shift.abs_diff(shift) <= TOLERANCE.unsigned_abs());
-        let elections: BTreeSet<usize> = matching().map(|pair| pair.election).collect();
-
-        // Several servers may find a leader late and together. That supports one election, however many are near.
-        let discoveries = matching().map(|pair| &self.sightings[pair.discovery]);
-        let mut moments: Vec<(usize, i64)> =
-            discoveries.map(|discovery| (self.groups[discovery.clock], self.time(discovery))).collect();
-        moments.sort_unstable();
-        moments.dedup_by(|(group, at), (kept_group, kept_at)| {
-            group == kept_group && at.abs_diff(*kept_at) <= TOLERANCE.unsigned_abs()
-        });
-
-        // A server can't find a leader early, so a second witness counts even if its clock is in another group.
-        let premature: BTreeSet<usize> =
-            matching().filter(|pair| pair.is_premature).map(|pair| pair.discovery).collect();
-        let witnesses = if matching().any(|pair| pair.is_corroborated) { 2 } else { 0 };
-        elections.len().min(moments.len()).max(premature.len()).max(witnesses)
+        self.common_elections(fixed, moved)
+            .into_iter()
+            .filter_map(|(shift, elections)| Some((elections.len(), shift, *elections.last()?)))
+            .filter(|(support, shift, _)| allowed.contains(shift) && (*shift == 0 || *support >= needed))
+            .max_by_key(|(support, shift, _)| (*shift == 0, *support))
     }
 
     /// Returns a sighting's time by the common clock of its group.
@@ -274,7 +222,8 @@ impl Matcher<'_> {
         sighting.at.saturating_add(self.shifts[sighting.clock])
     }
 
-    fn pairs(&self, fixed: usize, moved: usize) -> Vec<Pair> {
+    /// Returns the elections that both groups would have logged at the same time, for each difference in time zone.
+    fn common_elections(&self, fixed: usize, moved: usize) -> BTreeMap<i64, BTreeSet<Location>> {
         // A discovery that doesn't name its leader is about the election at that time, if there is one.
         let is_explained = |sighting: &Sighting| {
             sighting.leader.is_none()
@@ -284,49 +233,23 @@ impl Matcher<'_> {
                         && self.time(sighting).abs_diff(self.time(election)) <= TOLERANCE.unsigned_abs()
                 })
         };
-        let unexplained: Vec<(usize, &Sighting)> =
-            self.sightings.iter().enumerate().filter(|(_, sighting)| !is_explained(sighting)).collect();
 
-        let mut pairs = Vec::new();
-        for (index, election) in
-            self.sightings.iter().enumerate().filter(|(_, sighting)| sighting.is_election)
-        {
-            for &(discovery_index, discovery) in
-                unexplained.iter().filter(|(_, sighting)| sighting.may_discover(election))
-            {
+        let mut elections: BTreeMap<i64, BTreeSet<Location>> = BTreeMap::new();
+        for discovery in self.sightings.iter().filter(|sighting| !is_explained(sighting)) {
+            for election in self.sightings.iter().filter(|election| discovery.may_discover(election)) {
                 let lag = self.time(discovery).saturating_sub(self.time(election));
                 let shift = match (self.groups[election.clock], self.groups[discovery.clock]) {
                     groups if groups == (fixed, moved) => lag.saturating_neg(),
                     groups if groups == (moved, fixed) => lag,
                     _ => continue,
                 };
-                let is_named = discovery.leader.is_some();
-                let is_premature = is_named && lag < 0;
-                let is_corroborated = is_premature && self.is_corroborated(discovery);
-                pairs.push(Pair {
-                    election: index,
-                    discovery: discovery_index,
-                    shift,
-                    is_named,
-                    is_premature,
-                    is_corroborated,
-                });
+                if let Some(zone) = time_zone(shift) {
+                    elections.entry(zone).or_default().insert(election.location);
+                }
             }
         }
 
-        pairs
-    }
-
-    /// Returns true if another clock has the same discovery at the same time, and no election explains them.
-    fn is_corroborated(&self, discovery: &Sighting) -> bool {
-        let simultaneous = || {
-            self.sightings.iter().filter(|other| {
-                other.leader == discovery.leader
-                    && other.at.abs_diff(discovery.at) <= TOLERANCE.unsigned_abs()
-            })
-        };
-        simultaneous().any(|other| other.clock != discovery.clock)
-            && simultaneous().all(|other| !other.is_election)
+        elections
     }
 
     /// Returns the shifts of the group `moved` that causality allows.
@@ -345,9 +268,9 @@ impl Matcher<'_> {
     }
 }
 
-/// Returns the difference between two time zones that a shift amounts to, if it does.
+/// Returns the difference between two time zones that a shift amounts to, if it does. That includes 0.
 fn time_zone(shift: i64) -> Option<i64> {
     let nearest = shift.saturating_add(ZONE_STEP / 2).div_euclid(ZONE_STEP).saturating_mul(ZONE_STEP);
-    let is_zone = (ZONE_STEP..=MAX_ZONE_DIFFERENCE).contains(&nearest.saturating_abs());
+    let is_zone = nearest.saturating_abs() <= MAX_ZONE_DIFFERENCE;
     (is_zone && nearest.abs_diff(shift) <= TOLERANCE.unsigned_abs()).then_some(nearest)
 }

@@ -71,7 +71,8 @@ pub(crate) fn merge(files: Vec<Vec<Line>>, servers: usize) -> Ordered {
     let clocks = Clocks::align(&streams, &constraints, servers);
 
     let mut waits: BTreeMap<LineIndex, Vec<LineIndex>> = BTreeMap::new();
-    for (cause, effect) in constraints {
+    // A winner may log its victory a moment after its followers do, so their reports say nothing about the clocks.
+    for (cause, effect) in constraints.into_iter().chain(causality::reports(&streams)) {
         waits.entry(effect).or_default().push(cause);
     }
 

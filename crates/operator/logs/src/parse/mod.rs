@@ -80,9 +80,11 @@ pub struct Unrecognised {
     pub first: Option<(Location, String)>,
 }
 
-/// The time at which a file ends.
-#[derive(Clone, Copy, Debug)]
+/// The last line of a file.
+#[derive(Clone, Debug)]
 pub(crate) struct FileEnd {
+    pub(crate) location: Location,
+    pub(crate) text: String,
     pub(crate) at: i64,
     /// False if the last line has no timestamp, and `at` is that of an earlier line.
     pub(crate) is_exact: bool,
@@ -157,6 +159,7 @@ struct CurrentFile {
     stops: survivors::Stops,
     /// The last line that isn't a continuation. It gives the time at which the file ends.
     last_line: String,
+    last_location: Location,
     /// The time of the last recognised line.
     at: Option<Time>,
     /// The last Raft group that a line named.
@@ -164,7 +167,7 @@ struct CurrentFile {
     /// The source named by the last heading, such as `==> n1.log <==`.
     heading: usize,
     /// A line that wasn't recognised, but may continue in the next one.
-    unfinished: Option<String>,
+    unfinished: Option<(Location, String)>,
     /// The number of lines that were recognised.
     parsed: usize,
     errors: RecentErrors,
@@ -248,8 +251,12 @@ impl Logs {
 
         let last = self.file.at.and(formats::unwrap(&self.file.last_line, &mut drop).at);
         let (end, _) = files::time::following(self.file.at, last);
-        self.file_ends[self.files.len() - 1] =
-            end.map(|end| FileEnd { at: end.micros, is_exact: last.is_some() });
+        self.file_ends[self.files.len() - 1] = end.map(|end| FileEnd {
+            location: self.file.last_location,
+            text: quote::verbatim(&self.file.last_line),
+            at: end.micros,
+            is_exact: is_same_time_of_day(last, Some(end)),
+        });
         self.enforce_limit()
     }
 
@@ -295,14 +302,15 @@ impl Logs {
         self.has_text = self.has_text || !raw.trim().is_empty();
         if raw.starts_with(|c: char| !c.is_whitespace()) || files::time::leading_time(raw).is_some() {
             raw.clone_into(&mut self.file.last_line);
+            self.file.last_location = location;
         }
 
         if ends_with_level(raw) {
-            self.file.unfinished = Some(raw.trim_end().to_owned());
+            self.file.unfinished = Some((location, raw.trim_end().to_owned()));
             return;
         }
-        let joined = self.file.unfinished.take().and_then(|start| join(start, raw));
-        let text = joined.as_deref().unwrap_or(raw);
+        let joined = self.file.unfinished.take().and_then(|(at, start)| Some((at, join(start, raw)?)));
+        let (start, text) = joined.as_ref().map_or((location, raw), |(start, text)| (*start, text));
 
         if (number <= HEAD_LINES || text.ends_with("<=="))
             && let Some(name) = fields::heading(text)
@@ -331,7 +339,7 @@ impl Logs {
             }
         }
 
-        let is_recognised = (scan.is_relevant || simulator::is_event(text)) && self.route(location, text);
+        let is_recognised = (scan.is_relevant || simulator::is_event(text)) && self.route(start, text);
         let CurrentFile { errors, heading, at, .. } = &mut self.file;
         errors.add(&error_log::RawLine {
             location,
@@ -417,8 +425,8 @@ impl Logs {
         }
 
         if lines.is_empty() {
-            self.file.unfinished =
-                (vocabulary.is_some() || is_truncated_json(raw)).then(|| raw.trim_end().to_owned());
+            self.file.unfinished = (vocabulary.is_some() || is_truncated_json(raw))
+                .then(|| (location, raw.trim_end().to_owned()));
             return false;
         }
 
@@ -440,11 +448,11 @@ impl Logs {
         let is_failed_start = is_crash && group.ends_with_start_banner(location.file);
 
         for mut line in lines {
-            // A startup or shutdown banner has no timestamp, and takes that of the next line. So does a crash
+            // A startup or shutdown banner has no timestamp, and is ordered with the next line. So is a crash
             // that directly follows a startup banner.
             let is_banner = !has_own_time && (is_failed_start || (line.lifecycle.is_some() && !is_crash));
+            line.is_time_borrowed = !has_own_time && line.at.is_none() && self.file.at.is_some();
             line.at = line.at.or(self.file.at.filter(|_| !is_banner).map(|at| at.micros));
-            line.is_time_borrowed = is_crash && !has_own_time && self.file.at.is_some();
             line.source = source;
             line.matched_file = matched_file;
             self.file.stops.add(&line);
@@ -481,7 +489,7 @@ impl Logs {
                 line.at = line.at.map(|at| at.saturating_add(shift));
             }
         }
-        own.is_some()
+        is_same_time_of_day(own, at)
     }
 
     /// Returns the number of a container or host, counted from 1.
@@ -506,6 +514,12 @@ impl Logs {
             self.skipped.push(SkippedLine { location, column, text });
         }
     }
+}
+
+/// Returns true if a line's timestamp was adopted. One without a date isn't, if it's far from the line before.
+fn is_same_time_of_day(own: Option<Time>, adopted: Option<Time>) -> bool {
+    let time_of_day = |time: Time| time.micros.saturating_add(time.utc_offset).rem_euclid(DAY);
+    own.is_some() && own.map(time_of_day) == adopted.map(time_of_day)
 }
 
 /// Returns true if every index and term in a line is small enough that later arithmetic can't overflow.

@@ -11,11 +11,12 @@ use super::pattern::{self, Match};
 use super::tables::{
     ADDRESSES, CONFIGURED_NAMES, EPOCH, RETRIED_ELECTION, UNMARKED, VOCABULARIES, VOTE_NOTIFICATION,
 };
-use crate::line::{Ineligibility, Line, Location, Rejection};
+use crate::line::Ineligibility::NotVoter;
+use crate::line::{Line, Location, Rejection};
 use crate::names::Names;
 use crate::program::Program;
 use protocol::NodeId;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 /// Phrases are only searched for in this many bytes of a line.
@@ -39,7 +40,7 @@ pub(super) struct Vocabulary {
     pub(super) markers: &'static [&'static str],
     /// Patterns that capture the writer's ID.
     pub(super) writer: &'static [&'static str],
-    /// The strings before and after the name of the Raft group.
+    /// The strings before and after the name of the Raft group. If the second is empty, the name is one word.
     pub(super) group: &'static [(&'static str, &'static str)],
     /// The prefix of a server's number, which some lines leave out.
     pub(super) prefix: &'static str,
@@ -55,7 +56,11 @@ impl Vocabulary {
     pub(super) fn group_name<'a>(&self, text: &'a str) -> Option<&'a str> {
         self.group.iter().filter(|(before, _)| text.contains(before)).find_map(|(before, after)| {
             let (_, rest) = text.split_once(before)?;
-            let (name, _) = rest.split_once(after)?;
+            let (name, _) = if after.is_empty() {
+                rest.split_at(rest.find(|c: char| !c.is_alphanumeric()).unwrap_or(rest.len()))
+            } else {
+                rest.split_once(after)?
+            };
             let is_quoted = after.starts_with('\'');
             ((1..=90).contains(&name.len()) && (is_quoted || !name.contains(' '))).then_some(name)
         })
@@ -229,8 +234,8 @@ impl Parser<'_> {
             pattern::find_any(vocabulary.voters, text).map(|found| found.servers).unwrap_or_default();
         line.listed_voters = self.servers(&voters)?;
         self.names.narrow_writer(&line.listed_voters, &peers);
-        if meaning == Meaning::Ineligible(Ineligibility::NotVoter) {
-            self.names.state().possible_ids = None;
+        if let Meaning::Ineligible(NotVoter) | Meaning::Both(Meaning::Ineligible(NotVoter), _) = meaning {
+            self.names.state().possible_ids = Some(BTreeSet::new());
         }
 
         // A rejection may name the leader after the candidate. A leader names itself there.

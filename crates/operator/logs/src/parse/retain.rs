@@ -19,7 +19,7 @@ const CONFIRMATION_INTERVAL: i64 = 10_000_000;
 const MAX_LEFTOVER: u64 = 30 * SECOND;
 const TIMEOUT_PHRASES: [&str; 2] = ["i/o timeout", "deadline exceeded"];
 const PROBE_PHRASES: [&str; 2] = ["prober detected", "health check for peer"];
-/// How many events without a timestamp take that of the next line. A failed start has up to four.
+/// How many events without a timestamp are ordered with the next line. A failed start has up to four.
 const MAX_BANNERS: usize = 4;
 /// An exception follows its log line within this many lines.
 const MAX_DISTANCE: usize = 2;
@@ -110,7 +110,7 @@ impl GroupLines {
         };
         for banner in lines.iter_mut().rev().take_while(is_banner).take(MAX_BANNERS) {
             banner.at = line.at;
-            banner.is_time_borrowed &= line.at.is_none();
+            banner.is_time_borrowed = line.at.is_some();
         }
 
         if line.lifecycle == Some(Lifecycle::Stopped) && line.symptom == Some(Symptom::LostData) {
@@ -127,7 +127,8 @@ impl GroupLines {
             line.term = None;
         }
 
-        self.last_problem = (line.symptom.is_some() && !line.is_ambiguous).then(|| line.clone());
+        self.last_problem = (line.symptom.is_some() && !line.is_ambiguous)
+            .then(|| Line { text: raw.to_owned(), ..line.clone() });
         if line.lifecycle == Some(Lifecycle::Started) {
             // A new process has no failures left over from the old one's connections.
             self.contacts.retain(|(own_file, source, _), _| (*own_file, *source) != (file, line.source));
@@ -184,16 +185,18 @@ impl GroupLines {
             _ => Symptom::Error(exception),
         };
 
-        let Line { at, source, matched_file, server, .. } = problem;
+        // The exception is part of the problem's log entry, so the two lines are quoted together.
+        let Line { location, at, is_time_borrowed, source, matched_file, server, .. } = problem;
         let line = Line {
             at,
+            is_time_borrowed,
             source,
             matched_file,
             symptom: Some(symptom),
             is_sparse: true,
             ..Line::new(location, server)
         };
-        let is_added = self.add(line, text, text);
+        let is_added = self.add(line, &format!("{} {}", problem.text.trim_end(), text.trim_start()), text);
         self.last_problem = None;
         is_added
     }
@@ -263,8 +266,9 @@ impl GroupLines {
             if !error.as_ref().is_some_and(|error| adds_information(error, &last.errors))
                 && line.pause <= self.longest_pause
             {
-                if let Some(kept) =
-                    lines.get_mut(last.index).filter(|kept| kept.at == Some(last.at) && now > last.at)
+                if let Some(kept) = lines
+                    .get_mut(last.index)
+                    .filter(|kept| kept.at == Some(last.at) && line.own_time() > kept.at)
                 {
                     record_repeat(kept, line.location, raw, now.abs_diff(last.at));
                 }

@@ -3,8 +3,8 @@
 
 use super::{Writer, singular_or_plural};
 use crate::diagnosis::{
-    BrokenLinks, CauseKind, Departure, Diagnosis, Doubt, Finding, LeaderLoss, LossReason, Quote, Rejected,
-    Servers, State,
+    BrokenLinks, CauseKind, Departure, Diagnosis, Doubt, Fact, Finding, LeaderLoss, LossReason, Quote,
+    Rejected, Servers, State,
 };
 use crate::line::{DiskFault, Ineligibility, LinkErrorKind, Rejection};
 use crate::program::Program;
@@ -76,6 +76,8 @@ const CHECK_QUORUM: Lesson =
 
 const FREE_SPACE: &str = "Free up space with `etcdctl compact`, which discards old revisions, and `etcdctl defrag` on \
                           each server, or raise `--quota-backend-bytes`. Then run `etcdctl alarm disarm`.";
+const RESTORE_DATA: &str = "Reattach the server's original data, not an older copy. Or, while the others have a quorum, \
+                            remove the server and add it as a new member.";
 const JOIN_WINNER: &str = "Check that the servers can reach each other's quorum port, which is the first port in the \
                            `server.N` lines of zoo.cfg. If they can, raise `initLimit`.";
 
@@ -117,8 +119,8 @@ impl Writer<'_> {
         let remedy = self.advice()?.remedy;
         let is_about_expelled = self.is_about_expelled_servers();
 
-        findings.iter().find(|finding| match finding {
-            Finding::Stopped { server, .. } if is_about_expelled => expelled.contains(server),
+        findings.iter().find(|finding| match &finding.fact {
+            Fact::Stopped { server, .. } if is_about_expelled => expelled.contains(server),
             _ => self.for_finding(finding).is_some_and(|advice| advice.remedy == remedy),
         })
     }
@@ -141,10 +143,9 @@ impl Writer<'_> {
         let vanished: Servers = vanished.keys().copied().collect();
         if !vanished.is_empty() {
             let text = format!(
-                "{} {} logged nothing since the others lost contact with {}.",
+                "{} {} without a shutdown.",
                 self.check_running(&vanished),
-                singular_or_plural(&vanished, "It has", "They have"),
-                singular_or_plural(&vanished, "it", "them")
+                singular_or_plural(&vanished, "Its log ends", "Their logs end")
             );
             return Some(advice(Remedy::Network, text, QUORUM));
         }
@@ -179,15 +180,10 @@ impl Writer<'_> {
         }
     }
 
+    /// Names no command, because programs that embed etcd, such as k3s, manage its members themselves.
     fn add_again(&self, servers: &Servers) -> Advice {
-        let steps = match self.logs.program {
-            Some(Program::Etcd) => {
-                ", run `etcdctl member add` and start it with `--initial-cluster-state existing`"
-            }
-            _ => " and add it as a new member",
-        };
         let text = format!(
-            "To bring {} back while the others have a quorum, move {} data aside{steps}.",
+            "To bring {} back while the others have a quorum, move {} data aside and add it as a new member.",
             self.joined_with_and(servers),
             singular_or_plural(servers, "its", "each one's")
         );
@@ -217,7 +213,7 @@ impl Writer<'_> {
             State::LastSeen { .. } => advice(Remedy::MoreEvidence, self.ask_for_status(), None),
             _ if matches!(loss, Some(LossReason::Departed { how: Departure::LostQuorum, .. })) => advice(
                 Remedy::Network,
-                "Check that the other servers are running and can reach each other.",
+                format!("Check that the other servers are {}, and can reach each other.", self.running()),
                 CHECK_QUORUM,
             ),
             State::Unknown if !expelled.is_empty() => return None,
@@ -225,7 +221,7 @@ impl Writer<'_> {
             _ if !state.is_outage() => return None,
             _ if errors.is_empty() => advice(
                 Remedy::Network,
-                format!("Check that every server is running. {}", self.check_addresses()),
+                format!("Check that every server is {}. {}", self.running(), self.check_addresses()),
                 None,
             ),
             _ => advice(
@@ -238,7 +234,7 @@ impl Writer<'_> {
 
     fn for_cause(&self, cause: &CauseKind) -> Advice {
         match cause {
-            CauseKind::LostData(_) => self.restore_data(),
+            CauseKind::LostData(_) => advice(Remedy::RestoreData, RESTORE_DATA, EMPTY_DISK),
             CauseKind::ClusterMismatch { .. } => self.compare_cluster_identity(),
             CauseKind::SelfAddressed(_) | CauseKind::LoopbackPeer { .. } => {
                 advice(Remedy::Network, self.check_addresses(), None)
@@ -279,7 +275,8 @@ impl Writer<'_> {
             Some(Rejection::StaleLog) => advice(
                 Remedy::Elections,
                 format!(
-                    "Find out why {voters} can't get elected instead. Don't delete the data there: it's newer."
+                    "Give {voters} a few election timeouts to get elected instead, and collect the logs again if there \
+                     is still no leader. Don't delete the data there: it's newer."
                 ),
                 STALE_LOG,
             ),
@@ -302,45 +299,46 @@ impl Writer<'_> {
 
     fn for_finding(&self, finding: &Finding) -> Option<Advice> {
         let has_leader = self.logs.diagnosis.state.has_leader();
-        Some(match *finding {
-            Finding::LostData { .. } => self.restore_data(),
-            Finding::SpaceAlarm { .. } => advice(Remedy::Quota, FREE_SPACE, None),
-            Finding::Stopped { server, has_crashed: true, .. } => self.for_stopped(&[server].into(), true),
-            Finding::Sealed { server, .. } => self.unseal(&[server].into()),
-            Finding::ClusterMismatch { .. } | Finding::SeparateCluster { .. } => {
-                self.compare_cluster_identity()
-            }
-            Finding::Refused(kind, _) => self.for_refusal(kind)?,
-            Finding::QuorumSearching(ref servers) => advice(
+        Some(match finding.fact {
+            Fact::LostData(_) => advice(Remedy::RestoreData, RESTORE_DATA, EMPTY_DISK),
+            Fact::SpaceAlarm(_) => advice(Remedy::Quota, FREE_SPACE, None),
+            Fact::Stopped { server, has_crashed: true, .. } => self.for_stopped(&[server].into(), true),
+            Fact::Sealed(server) => self.unseal(&[server].into()),
+            Fact::ClusterMismatch { .. } | Fact::SeparateCluster(_) => self.compare_cluster_identity(),
+            Fact::Refused(kind, _) => self.for_refusal(kind)?,
+            Fact::QuorumSearching(ref servers) => advice(
                 Remedy::Network,
                 format!("{} {}", self.look_for_partition(servers), self.check_addresses()),
                 QUORUM,
             ),
-            Finding::Unreachable(ref links) => self.restore_links(std::slice::from_ref(links), None),
-            Finding::Elected { .. } => advice(Remedy::Network, JOIN_WINNER, None),
-            Finding::UnknownAddresses { ref error, .. } => {
-                let text =
-                    format!("Check that every server is running. If so, check {}.", self.peer_addresses());
+            Fact::Unreachable(ref links) => self.restore_links(std::slice::from_ref(links), None),
+            Fact::Elected(_) => advice(Remedy::Network, JOIN_WINNER, None),
+            Fact::UnknownAddresses { ref error, .. } => {
+                let text = format!(
+                    "Check that every server is {}. If so, check {}.",
+                    self.running(),
+                    self.peer_addresses()
+                );
                 let refusal = error.as_ref().and_then(|error| self.for_refusal(error.kind));
                 refusal.unwrap_or(advice(Remedy::Network, text, None))
             }
-            Finding::Disk { fault, ref quote, ref others } => {
+            Fact::Disk { fault, ref quote, ref others } => {
                 self.for_disk(fault, &self.joined_with_and(&(others | &[quote.server].into())))
             }
-            Finding::StillSearching { server, .. }
-            | Finding::Ineligible { server, reason: Ineligibility::NoQuorum, .. }
+            Fact::StillSearching(server)
+            | Fact::Ineligible { server, reason: Ineligibility::NoQuorum, .. }
                 if has_leader =>
             {
                 let text = format!("Check the connection between {} and the leader.", self.name(server));
                 advice(Remedy::Network, text, PRE_VOTE)
             }
-            Finding::Ineligible { reason, .. } => self.for_ineligible(reason),
-            Finding::Stall(Quote { server, .. }) => {
+            Fact::Ineligible { reason, .. } => self.for_ineligible(reason),
+            Fact::Stall(Quote { server, .. }) => {
                 let text =
                     format!("Check {} for CPU throttling, swapping and slow disk writes.", self.name(server));
                 advice(Remedy::Stall, text, None)
             }
-            Finding::LateStepDown { server, .. } | Finding::StaleLeader { server, .. } => {
+            Fact::LateStepDown(server) | Fact::StaleLeader(server) => {
                 let text = format!(
                     "Find out whether {} stalled or was cut off from the network.",
                     self.name(server)
@@ -397,7 +395,6 @@ impl Writer<'_> {
             Some(Program::Consul) => " (`consul operator raft list-peers -stale`)",
             Some(Program::Nomad) => " (`nomad operator raft list-peers -stale`)",
             Some(Program::Vault) => " (`vault status`)",
-            Some(Program::ZooKeeper) => " (`zkServer.sh status`)",
             Some(Program::MongoDb) => " (`rs.status()`)",
             _ => "",
         };
@@ -438,10 +435,16 @@ impl Writer<'_> {
 
     fn check_running(&self, servers: &Servers) -> String {
         format!(
-            "Check whether {} {} running.",
+            "Check whether {} {} {}.",
             self.joined_with_and(servers),
-            singular_or_plural(servers, "is", "are")
+            singular_or_plural(servers, "is", "are"),
+            self.running()
         )
+    }
+
+    /// A sealed Vault refuses its peers' connections, just as a stopped one does.
+    fn running(&self) -> &'static str {
+        if self.logs.program == Some(Program::Vault) { "running and unsealed" } else { "running" }
     }
 
     fn check_addresses(&self) -> String {
@@ -473,21 +476,6 @@ impl Writer<'_> {
         advice(Remedy::ClusterIdentity, text, MEMBERSHIP)
     }
 
-    fn restore_data(&self) -> Advice {
-        let text = match self.logs.program {
-            Some(Program::Etcd) => {
-                "Reattach the original data directory, not an older copy. Or, while the others have a quorum, replace \
-                 the member: `etcdctl member remove`, `etcdctl member add`, then start it with an empty directory and \
-                 `--initial-cluster-state existing`."
-            }
-            _ => {
-                "Reattach the server's original data, not an older copy. Or, while the others have a quorum, remove \
-                 the server and add it as a new member."
-            }
-        };
-        advice(Remedy::RestoreData, text, EMPTY_DISK)
-    }
-
     fn unseal(&self, servers: &Servers) -> Advice {
         let mut text = format!(
             "Run `vault operator unseal` on {}. With auto-unseal, check access to the key service instead.",
@@ -495,7 +483,8 @@ impl Writer<'_> {
         );
 
         // The finding also covers a server that was only demoted, which can still be unsealed.
-        let is_removal = |finding: &Finding| matches!(finding, Finding::Removed { server, .. } if servers.contains(server));
+        let is_removal =
+            |finding: &Finding| matches!(&finding.fact, Fact::Removed(server) if servers.contains(server));
         if self.logs.diagnosis.findings.iter().any(is_removal) {
             text +=
                 " A server that was removed from the cluster has to join again with an empty data directory.";

@@ -1,9 +1,10 @@
 //! The headline and the sentences below it.
 
-use super::{Writer, duration, in_term, list, singular_or_plural};
+use super::cause::Tense;
+use super::{Writer, duration, in_term, singular_or_plural};
 use crate::diagnosis::{
-    CauseKind, Departure, Diagnosis, Doubt, Finding, LeaderLoss, LossReason, MissingLogs, Onset, PastOutage,
-    Position, Quote, Servers, Span, State,
+    CauseKind, Citation, Departure, Diagnosis, Doubt, Fact, LeaderLoss, LossReason, MissingLogs, Onset,
+    PastOutage, Position, Quote, Servers, Span, State,
 };
 use crate::groups::Group;
 use crate::line::LinkError;
@@ -14,7 +15,7 @@ use protocol::phrase::counted;
 impl Writer<'_> {
     /// Returns the headline and the details.
     pub(super) fn answer(&self) -> (String, Vec<String>) {
-        let Diagnosis { state, cause, leader_loss, past_outages, findings, .. } = &self.logs.diagnosis;
+        let Diagnosis { state, cause, past_outages, findings, .. } = &self.logs.diagnosis;
         let mut clauses = Vec::new();
         if let Some(violation) = self.logs.verdict.violations.first() {
             clauses.push(format!("safety violation: {}", self.violation(&violation.detail)));
@@ -33,21 +34,20 @@ impl Writer<'_> {
         let decisive = self.decisive_finding().filter(|_| lacks_cause);
         let (urgent, findings): (Vec<_>, Vec<_>) = findings
             .iter()
-            .partition(|finding| matches!(finding, Finding::SpaceAlarm { .. }) || Some(*finding) == decisive);
+            .partition(|finding| matches!(finding.fact, Fact::SpaceAlarm(_)) || Some(*finding) == decisive);
         clauses.extend(urgent.iter().map(|finding| self.finding(finding)));
         clauses.extend(cause.iter().map(|cause| self.cause(cause)));
-        clauses.extend(leader_loss.iter().filter_map(|loss| self.leader_loss(loss)));
+        clauses.extend(self.logs.diagnosis.explained_loss().and_then(|loss| self.leader_loss(loss)));
         clauses.extend(past_outages.iter().map(|outage| self.past_outage(outage)));
 
         // Any finding may turn out to be the cause, so the caveats come last.
         let (caveats, findings): (Vec<_>, Vec<_>) =
-            findings.into_iter().partition(|finding| **finding == Finding::LogsEndEarly);
+            findings.into_iter().partition(|finding| finding.fact == Fact::LogsEndEarly);
         clauses.extend(findings.iter().map(|finding| self.finding(finding)));
         if lacks_cause && decisive.is_none() {
             clauses.push("no cause was recognised".to_owned());
         }
         clauses.extend(caveats.iter().map(|caveat| self.finding(caveat)));
-        clauses.extend(self.logs.group.iter().filter_map(other_groups));
 
         let mut sentences = clauses.iter().map(|clause| self.sentence(clause));
         (sentences.next().unwrap_or_default(), sentences.collect())
@@ -76,7 +76,7 @@ impl Writer<'_> {
                 }
             }
             State::LastSeen { leader, term, at, doubt } => self.last_seen(*leader, *term, *at, doubt),
-            State::LeaderWithoutQuorum { leader } => {
+            State::LeaderWithoutQuorum { leader, .. } => {
                 format!(
                     "the cluster has no working leader: {} was the last one, and has lost its quorum",
                     self.name(*leader)
@@ -155,18 +155,29 @@ impl Writer<'_> {
     pub(super) fn doubt(&self, leader: NodeId, doubt: &Doubt) -> String {
         let name = self.name(leader);
         match doubt {
-            Doubt::Clocks => "the timestamps contradict the order of the terms or messages, so these logs don't show what happened last".to_owned(),
+            Doubt::Clocks { at } => format!(
+                "it's unclear whether {name} was elected before or after what {} logged at {}, because their clocks may differ",
+                self.name(self.logs.lines[*at].server),
+                self.when(*at)
+            ),
             Doubt::OlderTerm { leader, at } => {
-                self.did(*leader, "appears as the leader of an older term", *at) + ", so the clocks may disagree"
+                self.did(*leader, "appears as the leader of an older term", *at)
+                    + ", so the clocks may disagree"
             }
-            Doubt::NotJoined => format!("these logs don't show that a quorum joined {name}, and it isn't the leader until one has"),
+            Doubt::NotJoined => format!(
+                "these logs don't show that a quorum joined {name}, and it isn't the leader until one has"
+            ),
             Doubt::NoQuorum(servers) => format!(
                 "{name} has no quorum without {}, whose {}; the logs may end at different times, or the clocks may disagree",
                 self.joined_with_and(servers),
-                singular_or_plural(servers, "log doesn't end with that leader", "logs don't end with that leader")
+                singular_or_plural(
+                    servers,
+                    "log doesn't end with that leader",
+                    "logs don't end with that leader"
+                )
             ),
             Doubt::Disputed(servers) => format!(
-                "no other log confirms that, and only the timestamps suggest that it came after the last lines from {}",
+                "no other log confirms that, and it's unclear whether it came after the last lines from {}, because the clocks may differ",
                 self.joined_with_and(servers)
             ),
             Doubt::Lost { server, at } => {
@@ -197,7 +208,8 @@ impl Writer<'_> {
             LossReason::Departed { how, at, error } => {
                 let cause = self.logs.diagnosis.cause.as_ref().map(|cause| &cause.kind);
                 let is_quoted = matches!(cause, Some(CauseKind::Down { crash, .. }) if crash == error);
-                let action = self.departure(*how) + &parenthesised(error.as_ref().filter(|_| !is_quoted));
+                let action =
+                    self.departure(*how, Tense::Past) + &parenthesised(error.as_ref().filter(|_| !is_quoted));
                 match state {
                     State::SuccessorUnknown { .. } if *how == Departure::SteppedDown && error.is_none() => {
                         return None;
@@ -219,25 +231,36 @@ impl Writer<'_> {
                     self.when(*at)
                 )
             }
-            LossReason::Unknown => format!("{role} was {name}"),
+            LossReason::Unknown { at } => {
+                let witness = self.name(self.logs.lines[*at].server);
+                format!(
+                    "{name} had become the leader by {}, according to the log of {witness}",
+                    self.when(*at)
+                )
+            }
         })
     }
 
-    /// Returns a verb phrase in the past tense.
-    fn departure(&self, how: Departure) -> String {
+    /// Returns a verb phrase.
+    pub(super) fn departure(&self, how: Departure, tense: Tense) -> String {
+        let step_down = tense.pick("steps down", "stepped down");
         match how {
-            Departure::LostQuorum => "lost its quorum and stepped down".to_owned(),
-            Departure::HigherTerm { from: Some(peer) } => {
-                format!("saw a higher term from {} and stepped down", self.name(peer))
+            Departure::LostQuorum => format!("{} its quorum and {step_down}", tense.pick("loses", "lost")),
+            Departure::HigherTerm { from } => {
+                let from = from.map_or(String::new(), |peer| format!(" from {}", self.name(peer)));
+                format!("{} a higher term{from} and {step_down}", tense.pick("sees", "saw"))
             }
-            Departure::HigherTerm { from: None } => "saw a higher term and stepped down".to_owned(),
-            Departure::Transferred(target) => format!("began a leadership transfer to {}", self.name(target)),
-            Departure::ShutDown => format!("was {}", self.shut_down()),
-            Departure::Stopped => "stopped".to_owned(),
-            Departure::Crashed => "crashed".to_owned(),
-            Departure::LostData => "found that its Raft data was missing".to_owned(),
-            Departure::Restarted => "restarted".to_owned(),
-            Departure::SteppedDown => "stepped down".to_owned(),
+            Departure::Transferred(to) => format!(
+                "{} a leadership transfer to {}",
+                tense.pick("steps down after", "began"),
+                self.name(to)
+            ),
+            Departure::ShutDown => format!("{} {}", tense.pick("is", "was"), self.shut_down()),
+            Departure::Stopped => tense.pick("stops", "stopped").to_owned(),
+            Departure::Crashed => tense.pick("crashes", "crashed").to_owned(),
+            Departure::LostData => format!("{} its Raft data missing", tense.pick("finds", "found")),
+            Departure::Restarted => tense.pick("restarts", "restarted").to_owned(),
+            Departure::SteppedDown => step_down.to_owned(),
         }
     }
 
@@ -256,11 +279,9 @@ impl Writer<'_> {
         }
     }
 
-    /// Returns ", most recently at 12:00:01.250", or an empty string if the logs have no timestamps.
-    pub(super) fn most_recently(&self, time: u64) -> String {
-        self.logs
-            .start
-            .map_or(String::new(), |_| format!(", most recently at {}", self.logs.clock_time(time)))
+    /// Returns ", most recently at 12:00:01.250", or an empty string if the line has no timestamp.
+    pub(super) fn most_recently(&self, line: Citation) -> String {
+        self.logs.cited(line).at.map_or(String::new(), |_| format!(", most recently at {}", self.when(line)))
     }
 
     pub(super) fn open_questions(&self) -> Vec<String> {
@@ -297,13 +318,4 @@ pub(super) fn parenthesised(quote: Option<&Quote>) -> String {
 /// Returns " (connection refused)", or an empty string.
 pub(super) fn link_error(error: Option<&LinkError>) -> String {
     error.map_or(String::new(), |error| format!(" ({})", error.description))
-}
-
-fn other_groups(group: &Group) -> Option<String> {
-    let states = [(group.others_without_leader, "no leader"), (group.others_with_leader, "a leader")];
-    let states = states.into_iter().filter(|(count, _)| *count > 0);
-    let states: Vec<String> =
-        states.map(|(count, state)| format!("{state} in {}", counted(count, "other group"))).collect();
-    (!states.is_empty())
-        .then(|| format!("the latest lines report {}", list(states.iter().map(String::as_str), "and")))
 }

@@ -14,7 +14,7 @@ pub(super) enum Tense {
 }
 
 impl Tense {
-    fn pick<'a>(self, present: &'a str, past: &'a str) -> &'a str {
+    pub(super) fn pick<'a>(self, present: &'a str, past: &'a str) -> &'a str {
         if self == Tense::Present { present } else { past }
     }
 

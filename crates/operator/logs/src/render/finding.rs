@@ -3,30 +3,30 @@
 use super::answer::{link_error, parenthesised};
 use super::cause::Tense;
 use super::{Writer, duration, list};
-use crate::diagnosis::{Finding, Quote, Servers};
+use crate::diagnosis::{Citation, Fact, Finding, Quote, Servers};
 use crate::line::{Ineligibility, LinkError};
 use protocol::NodeId;
 use protocol::phrase::counted;
 
 impl Writer<'_> {
     /// Returns "node1 did something at 12:00:01.250".
-    pub(super) fn did(&self, server: NodeId, action: &str, at: usize) -> String {
+    pub(super) fn did(&self, server: NodeId, action: &str, at: impl Into<Citation>) -> String {
         format!("{} {action} at {}", self.name(server), self.when(at))
     }
 
-    fn lost_leader(&self, server: NodeId, at: usize, has_recovered: bool) -> String {
+    fn lost_leader(&self, server: NodeId, at: Citation, has_recovered: bool) -> String {
         self.did(server, "lost track of the leader", at) + if has_recovered { ", but recovered" } else { "" }
     }
 
-    fn was_ineligible(&self, server: NodeId, reason: Ineligibility, at: usize) -> String {
+    fn was_ineligible(&self, server: NodeId, reason: Ineligibility, at: Citation) -> String {
         format!("at {}, {}", self.when(at), self.ineligible(&[server].into(), reason, Tense::Past))
     }
 
-    fn late_step_down(&self, server: NodeId, at: usize) -> String {
+    fn late_step_down(&self, server: NodeId, at: Citation) -> String {
         format!("{} didn't step down until {}, after it had been replaced", self.name(server), self.when(at))
     }
 
-    fn stopped(&self, server: NodeId, at: usize, has_crashed: bool, error: Option<&Quote>) -> String {
+    fn stopped(&self, server: NodeId, at: Citation, has_crashed: bool, error: Option<&Quote>) -> String {
         let action = match error {
             _ if has_crashed => "crashed".to_owned(),
             Some(_) => "shut itself down".to_owned(),
@@ -43,11 +43,10 @@ impl Writer<'_> {
         format!("{} started at {address}, but its configured address is {configured}", self.name(server))
     }
 
-    fn clocks(&self, servers: &Servers, peers: &Servers, shift: i64, is_exact: bool) -> String {
+    fn clocks(&self, servers: &Servers, peers: &Servers, shift: i64) -> String {
         format!(
-            "the clocks disagree: the timestamps of {} {} {} {} those of {}, and were shifted to match",
+            "the clocks disagree: the timestamps of {} seem to be at least {} {} those of {}",
             self.joined_with_and(servers),
-            if is_exact { "are about" } else { "seem to be at least" },
             duration(shift.unsigned_abs()),
             if shift > 0 { "behind" } else { "ahead of" },
             if peers.is_empty() { "the others".to_owned() } else { self.joined_with_and(peers) }
@@ -60,7 +59,7 @@ impl Writer<'_> {
 
     fn split_vote(&self, candidates: &Servers, term: u64) -> String {
         format!(
-            "{} were candidates at the same time in term {term}, which can split the vote",
+            "{} were rival candidates in term {term}, which can split the vote",
             self.joined_with_and(candidates)
         )
     }
@@ -70,16 +69,16 @@ impl Writer<'_> {
         format!("{} started {attempts} without taking office", self.name(server))
     }
 
-    fn space_alarm(&self, server: NodeId, at: usize) -> String {
+    fn space_alarm(&self, server: NodeId, at: Citation) -> String {
         let alarm = self.did(server, "reported a NOSPACE alarm", at);
         format!("writes fail because the database is over its quota: {alarm}, and no later line clears it")
     }
 
-    fn unjoined(&self, server: NodeId, at: usize) -> String {
+    fn unjoined(&self, server: NodeId, at: Citation) -> String {
         self.did(server, "won an election", at) + ", but these logs don't show that a quorum joined it"
     }
 
-    fn already_voted(&self, server: NodeId, at: usize) -> String {
+    fn already_voted(&self, server: NodeId, at: Citation) -> String {
         self.did(server, "was asked for its vote", at) + ", but had already voted in that term"
     }
 
@@ -103,75 +102,70 @@ impl Writer<'_> {
     }
 
     pub(super) fn finding(&self, finding: &Finding) -> String {
-        match *finding {
-            Finding::SpaceAlarm { server, at } => self.space_alarm(server, at),
-            Finding::Elected { server, at } => self.unjoined(server, at),
-            Finding::SplitVote { ref candidates, term, .. } => self.split_vote(candidates, term),
-            Finding::RepeatedElections { server, count, is_pre_vote } => {
+        let at = finding.line;
+        match finding.fact {
+            Fact::SpaceAlarm(server) => self.space_alarm(server, at),
+            Fact::Elected(server) => self.unjoined(server, at),
+            Fact::SplitVote { ref candidates, term } => self.split_vote(candidates, term),
+            Fact::RepeatedElections { server, count, is_pre_vote } => {
                 self.repeated_elections(server, count, is_pre_vote)
             }
-            Finding::AlreadyVoted { server, at } => self.already_voted(server, at),
-            Finding::ClocksDisagree { ref servers, ref peers, shift, is_exact } => {
-                self.clocks(servers, peers, shift, is_exact)
-            }
-            Finding::StaleLeader { server, at } => self.did(server, "was still acting as leader", at),
-            Finding::LateStepDown { server, at } => self.late_step_down(server, at),
-            Finding::StillSearching { server, at } => self.did(server, "was still looking for a leader", at),
-            Finding::LostLeader { server, at, has_recovered } => self.lost_leader(server, at, has_recovered),
-            Finding::TransferStarted { to, at } => {
+            Fact::AlreadyVoted(server) => self.already_voted(server, at),
+            Fact::ClocksDisagree { ref servers, ref peers, shift } => self.clocks(servers, peers, shift),
+            Fact::StaleLeader(server) => self.did(server, "was still acting as leader", at),
+            Fact::LateStepDown(server) => self.late_step_down(server, at),
+            Fact::StillSearching(server) => self.did(server, "was still looking for a leader", at),
+            Fact::LostLeader { server, has_recovered } => self.lost_leader(server, at, has_recovered),
+            Fact::TransferStarted(to) => {
                 format!("the leader began a transfer to {} at {}", self.name(to), self.when(at))
             }
-            Finding::FrequentElections { count, after } => {
-                format!("these logs show {count} more successful elections after {}", self.when(after))
+            Fact::FrequentElections(count) => {
+                format!("these logs show {count} more successful elections after {}", self.when(at))
             }
-            Finding::Ineligible { server, reason, at } => self.was_ineligible(server, reason, at),
-            Finding::LostData { server, at } => self.did(server, "found that its Raft data was missing", at),
-            Finding::Removed { server, at } => self.did(server, "was removed from the set of voters", at),
-            Finding::SeparateCluster { server, at } => {
+            Fact::Ineligible { server, reason } => self.was_ineligible(server, reason, at),
+            Fact::LostData(server) => self.did(server, "found that its Raft data was missing", at),
+            Fact::Removed(server) => self.did(server, "was removed from the set of voters", at),
+            Fact::SeparateCluster(server) => {
                 self.did(server, "started as a separate one-member cluster", at) + ", and elected itself"
             }
-            Finding::QuorumSearching(ref servers) => {
+            Fact::QuorumSearching(ref servers) => {
                 format!(
                     "{} are enough for a quorum, yet each was looking for a leader",
                     self.joined_with_and(servers)
                 )
             }
-            Finding::Stopped { server, at, has_crashed, ref error } => {
+            Fact::Stopped { server, has_crashed, ref error } => {
                 self.stopped(server, at, has_crashed, error.as_ref())
             }
-            Finding::Sealed { server, .. } => self.sealed(server),
-            Finding::LogEnds { server, time } => {
-                format!("the log of {} ends at {}", self.name(server), self.logs.clock_time(time))
+            Fact::Sealed(server) => self.sealed(server),
+            Fact::LogEnds(server) => {
+                format!("the log of {} ends at {}", self.name(server), self.when(at))
             }
-            Finding::Unreachable(ref links) => {
-                self.broken_links(links, Tense::Past) + &self.most_recently(links.last_seen)
-            }
-            Finding::UnknownAddresses { server, ref addresses, ref error, at } => {
+            Fact::Unreachable(ref links) => self.broken_links(links, Tense::Past) + &self.most_recently(at),
+            Fact::UnknownAddresses { server, ref addresses, ref error } => {
                 self.did(server, &self.unknown_addresses(addresses, error.as_ref()), at)
             }
-            Finding::ClusterMismatch { server, peer, at } => {
+            Fact::ClusterMismatch { server, peer } => {
                 self.did(server, &format!("reported a cluster mismatch with {}", self.name(peer)), at)
             }
-            Finding::Rejected { ref rejected, at } => {
-                self.rejected(rejected, Tense::Past) + &self.most_recently(self.logs.times[at])
-            }
-            Finding::Moved { server, ref address, ref configured } => self.moved(server, address, configured),
-            Finding::ListensOnLoopback(server) => {
+            Fact::Rejected(ref rejected) => self.rejected(rejected, Tense::Past) + &self.most_recently(at),
+            Fact::Moved { server, ref address, ref configured } => self.moved(server, address, configured),
+            Fact::ListensOnLoopback(server) => {
                 format!("{} was listening for peers on a loopback address", self.name(server))
             }
-            Finding::Disk { ref quote, ref others, .. } => self.disk(quote, others),
-            Finding::Refused(_, ref quote) | Finding::Stall(ref quote) | Finding::Error(ref quote) => {
+            Fact::Disk { ref quote, ref others, .. } => self.disk(quote, others),
+            Fact::Refused(_, ref quote) | Fact::Stall(ref quote) | Fact::Error(ref quote) => {
                 self.logged(quote)
             }
-            Finding::LogsEndEarly => {
+            Fact::LogsEndEarly => {
                 "the logs end within seconds, so an election may still have succeeded".to_owned()
             }
-            Finding::Vote { voter, candidate, is_granted, at } => {
+            Fact::Vote { voter, candidate, is_granted } => {
                 let action = if is_granted { "voted for" } else { "received a vote request from" };
                 self.did(voter, &format!("{action} {}", self.name(candidate)), at)
             }
-            Finding::Started { server, at } => self.did(server, "started", at),
-            Finding::Follower { server, at } => self.did(server, "was a follower", at),
+            Fact::Started(server) => self.did(server, "started", at),
+            Fact::Follower(server) => self.did(server, "was a follower", at),
         }
     }
 }

@@ -19,7 +19,7 @@ pub(crate) use names::ServerNames;
 pub(crate) use report::nothing_recognised;
 pub use summary::Summary;
 
-use crate::diagnosis::Position;
+use crate::diagnosis::Citation;
 use crate::{MILLISECOND, Observed, SECOND};
 use protocol::NodeId;
 use std::collections::BTreeSet;
@@ -85,9 +85,8 @@ impl Writer<'_> {
         list(servers.iter().map(|server| self.name(*server)), "or")
     }
 
-    fn when(&self, position: Position) -> String {
-        let time = self.logs.when(position);
-        if self.logs.lines[position].is_time_borrowed { format!("some time after {time}") } else { time }
+    fn when(&self, line: impl Into<Citation>) -> String {
+        self.logs.time_on(line.into()).unwrap_or_else(|| "an unknown time".to_owned())
     }
 
     fn sentence(&self, clause: &str) -> String {

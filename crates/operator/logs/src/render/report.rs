@@ -2,7 +2,7 @@
 
 use super::advice::lines_to_look_for;
 use super::{Answer, Writer, duration, list};
-use crate::diagnosis::{Citation, ErrorSummary, Leadership};
+use crate::diagnosis::{Citation, CitedLine, ErrorSummary, Leadership};
 use crate::line::Location;
 use crate::parse::{Part, locate};
 use crate::program::Program;
@@ -18,14 +18,6 @@ const MAX_LEADERS: usize = 20;
 
 /// A smaller timestamp counts from a program's start rather than from 1970.
 const MIN_DATE: i64 = 1_000_000_000_000;
-
-/// The line that a [`Citation`] refers to.
-pub(crate) struct CitedLine<'a> {
-    pub(crate) location: Location,
-    pub(crate) text: &'a str,
-    /// The formatted time.
-    pub(crate) when: String,
-}
 
 impl Observed {
     /// Returns the answer, the evidence, the recent errors, the timeline and notes on the input.
@@ -78,18 +70,29 @@ impl Observed {
 
     /// Formats the time of a line, or its position if the logs have no timestamps.
     pub fn when(&self, position: usize) -> String {
+        self.when_cited(position.into())
+    }
+
+    pub(crate) fn when_cited(&self, citation: Citation) -> String {
+        self.time_on(citation).unwrap_or_else(|| "no timestamp".to_owned())
+    }
+
+    /// Like [`Observed::when`], but returns `None` for a line without a timestamp among lines that have them.
+    pub(super) fn time_on(&self, citation: Citation) -> Option<String> {
         match self.start {
-            Some(_) => self.clock_time(self.times.get(position).copied().unwrap_or(0)),
-            None => format!("step {}", position + 1),
+            Some(_) => self.cited(citation).at.map(|at| self.clock_time(at)),
+            None => Some(format!("step {}", citation.position() + 1)),
         }
     }
 
-    /// Formats a time given in microseconds since the first line. The day is added if the lines span several.
-    pub(super) fn clock_time(&self, elapsed: u64) -> String {
-        let Some(start) = self.local_start() else { return format!("{} ms", milliseconds(elapsed)) };
-        let at = start.saturating_add_unsigned(elapsed);
-        let end = start.saturating_add_unsigned(self.times.last().copied().unwrap_or(0)).max(at);
-        let is_same_day = format_month_and_day(start) == format_month_and_day(end) && end - start < DAY;
+    /// Formats a timestamp in the first line's time zone. The day is added if the lines span several.
+    fn clock_time(&self, timestamp: i64) -> String {
+        let Some(first) = self.local_start() else { return format!("{} ms", milliseconds(timestamp)) };
+        let at = timestamp.saturating_add(self.utc_offset);
+        let start = first.min(at);
+        let end = first.saturating_add_unsigned(self.times.last().copied().unwrap_or(0)).max(at);
+        let is_same_day =
+            format_month_and_day(start) == format_month_and_day(end) && end.saturating_sub(start) < DAY;
         if is_same_day {
             time_of_day(at)
         } else {
@@ -125,8 +128,7 @@ impl Observed {
             let server = self.names.get(self.lines[position].server);
             notes.push(format!(
                 "At {}, {server} started with no Raft data. That's only safe in a new cluster or as a new member.",
-                self.when(position)
-            ));
+                Writer { logs: self }.when(position)));
         }
 
         if let Some((location, text)) = &self.unrecognised.first {
@@ -173,7 +175,7 @@ impl Observed {
             let shift = self.clock_shifts[server.slot()];
             if shift != 0 {
                 notes.push(format!(
-                    "The times of {} are shown {} {} than it logged them, to fit the other servers' clocks.",
+                    "The lines of {} are ordered as if it had logged them {} {}. Their times are shown unchanged.",
                     self.names.get(server),
                     duration(shift.unsigned_abs()),
                     if shift > 0 { "later" } else { "earlier" }
@@ -188,23 +190,17 @@ impl Observed {
         summary.server.map_or(&self.files[summary.file], |server| self.names.get(server))
     }
 
-    pub(crate) fn cited(&self, Citation { at, is_repeat }: Citation) -> CitedLine<'_> {
-        let line = &self.lines[at];
-        match line.last_repeat.as_ref().filter(|_| is_repeat) {
-            Some(repeat) => CitedLine {
-                location: repeat.location,
-                text: &repeat.text,
-                when: self.clock_time(self.times[at].saturating_add(repeat.delay)),
-            },
-            None => CitedLine { location: line.location, text: &line.text, when: self.when(at) },
-        }
+    pub(crate) fn cited(&self, citation: Citation) -> CitedLine<'_> {
+        citation.resolve(&self.lines, &self.file_ends)
     }
 
-    /// Formats the times of the first and last recognised lines, including repeats.
+    /// Formats the earliest and latest times on the recognised lines, including repeats.
     pub(crate) fn span(&self) -> [String; 2] {
-        let last_seen = |at: &usize| self.times[*at].saturating_add(self.lines[*at].repeats_for());
-        let at = (0..self.lines.len()).max_by_key(last_seen).unwrap_or(0);
-        [self.when(0), self.cited(Citation { at, is_repeat: true }).when]
+        let time = |line: &Citation| self.cited(*line).at;
+        let first =
+            (0..self.lines.len()).map(Citation::Line).min_by_key(|line| time(line).unwrap_or(i64::MAX));
+        let last = (0..self.lines.len()).map(Citation::LastRepeat).max_by_key(time);
+        [first, last].map(|line| line.map(|line| self.when_cited(line)).unwrap_or_default())
     }
 
     fn quote(&self, citation: Citation) -> String {
@@ -221,8 +217,8 @@ impl Observed {
         self.verdict.violations.iter().map(|violation| {
             let rule = violation.rule.rule();
             let location = self.location(self.lines[violation.position].location);
-            let title =
-                format!("Violation of “{}”: {location}, at {}", rule.name, self.when(violation.position));
+            let time = Writer { logs: self }.when(violation.position);
+            let title = format!("Violation of “{}”: {location}, at {time}", rule.name);
             let explanation = [self.describe(violation), format!("{} ({})", rule.words, rule.source)];
             let lines = violation
                 .earlier
@@ -293,8 +289,9 @@ fn section(title: &str, lines: impl Iterator<Item = String>) -> String {
     if body.is_empty() { body } else { format!("{title}{body}") }
 }
 
-fn milliseconds(micros: u64) -> String {
-    format!("{}.{:03}", micros / 1000, micros % 1000)
+fn milliseconds(micros: i64) -> String {
+    let sign = if micros < 0 { "-" } else { "" };
+    format!("{sign}{}.{:03}", (micros / 1000).abs(), (micros % 1000).abs())
 }
 
 fn describe_location(parts: &[Part], location: Location) -> String {

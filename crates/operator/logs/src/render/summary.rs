@@ -3,7 +3,8 @@
 
 use super::{Remedy, Writer};
 use crate::diagnosis::{
-    Cause, CauseKind, Citation, Departure, Doubt, Finding, LeaderLoss, LossReason, PastOutage, Servers, State,
+    Cause, CauseKind, Citation, Departure, Doubt, Fact, Finding, LeaderLoss, LossReason, PastOutage, Servers,
+    State,
 };
 use crate::line::LinkErrorKind;
 use crate::parse::locate;
@@ -55,7 +56,7 @@ pub struct Server {
     pub id: String,
     /// True if some of the recognised lines are its own.
     pub has_log: bool,
-    /// What was added to its timestamps to correct its clock.
+    /// What was added to its timestamps to put the lines in order.
     pub clock_shift_micros: i64,
 }
 
@@ -68,7 +69,7 @@ pub struct Statement {
     pub servers: Vec<String>,
     /// The other servers involved, such as those that can't be reached.
     pub peers: Vec<String>,
-    /// The line that shows it, if a single line does.
+    /// The line that shows it, unless the statement is about what the logs lack.
     pub evidence: Option<Evidence>,
     /// The statement as a sentence.
     pub text: String,
@@ -81,7 +82,7 @@ pub struct Evidence {
     pub file: String,
     /// The line number, from 1.
     pub line: usize,
-    /// The corrected time, as the sentences give it.
+    /// The time on the line, or `no timestamp`.
     pub time: String,
     /// The line as it appears in the file, truncated if it's very long.
     pub text: String,
@@ -143,7 +144,7 @@ impl Observed {
             clock_shift_micros: self.clock_shifts[server.slot()],
         };
         let finding = |finding: &Finding| {
-            writer.statement(finding_facts(finding), finding.citation(), &writer.finding(finding))
+            writer.statement(finding_facts(finding), Some(finding.line), &writer.finding(finding))
         };
         let violation = |violation: &Violation| {
             let facts = about(violation.rule.rule().key, self.lines[violation.position].server);
@@ -170,7 +171,7 @@ impl Observed {
             },
             cause: diagnosis.cause.as_ref().map(|cause| writer.cause_statement(cause)),
             leader_loss: diagnosis.leader_loss.as_ref().and_then(|loss| {
-                Some(writer.statement(loss_facts(loss), loss.position(), &writer.leader_loss(loss)?))
+                Some(writer.statement(loss_facts(loss), Some(loss.position()), &writer.leader_loss(loss)?))
             }),
             past_outages: diagnosis.past_outages.iter().map(|outage| writer.outage(outage)).collect(),
             findings: diagnosis.findings.iter().map(finding).collect(),
@@ -203,7 +204,12 @@ impl Writer<'_> {
     fn evidence(&self, citation: Citation) -> Evidence {
         let cited = self.logs.cited(citation);
         let (file, line) = locate(&self.logs.parts, cited.location);
-        Evidence { file: file.to_owned(), line, time: cited.when, text: cited.text.to_owned() }
+        Evidence {
+            file: file.to_owned(),
+            line,
+            time: self.logs.when_cited(citation),
+            text: cited.text.to_owned(),
+        }
     }
 
     fn cause_statement(&self, cause: &Cause) -> Statement {
@@ -224,7 +230,7 @@ fn state_facts(state: &State) -> Facts {
     match state {
         State::Leader { leader, .. } => about("leader", *leader),
         State::LastSeen { leader, .. } => about("last-seen", *leader),
-        State::LeaderWithoutQuorum { leader } => about("leader-without-quorum", *leader),
+        State::LeaderWithoutQuorum { leader, .. } => about("leader-without-quorum", *leader),
         State::UnidentifiedLeader { witness, .. } => about("unidentified-leader", *witness),
         State::NoLeader { .. } => general("no-leader"),
         State::NoLeaderOn { servers, .. } => about_all("no-leader-on", servers),
@@ -237,7 +243,7 @@ fn state_facts(state: &State) -> Facts {
 
 fn doubt_facts(doubt: &Doubt) -> Facts {
     match doubt {
-        Doubt::Clocks => general("clocks"),
+        Doubt::Clocks { .. } => general("clocks"),
         Doubt::OlderTerm { leader, .. } => about("older-term", *leader),
         Doubt::NotJoined => general("not-joined"),
         Doubt::NoQuorum(servers) => about_all("no-quorum", servers),
@@ -286,52 +292,52 @@ fn loss_facts(&LeaderLoss { leader, ref reason, .. }: &LeaderLoss) -> Facts {
         },
         LossReason::LostContact { follower, .. } => about_pair("lost-contact", leader, follower),
         LossReason::Challenged { candidate, .. } => about_pair("challenged", leader, candidate),
-        LossReason::Unknown => about("unknown", leader),
+        LossReason::Unknown { .. } => about("unknown", leader),
     }
 }
 
 fn finding_facts(finding: &Finding) -> Facts {
-    match *finding {
-        Finding::SpaceAlarm { server, .. } => about("space-alarm", server),
-        Finding::ClocksDisagree { ref servers, ref peers, .. } => {
+    match finding.fact {
+        Fact::SpaceAlarm(server) => about("space-alarm", server),
+        Fact::ClocksDisagree { ref servers, ref peers, .. } => {
             ("clocks-disagree", servers.clone(), peers.clone())
         }
-        Finding::Elected { server, .. } => about("not-joined", server),
-        Finding::Refused(LinkErrorKind::Mismatch, ref quote) => about("cluster-mismatch", quote.server),
-        Finding::Refused(_, ref quote) => about("credentials-rejected", quote.server),
-        Finding::SplitVote { ref candidates, .. } => about_all("split-vote", candidates),
-        Finding::RepeatedElections { server, .. } => about("repeated-elections", server),
-        Finding::AlreadyVoted { server, .. } => about("already-voted", server),
-        Finding::StaleLeader { server, .. } => about("stale-leader", server),
-        Finding::LateStepDown { server, .. } => about("late-step-down", server),
-        Finding::StillSearching { server, .. } => about("still-searching", server),
-        Finding::LostLeader { server, .. } => about("lost-leader", server),
-        Finding::TransferStarted { to, .. } => about("transfer-started", to),
-        Finding::FrequentElections { .. } => general("frequent-elections"),
-        Finding::Ineligible { server, .. } => about("ineligible", server),
-        Finding::LostData { server, .. } => about("lost-data", server),
-        Finding::SeparateCluster { server, .. } => about("separate-cluster", server),
-        Finding::QuorumSearching(ref servers) => about_all("quorum-searching", servers),
-        Finding::Removed { server, .. } => about("removed", server),
-        Finding::Stopped { server, has_crashed: true, .. } => about("crashed", server),
-        Finding::Stopped { server, .. } => about("stopped", server),
-        Finding::Sealed { server, .. } => about("sealed", server),
-        Finding::LogEnds { server, .. } => about("log-ends", server),
-        Finding::Unreachable(ref links) => ("unreachable", links.from.clone(), links.to.clone()),
-        Finding::UnknownAddresses { server, .. } => about("unreachable-address", server),
-        Finding::ClusterMismatch { server, peer, .. } => about_pair("cluster-mismatch", server, peer),
-        Finding::Rejected { ref rejected, .. } => {
+        Fact::Elected(server) => about("not-joined", server),
+        Fact::Refused(LinkErrorKind::Mismatch, ref quote) => about("cluster-mismatch", quote.server),
+        Fact::Refused(_, ref quote) => about("credentials-rejected", quote.server),
+        Fact::SplitVote { ref candidates, .. } => about_all("split-vote", candidates),
+        Fact::RepeatedElections { server, .. } => about("repeated-elections", server),
+        Fact::AlreadyVoted(server) => about("already-voted", server),
+        Fact::StaleLeader(server) => about("stale-leader", server),
+        Fact::LateStepDown(server) => about("late-step-down", server),
+        Fact::StillSearching(server) => about("still-searching", server),
+        Fact::LostLeader { server, .. } => about("lost-leader", server),
+        Fact::TransferStarted(to) => about("transfer-started", to),
+        Fact::FrequentElections(_) => general("frequent-elections"),
+        Fact::Ineligible { server, .. } => about("ineligible", server),
+        Fact::LostData(server) => about("lost-data", server),
+        Fact::SeparateCluster(server) => about("separate-cluster", server),
+        Fact::QuorumSearching(ref servers) => about_all("quorum-searching", servers),
+        Fact::Removed(server) => about("removed", server),
+        Fact::Stopped { server, has_crashed: true, .. } => about("crashed", server),
+        Fact::Stopped { server, .. } => about("stopped", server),
+        Fact::Sealed(server) => about("sealed", server),
+        Fact::LogEnds(server) => about("log-ends", server),
+        Fact::Unreachable(ref links) => ("unreachable", links.from.clone(), links.to.clone()),
+        Fact::UnknownAddresses { server, .. } => about("unreachable-address", server),
+        Fact::ClusterMismatch { server, peer, .. } => about_pair("cluster-mismatch", server, peer),
+        Fact::Rejected(ref rejected) => {
             ("vote-rejected", rejected.voters.clone(), [rejected.candidate].into())
         }
-        Finding::Moved { server, .. } => about("moved", server),
-        Finding::ListensOnLoopback(server) => about("listens-on-loopback", server),
-        Finding::Disk { ref quote, ref others, .. } => about_all("disk", &(others | &[quote.server].into())),
-        Finding::Stall(ref quote) => about("stall", quote.server),
-        Finding::Error(ref quote) => about("error", quote.server),
-        Finding::LogsEndEarly => general("logs-end-early"),
-        Finding::Vote { voter, candidate, is_granted: true, .. } => about_pair("voted", voter, candidate),
-        Finding::Vote { voter, candidate, .. } => about_pair("vote-requested", voter, candidate),
-        Finding::Started { server, .. } => about("started", server),
-        Finding::Follower { server, .. } => about("follower", server),
+        Fact::Moved { server, .. } => about("moved", server),
+        Fact::ListensOnLoopback(server) => about("listens-on-loopback", server),
+        Fact::Disk { ref quote, ref others, .. } => about_all("disk", &(others | &[quote.server].into())),
+        Fact::Stall(ref quote) => about("stall", quote.server),
+        Fact::Error(ref quote) => about("error", quote.server),
+        Fact::LogsEndEarly => general("logs-end-early"),
+        Fact::Vote { voter, candidate, is_granted: true, .. } => about_pair("voted", voter, candidate),
+        Fact::Vote { voter, candidate, .. } => about_pair("vote-requested", voter, candidate),
+        Fact::Started(server) => about("started", server),
+        Fact::Follower(server) => about("follower", server),
     }
 }

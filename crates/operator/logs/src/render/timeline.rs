@@ -8,15 +8,12 @@ use crate::diagnosis::{Campaign, Departure, Milestone, Position};
 impl Writer<'_> {
     pub(super) fn timeline(&self) -> Vec<(Position, String)> {
         let milestones = self.logs.diagnosis.timeline.iter();
-        let sentence = |position: Position, milestone: &Milestone| {
-            let suffix =
-                if self.logs.lines[position].is_time_borrowed { " some time after this" } else { "" };
-            self.sentence(&(self.milestone(milestone) + suffix))
-        };
-        milestones.map(|(position, milestone)| (*position, sentence(*position, milestone))).collect()
+        milestones
+            .map(|(position, milestone)| (*position, self.sentence(&self.milestone(*position, milestone))))
+            .collect()
     }
 
-    fn milestone(&self, milestone: &Milestone) -> String {
+    fn milestone(&self, position: Position, milestone: &Milestone) -> String {
         match milestone {
             Milestone::Leader { leader, term, voters } => {
                 let votes = match voters.len() {
@@ -24,10 +21,18 @@ impl Writer<'_> {
                     1 => format!(", with a vote from {}", self.joined_with_and(voters)),
                     _ => format!(", with votes from {}", self.joined_with_and(voters)),
                 };
-                format!("{} is the leader{}{votes}", self.name(*leader), in_term(*term))
+                let claim = format!("{} is the leader{}{votes}", self.name(*leader), in_term(*term));
+                let witness = self.logs.lines[position].server;
+                if witness == *leader {
+                    claim
+                } else {
+                    format!("{claim}, according to {}", self.name(witness))
+                }
             }
             Milestone::Elected(winner) => format!("{} wins an election", self.name(*winner)),
-            Milestone::Departure { leader, how } => format!("{} {}", self.name(*leader), self.departs(*how)),
+            Milestone::Departure { leader, how } => {
+                format!("{} {}", self.name(*leader), self.departure(*how, Tense::Present))
+            }
             Milestone::Search { server, lost, campaign } => {
                 let loss = lost.map(|leader| format!("stops following {}", self.name(leader)));
                 let actions: Vec<String> = loss.into_iter().chain(campaign.map(campaigns)).collect();
@@ -47,28 +52,9 @@ impl Writer<'_> {
                 format!("{} reports a cluster mismatch with {}", self.name(*server), self.name(*peer))
             }
             Milestone::LostData(server) => {
-                format!("{} {}", self.name(*server), self.departs(Departure::LostData))
+                format!("{} {}", self.name(*server), self.departure(Departure::LostData, Tense::Present))
             }
             Milestone::Warning(quote) => format!("{} logs “{}”", self.name(quote.server), quote.message),
-        }
-    }
-
-    fn departs(&self, how: Departure) -> String {
-        match how {
-            Departure::LostQuorum => "steps down because it has lost its quorum".to_owned(),
-            Departure::HigherTerm { from: Some(peer) } => {
-                format!("sees a higher term from {} and steps down", self.name(peer))
-            }
-            Departure::HigherTerm { from: None } => "sees a higher term and steps down".to_owned(),
-            Departure::Transferred(target) => {
-                format!("steps down after a leadership transfer to {}", self.name(target))
-            }
-            Departure::ShutDown => format!("is {}", self.shut_down()),
-            Departure::Stopped => "stops".to_owned(),
-            Departure::Crashed => "crashes".to_owned(),
-            Departure::LostData => "finds that its Raft data is missing".to_owned(),
-            Departure::Restarted => "restarts".to_owned(),
-            Departure::SteppedDown => "steps down".to_owned(),
         }
     }
 }

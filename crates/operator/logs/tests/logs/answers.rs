@@ -3,7 +3,7 @@
 //! A case begins with `=== name` and ends with `--> diagnosis`, and then the same in words. Its files are separated by `--- next file`.
 //! After rewording an answer, run `UPDATE_GOLDEN=1 cargo test -p logs`. The `-->` lines mustn't change.
 
-use crate::{analyse, brief, try_analyse};
+use crate::{assert_mentions, brief, try_analyse};
 use logs::Observed;
 use logs::summary::Statement;
 use std::path::PathBuf;
@@ -18,8 +18,8 @@ pub(crate) struct Case {
 }
 
 impl Case {
-    fn analyse(&self) -> Observed {
-        analyse(&self.logs())
+    pub(crate) fn analyse(&self) -> Observed {
+        try_analyse(&self.logs()).unwrap_or_else(|error| panic!("{}: {error}", self.name))
     }
 
     pub(crate) fn logs(&self) -> Vec<&str> {
@@ -149,5 +149,20 @@ fn the_tail_of_a_log_never_dates_an_outage_later_without_saying_that_it_may_be_o
             let is_true = onset(&tail) <= onset(&whole) || tail.text.contains("or earlier");
             assert!(is_true, "{}: {}", case.name, tail.text);
         }
+    }
+}
+
+#[test]
+fn the_report_neither_misdirects_nor_invents_a_leader() {
+    for (name, expected, forbidden) in [
+        ("Vault: sealed peers refuse", "running and unsealed", "running."),
+        ("Consul: the server with the newer log", "a few election timeouts", "can't get elected"),
+        ("k3s: a member was removed", "add it as a new member", "etcdctl"),
+        ("ZooKeeper: two winners", "Ask each server", "zkServer.sh"),
+        ("ZooKeeper: the winner can't open", "quorum port", "is the leader"),
+        ("NATS: a follower gives its leader by ID", "nats-b is the leader, according to", "bbbbBBBB is"),
+    ] {
+        let case = cases().find(|case| case.name.starts_with(name)).expect("the case exists");
+        assert_mentions(&case.analyse().report(), &[expected], &[forbidden]);
     }
 }

@@ -285,7 +285,7 @@ fn the_timeline_has_one_step_for_each_distinct_event() {
         analyse(&[old, new]).answer().timeline.into_iter().map(|(_, step)| step).collect();
     let expected = [
         "a1 is the leader in term 3.",
-        "a1 steps down because it has lost its quorum.",
+        "a1 loses its quorum and steps down.",
         "b2 starts the first of several elections, in terms 4 to 5.",
         "b2 is the leader in term 5, with a vote from c3.",
     ];
@@ -306,7 +306,11 @@ fn a_removed_etcd_member_is_added_again_but_only_after_the_stopped_members_are_s
     let follows = |id: &str| format!("08:00:01 raft.node: {id} elected leader a1 at term 2\n");
     let removed =
         follows("a2") + "08:00:05 E | etcdserver: the member has been permanently removed from the cluster";
-    assert_mentions(&advice(&[&follows("a1"), &removed]), &["`etcdctl member add`"], &["Start a2"]);
+    assert_mentions(
+        &advice(&[&follows("a1"), &removed]),
+        &["add it as a new member"],
+        &["Start a2", "etcdctl"],
+    );
 
     let stopped = follows("a3") + "08:00:06 received signal; shutting down";
     assert_mentions(&advice(&[&follows("a1"), &removed, &stopped]), &["Start a3 again"], &["a2"]);

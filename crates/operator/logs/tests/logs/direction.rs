@@ -1,7 +1,7 @@
 //! Logs that list their newest line first.
 
 use crate::answers::cases;
-use crate::{analyse, assert_mentions, brief};
+use crate::{analyse, assert_mentions, brief, try_analyse};
 use logs::Observed;
 
 /// Returns everything that the diagnosis says, apart from where its lines are.
@@ -28,8 +28,9 @@ fn a_log_has_the_same_diagnosis_in_either_direction() {
     let mut compared = 0;
     for case in cases().filter(|case| case.logs().into_iter().all(is_in_order)) {
         let logs: Vec<String> = case.logs().into_iter().map(reversed).collect();
-        let backwards = analyse(&logs.iter().map(String::as_str).collect::<Vec<_>>());
-        assert_eq!(statements(&backwards), statements(&analyse(&case.logs())), "{}", case.name);
+        let backwards = try_analyse(&logs.iter().map(String::as_str).collect::<Vec<_>>())
+            .expect("the logs are recognised");
+        assert_eq!(statements(&backwards), statements(&case.analyse()), "{}", case.name);
         compared += 1;
     }
     assert!(compared > 100, "{compared} cases");

@@ -24,15 +24,9 @@ fn discovery(time: &str) -> String {
 }
 
 #[test]
-fn a_clock_is_only_shifted_if_separate_discoveries_match_separate_elections() {
-    let late = discovery("08:00:07.200");
-    let initialised = analyse(&[&elections(["08:00:01.200", "08:00:01.900"]), &late]);
-    assert_eq!(initialised.clock_shifts, [0, 0]);
-    assert_mentions(&initialised.answer().headline, &["since 08:00:01.900"], &[]);
-
-    let skewed =
-        analyse(&[&elections(["08:00:01.200", "08:00:41.200"]), &(late + &discovery("08:00:47.200"))]);
-    assert_eq!(skewed.clock_shifts[0] - skewed.clock_shifts[1], 6_000_000);
+fn late_discoveries_are_not_taken_for_clock_skew() {
+    let late = discovery("08:00:07.200") + &discovery("08:00:47.200");
+    assert_eq!(analyse(&[&elections(["08:00:01.200", "08:00:41.200"]), &late]).clock_shifts, [0, 0]);
 }
 
 #[test]
@@ -81,4 +75,26 @@ fn a_program_is_recognised_whatever_its_padding_or_wrapping() {
     let json = r#"{"@level":"info","@message":"election won","@module":"nomad"}"#;
     let wrapped = serde_json::json!({ "log": json, "stream": "stdout" }).to_string();
     assert_eq!(analyse(&[&wrapped]).program, Some(Program::Nomad));
+}
+
+#[test]
+fn a_collectors_tag_names_the_program() {
+    for (tag, message, program) in [
+        ("etcd", "ab01 became leader at term 2", Program::Etcd),
+        ("consul", "raft: election won: tally=2", Program::Consul),
+        ("nomad", "raft: election won: tally=2", Program::Nomad),
+        ("vault", "raft: election won: tally=2", Program::Vault),
+    ] {
+        for prefix in ["", "Mar 02 10:00:51 host1 ", "2026-03-02T10:00:51+0000 host1 docker/", "syslog:"] {
+            let line = format!("{prefix}{tag}[123]: {message}");
+            assert_eq!(analyse(&[&line]).program, Some(program), "{line}");
+        }
+    }
+}
+
+#[test]
+fn punctuation_is_not_part_of_a_ratis_groups_name() {
+    let log = "08:00:01 n3@group-01AB: change Leader from null to n4 at term 1\n08:00:02 Starting n3@group-01AB, storage: ok";
+    let group = analyse(&[log]).group.expect("the group is named");
+    assert_eq!((group.name.as_str(), group.others.len()), ("01AB", 0));
 }

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 fn read(files: &[(&str, &str)]) -> Result<Observed, String> {
     let files: Vec<File> = files.iter().map(|(name, text)| File { name, text }).collect();
-    Observed::read(&files, None)
+    crate::read_files(&files, None)
 }
 
 fn first_violation(observed: &Observed) -> String {
@@ -95,9 +95,9 @@ fn one_tikv_region_is_selected() {
         first_violation(&observed),
         "tikv.log, line 2: Server 4 voted for server 3, whose last entry (index 7, term 5) is older than its own (index 8, term 5)."
     );
-    let other = Observed::read(&[File { name: "tikv.log", text }], Some("5")).expect("it exists");
+    let other = crate::read_files(&[File { name: "tikv.log", text }], Some("5")).expect("it exists");
     assert_eq!(leaders(&other).len(), 1);
-    assert!(Observed::read(&[File { name: "tikv.log", text }], Some("7")).is_err());
+    assert!(crate::read_files(&[File { name: "tikv.log", text }], Some("7")).is_err());
 }
 
 #[test]

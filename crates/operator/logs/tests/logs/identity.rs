@@ -4,7 +4,7 @@ use crate::analyse;
 use logs::{File, Observed};
 
 fn read(text: &str) -> Observed {
-    Observed::read(&[File { name: "server.log", text }], None).expect("the log is recognised")
+    crate::read_files(&[File { name: "server.log", text }], None).expect("the log is recognised")
 }
 
 /// Two Consul logs. The second server is removed, and goes on looking for a leader.
@@ -55,7 +55,7 @@ fn a_json_writer_is_identified_as_the_member_it_never_mentions() {
         + &line(5, "pipelining replication", &peer("a1", 1))
         + &line(5, "pipelining replication", &peer("c3", 3));
     let files = [File { name: "one", text: &one }, File { name: "two", text: &two }];
-    let mut servers = Observed::read(&files, None).expect("the logs are recognised").servers;
+    let mut servers = crate::read_files(&files, None).expect("the logs are recognised").servers;
     servers.sort();
     assert_eq!(servers, ["10.9.0.1:8300", "10.9.0.2:8300", "10.9.0.3:8300"]);
 }

@@ -245,7 +245,7 @@ fn a_failed_start_does_not_inherit_the_timestamp_of_the_previous_process() {
                ==> Starting Nomad agent...\n\
                ==> Error starting agent: server setup failed: read-only file system\n\
                08:05:00.100 [INFO]  nomad: shutting down server";
-    assert_mentions(&summary(&[log]), &["crashed at 08:05:00.100"], &["08:00:02"]);
+    assert_mentions(&summary(&[log]), &["crashed at an unknown time"], &["08:00:02"]);
 }
 
 #[test]
@@ -276,10 +276,10 @@ fn a_crash_without_a_timestamp_does_not_date_the_outage() {
     let successor =
         etcd("a2") + &campaigns("09:00:00.100", "a2", 3) + "09:00:02.100 a2 became leader at term 3";
     let answer = summary(&[&crashed, &successor, &etcd("a3")]);
-    assert_mentions(&answer, &["at some time after 08:00:00.300", "for at least 2.0 s"], &["min"]);
+    assert_mentions(&answer, &["at an unknown time", "for at least 2.0 s"], &["min"]);
     let later = etcd("a3") + "08:30:00.100 raft.node: a3 elected leader a1 at term 2\npanic: runtime error";
     let searching = etcd("a2") + &campaigns("09:00:00.100", "a2", 3);
-    assert_mentions(&summary(&[&crashed, &searching, &later]), &["since some time after 08:00:00.300"], &[]);
+    assert_mentions(&summary(&[&crashed, &searching, &later]), &["since an unknown time"], &[]);
 }
 
 #[test]
@@ -295,4 +295,13 @@ fn a_zookeeper_server_that_no_quorum_joined_was_never_the_leader() {
         &["no leader since 08:00:00.100"],
         &["is the leader", "down at"],
     );
+}
+
+#[test]
+fn a_followers_own_log_shows_that_it_found_a_second_leader() {
+    let killed = zookeeper("08:00:10.100", 3, "Peer state changed: leading - broadcast");
+    let follower = zookeeper("08:00:10.200", 1, "Peer state changed: following - broadcast")
+        + &zookeeper("08:00:19.100", 1, "LOOKING")
+        + &zookeeper("08:00:19.600", 1, "Peer state changed: following - broadcast");
+    assert_eq!(diagnose(&[&killed, &follower]), "unidentified-leader(server 1)");
 }

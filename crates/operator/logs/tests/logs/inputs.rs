@@ -9,7 +9,7 @@ const C: &str = "7c302e66f4d5b123";
 
 fn read(files: &[(&str, &str)], group: Option<&str>) -> Result<Observed, String> {
     let files: Vec<File> = files.iter().map(|(name, text)| File { name, text }).collect();
-    Observed::read(&files, group)
+    crate::read_files(&files, group)
 }
 
 fn one(text: &str) -> Observed {

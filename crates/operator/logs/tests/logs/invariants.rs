@@ -7,7 +7,8 @@ const MEMBERS: &str = r#"{"members":["n1","n2","n3"]}"#;
 
 fn read(lines: &[&str]) -> Observed {
     let text = [&[MEMBERS], lines].concat().join("\n");
-    let observed = Observed::read(&[File { name: "log", text: &text }], None).expect("the log is recognised");
+    let observed =
+        crate::read_files(&[File { name: "log", text: &text }], None).expect("the log is recognised");
     assert_eq!(observed.skipped, [], "{text}");
     observed
 }

@@ -11,14 +11,23 @@ mod incidents;
 mod inputs;
 mod invariants;
 mod properties;
+mod skew;
+mod support;
 mod timeline;
 
 use logs::summary::Statement;
 use logs::{File, Observed, Summary};
 
-/// Analyses one log per server, in files called `1.log`, `2.log` and so on.
+/// Analyses one log per server, in files called `1.log`, `2.log` and so on, and checks that clock skew does no harm.
 fn analyse(texts: &[&str]) -> Observed {
-    try_analyse(texts).unwrap_or_else(|error| panic!("{error}\n{}", texts.join("\n")))
+    let observed = try_analyse(texts).unwrap_or_else(|error| panic!("{error}\n{}", texts.join("\n")));
+
+    let file =
+        |(number, text): (u8, &&str)| (format!("{number}.log"), text.lines().map(str::to_owned).collect());
+    if let Some(skew) = skew::find_harmful_skew(&Vec::from_iter((1..).zip(texts).map(file)), &observed) {
+        panic!("{}\n{skew}", texts.join("\n---\n"));
+    }
+    observed
 }
 
 fn try_analyse(texts: &[&str]) -> Result<Observed, String> {
@@ -29,7 +38,12 @@ fn try_analyse(texts: &[&str]) -> Result<Observed, String> {
 fn read(files: &[(impl AsRef<str>, impl AsRef<str>)]) -> Result<Observed, String> {
     let files: Vec<File> =
         files.iter().map(|(name, text)| File { name: name.as_ref(), text: text.as_ref() }).collect();
-    Observed::read(&files, None)
+    read_files(&files, None)
+}
+
+/// Analyses files, and checks that their lines support the answer. Every test's logs go through here.
+fn read_files(files: &[File], group: Option<&str>) -> Result<Observed, String> {
+    Observed::read(files, group).inspect(support::check)
 }
 
 /// Formats a statement's typed fields as `kind(servers → peers)`.

@@ -2,6 +2,7 @@
 //! leaves the incident the same, with a fixed seed.
 
 use crate::answers::{Case, cases};
+use crate::skew::move_clock;
 use crate::{brief, read};
 use logs::{Observed, Summary};
 use proptest::prelude::RngExt as _;
@@ -9,7 +10,7 @@ use proptest::test_runner::{RngAlgorithm, TestRng};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A file's name and lines.
-type File = (String, Vec<String>);
+pub(crate) type File = (String, Vec<String>);
 
 /// The clock errors to try, in seconds: drift, a badly set clock, and time zones.
 const SHIFTS: [i64; 10] = [-7, 7, -60, 60, -95, 400, -3600, 3600, 19_800, -25_200];
@@ -21,14 +22,14 @@ fn rounds() -> usize {
     if std::env::var("CAMPAIGN").is_ok_and(|campaign| campaign == "full") { 60 } else { 2 }
 }
 
-fn files_of(case: &Case) -> Vec<File> {
+pub(crate) fn files_of(case: &Case) -> Vec<File> {
     let file = |(index, text): (usize, &str)| {
         (format!("node{}.log", index + 1), text.lines().map(str::to_owned).collect())
     };
     case.logs().into_iter().enumerate().map(file).collect()
 }
 
-fn analyse(files: &[File]) -> Result<Observed, String> {
+pub(crate) fn analyse(files: &[File]) -> Result<Observed, String> {
     let texts: Vec<(&str, String)> =
         files.iter().map(|(name, lines)| (name.as_str(), lines.join("\n"))).collect();
     read(&texts)
@@ -68,21 +69,13 @@ fn check(
 }
 
 /// Returns the position and value, in seconds, of a line's first time of day.
-fn time_of_day(line: &str) -> Option<(usize, i64)> {
+pub(crate) fn time_of_day(line: &str) -> Option<(usize, i64)> {
     (0..line.len()).find_map(|at| {
         let parts: Vec<&str> = line.get(at..at + "08:00:00".len())?.split(':').collect();
         let number = |part: &&str| part.parse::<u8>().ok().filter(|_| part.len() == 2).map(i64::from);
         let numbers: Vec<i64> = parts.iter().map(number).collect::<Option<_>>()?;
         Some((at, numbers.into_iter().fold(0, |seconds, number| seconds * 60 + number)))
     })
-}
-
-/// Moves a line's time of day. Returns `None` if that would change its date.
-fn shifted(line: &str, shift: i64) -> Option<String> {
-    let Some((at, seconds)) = time_of_day(line) else { return Some(line.to_owned()) };
-    let time = Some(seconds + shift).filter(|time| (0..24 * 3600).contains(time))?;
-    let rest = &line[at + "08:00:00".len()..];
-    Some(format!("{}{:02}:{:02}:{:02}{rest}", &line[..at], time / 3600, time / 60 % 60, time % 60))
 }
 
 /// Shifts the clock of one server, if there are lines from several.
@@ -92,28 +85,12 @@ fn shift_one_clock(files: &[File], original: &Observed, rng: &mut TestRng) -> Op
     let shift = SHIFTS[rng.random_range(0..SHIFTS.len())];
     lines.iter().find(|line| line.server != server && line.at.is_some())?;
     original.summary().findings.iter().all(|finding| finding.kind != "clocks-disagree").then_some(())?;
-    let mut variant = files.to_vec();
-    for (file, (_, texts)) in variant.iter_mut().enumerate() {
-        let container = |text: &str| {
-            text.split_once(" | ").map(|(name, _)| name.to_owned()).filter(|name| !name.contains(' '))
-        };
-        let recognised: Vec<_> = lines.iter().filter(|line| line.location.file == file).collect();
-        let is_sole_writer = !recognised.is_empty() && recognised.iter().all(|line| line.server == server);
-        for (index, text) in texts.iter_mut().enumerate() {
-            let is_own = recognised.iter().filter(|line| line.server == server).any(|line| {
-                line.location.line == index + 1
-                    || container(text).is_some_and(|name| container(&line.text) == Some(name))
-            });
-            if is_sole_writer || is_own {
-                *text = shifted(text, shift)?;
-            }
-        }
-    }
-    Some(variant)
+    move_clock(files, original, server, shift * 1000)
 }
 
 /// Returns true if a diagnosis claims nothing that the original doesn't.
 fn claims_no_more(original: &Summary, found: &Summary) -> bool {
+    // A clock that is a minute fast can make one server's old complaint look current. `skew` rules that out for ordinary clocks.
     let is_leaderless =
         |summary: &Summary| matches!(summary.state.kind, "no-leader" | "leader-without-quorum");
     let longest =
@@ -217,8 +194,10 @@ fn tails(files: &[File], original: &Observed, rng: &mut TestRng) -> Option<Vec<F
 /// Returns true if a diagnosis tells the same history as the original, or less of it.
 fn has_no_other_history(original: &Summary, found: &Summary) -> bool {
     let lost = |summary: &Summary| summary.leader_loss.as_ref().map(|loss| loss.servers.clone());
-    let has_same_loss =
-        found.leader.is_none() || lost(found).is_none_or(|found| lost(original) == Some(found));
+    // Where the clocks disagree, a cut may remove the gap in which another server could have led.
+    let is_ordered_by_terms = original.findings.iter().any(|finding| finding.kind == "clocks-disagree");
+    let has_same_loss = found.leader.is_none()
+        || lost(found).is_none_or(|found| lost(original).map_or(is_ordered_by_terms, |lost| lost == found));
 
     let onset = |summary: &Summary| {
         let time = &summary.state.evidence.as_ref()?.time;

@@ -25,10 +25,20 @@ fn a_vanished_leaders_lane_ends_with_its_log_and_not_when_the_others_notice() {
 }
 
 #[test]
-fn a_crash_without_a_timestamp_is_marked_as_undated() {
-    let log = "08:00:00 ab01 became leader at term 2\npanic: index out of range";
-    let flags: Vec<u64> = segments(&[log], Scale::Time).iter().map(|[.., flags]| *flags).collect();
-    assert_eq!(flags.last(), Some(&5));
+fn the_page_gets_each_line_with_its_own_time_or_none() {
+    let logs = [
+        "08:00:09 ab01 became leader at term 2\npanic: index out of range",
+        "08:00:05 cd02 became leader at term 3\n08:00:06 cd02 became follower at term 4",
+    ];
+    let summary = Recording::new(analyse(&logs), &SPEC).summary().expect("it can be serialized");
+    let view: serde_json::Value = serde_json::from_str(&summary).expect("it's JSON");
+
+    assert_mentions(
+        &view["times"].to_string(),
+        &["08:00:09.000", "no timestamp", "08:00:05.000", "08:00:06.000"],
+        &[],
+    );
+    assert_eq!(view["lanes"][1], serde_json::json!({ "0": "08:00:05.000" }));
 }
 
 #[test]

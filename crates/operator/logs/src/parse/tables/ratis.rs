@@ -18,7 +18,7 @@ pub(super) const VOCABULARY: Vocabulary = Vocabulary {
     program: Some(Program::Ratis),
     markers: &["@group-"],
     writer: &[" $@group-", "[$@group-"],
-    group: &[("@group-", "-"), ("@group-", ":"), ("@group-", " ")],
+    group: &[("@group-", "")],
     prefix: "",
     term: &[],
     voters: &["peers:[%"],

@@ -257,7 +257,7 @@ pub(super) const VOCABULARY: Vocabulary = Vocabulary {
 /// Phrases whose lines don't contain one of the program's markers.
 pub(super) const UNMARKED: Rows = &[
     ("Established session 0x&CommitProcessor", RequestServed),
-    ("Leader failed to initialize any of the following sockets", STEPPED_DOWN_WITH_ERROR),
+    ("Leader failed to initialize any of the following sockets", NEVER_JOINED),
     ("Error: Epoch of leader is lower", NO_LEADER_WITH_ERROR),
     ("Follower is ahead of the leader", Error),
     ("Severe unrecoverable error, ", Crashed(false)),
