@@ -17,7 +17,7 @@ test("the first story and a counterexample search download less than 1.3 MB", as
   await playUntil(page, switchOn);
   await switchOn.click();
   await playUntil(page, caption(page), "Your turn");
-  await page.evaluate(() => document.querySelector("consensus-app").enter("breaks"));
+  await page.evaluate(() => document.querySelector("consensus-app").page.enter("breaks"));
   await page.getByRole("button", { name: "Answer", exact: true }).click();
   await page.getByRole("button", { name: "Search for another run" }).click();
   await playUntil(page, page.getByRole("region", { name: "Question" }), "Raft without");

@@ -130,7 +130,7 @@ export const optionsButton = (page) => page.locator("header .cluster:visible");
  * @param {string} label
  */
 export async function openFirstStory(page, label) {
-  await page.evaluate((key) => document.querySelector("consensus-app").enter(key), label.toLowerCase());
+  await page.evaluate((key) => document.querySelector("consensus-app").page.enter(key), label.toLowerCase());
 }
 
 /** Takes the current run into the sandbox, unless it's already there. */

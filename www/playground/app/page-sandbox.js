@@ -73,7 +73,7 @@ export class PageSandbox extends Sandbox {
    * @param {boolean} isChosen
    */
   choose(isChosen) {
-    return this.app.navigate(async (to) => {
+    return this.app.opener.navigate(async (to) => {
       await this.load();
       await to.keepRun(() => this.setChosen(isChosen));
     });

@@ -11,12 +11,11 @@ import { ShownLesson } from "./shown-lesson.js";
 /** @import { App } from "./app.js" */
 /** @import { Page } from "../modes/types" */
 
+/** The opener's methods that the page exposes. */
+const OPENER_METHODS = /** @type {const} */ (["navigate", "returnToRun", "enter"]);
 /** The app's methods that the page exposes. */
 const APP_METHODS = /** @type {const} */ ([
-  "navigate",
-  "returnToRun",
   "openText",
-  "enter",
   "act",
   "actOn",
   "askWhy",
@@ -32,11 +31,11 @@ const APP_METHODS = /** @type {const} */ ([
  * @returns {Page}
  */
 export function pageOf(app) {
-  const { renderRoot: root, connection, router, player, story, presenter, address } = app;
+  const { renderRoot: root, connection, opener, player, story, presenter, address } = app;
   const page = /** @type {Page} */ ({
     root,
     connection,
-    router,
+    router: opener.router,
     player,
     story,
     presenter,
@@ -46,6 +45,7 @@ export function pageOf(app) {
     },
   });
 
+  for (const name of OPENER_METHODS) Object.assign(page, { [name]: opener[name].bind(opener) });
   for (const name of APP_METHODS) Object.assign(page, { [name]: app[name].bind(app) });
   page.drawSoon = () => app.onChange();
   page.screen = () => app.screen;

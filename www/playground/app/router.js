@@ -26,7 +26,7 @@ import { OpenRun } from "../../views/player/open-run.js";
 
 /**
  * What the router needs from the page.
- * @typedef {Pick<import("./app.js").App,
+ * @typedef {Pick<import("./opener.js").PageOpener,
  *   "connection" | "player" | "address" | "linkHere" | "loadModesFor" | "showRun" | "fail">} Host
  */
 

@@ -8,6 +8,7 @@ import type { Screen, ScreenName } from "../app/screens.js";
 import type { Presenter } from "../../views/player/presenter.js";
 import type { Story } from "../../views/player/story/story.js";
 import type { Address } from "../app/address.js";
+import type { PageOpener } from "../app/opener.js";
 import type { App } from "../app/app.js";
 import type { FirstScreen } from "../app/first-screen.js";
 import type { ShownLesson } from "../app/shown-lesson.js";
@@ -117,7 +118,7 @@ export interface Entry {
 export interface Page {
   root: ShadowRoot;
   connection: App["connection"];
-  router: App["router"];
+  router: PageOpener["router"];
   readonly run: Player["run"];
   player: Player;
   story: Story;
@@ -129,10 +130,10 @@ export interface Page {
   firstScreen: FirstScreen;
   sandbox: PageSandbox;
   scenarioText: ScenarioText;
-  returnToRun: App["returnToRun"];
-  navigate: App["navigate"];
+  returnToRun: PageOpener["returnToRun"];
+  navigate: PageOpener["navigate"];
   openText: App["openText"];
-  enter: App["enter"];
+  enter: PageOpener["enter"];
   act: App["act"];
   actOn: App["actOn"];
   askWhy: App["askWhy"];

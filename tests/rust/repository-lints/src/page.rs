@@ -59,7 +59,7 @@ fn the_page_is_unsettled_while_a_module_loads() {
 const CLOCK_OWNERS: [&str; 6] = [
     "www/views/player/",
     "www/views/run/run-element.js",
-    "www/playground/app/app.js",
+    "www/playground/app/opener.js",
     "www/playground/modes/modes.js",
     "www/playground/sandbox/",
     "www/playground/embed/",
