@@ -106,6 +106,10 @@ export class RemoteRun {
   revision = ++lastId;
   /** @type {AnswerFilter | null} hides parts of the results during the quiz */
   hideAnswer = null;
+  /** True if the user can start branches in this run. */
+  canBranch = false;
+  /** True if the run has other branches than the current one. They only exist in its host. */
+  hasBranches = false;
 
   #number = ++lastId;
   /** @type {Connection | null} null unless the run is open */
@@ -136,14 +140,14 @@ export class RemoteRun {
    * @returns {Promise<this>}
    */
   async open(connection, source) {
-    const host = connection.connect();
+    const host = connection.hostOf(this);
     this.#connection = connection;
     this.#host = host;
     this.source = source;
     this.#saved = source;
 
     try {
-      await connection.awaitOpening(this.#send(host, [openingCall(source)]));
+      await connection.awaitOpening(this.#send(host, [openingCall(source)]), host);
       return this;
     } catch (error) {
       if (!(error instanceof EngineDied)) {
@@ -173,8 +177,9 @@ export class RemoteRun {
 
   close() {
     this.suspend();
-    // If the engine has crashed, there is nothing left to free.
-    if (this.#host === this.#connection?.host) this.#host?.call(this.#number, [["free"]]).catch(() => {});
+    // This call fails if the engine has crashed, but then there is nothing left to free.
+    if (this.#connection) this.#host?.call(this.#number, [["free"]]).catch(() => {});
+    this.#connection?.release(this);
     this.#connection = null;
   }
 
@@ -212,7 +217,7 @@ export class RemoteRun {
     if (!connection) throw new Superseded("No run is open.");
     if (this.#stopped) throw this.#stopped;
 
-    const host = connection.connect();
+    const host = connection.hostOf(this);
     if (host !== this.#host) this.#restored = this.#restoreIn(host);
     const mayChangeRun = calls.some(([method]) => !READ_ONLY.has(method));
 
@@ -248,9 +253,13 @@ export class RemoteRun {
     // as text, because links have a lower size limit.
     /** @type {Call[]} */
     const save = mayChangeRun ? [["text"]] : [];
+    if (mayChangeRun && this.canBranch) save.push(["branches"]);
+
     const results = (await this.#send(host, [...catchUp, ...calls, ...save])).slice(catchUp.length);
     if (mayChangeRun) {
-      this.#saved = { text: String(results.pop()), program: this.source.program };
+      const [text, branches = []] = /** @type {[string, unknown[]?]} */ (results.splice(calls.length));
+      this.#saved = { text, program: this.source.program };
+      this.hasBranches = branches.length > 1;
       this.revision = ++lastId;
     }
 
@@ -299,6 +308,7 @@ export class RemoteRun {
     const { position, at } = this.#cursor;
     this.#host = host;
     this.#clockIsBehind = false;
+    this.hasBranches = false;
 
     try {
       const [, , frame] = await this.#send(host, [openingCall(this.#saved), ["seekTime", [at]], ["frame"]]);

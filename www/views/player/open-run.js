@@ -73,6 +73,7 @@ export class OpenRun extends RemoteRun {
     );
     this.info = info;
     this.isFixed = info.comparison !== undefined || "files" in this.source;
+    this.canBranch = !this.isFixed;
     this.setFrame(frame);
     info.byHand ||= !info.comparison && isManualText(text);
     info.seats = seatsFor(frame, info, text);

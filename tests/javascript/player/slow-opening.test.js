@@ -1,0 +1,80 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { Connection } from "../../../www/engine/connection.js";
+import { Superseded } from "../../../www/engine/errors.js";
+import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
+import { shareHost } from "../../../www/engine/shared-host.js";
+import { OpenRun } from "../../../www/views/player/open-run.js";
+import { Run } from "../engines.js";
+import { openPlayer } from "./open-player.js";
+
+const CLUSTER = "consensus 1\nprotocol raft\n";
+const ENDLESS = "a scenario that never opens";
+/** Acting in the past starts a branch. */
+const BRANCH = [
+  ["seekTime", [2_000]],
+  ["crash", ["n1"]],
+  ["seekTime", [1_000]],
+  ["crash", ["n2"]],
+];
+
+const liveHosts = new Set();
+
+function startHost() {
+  const engine = new MainThreadHost(Run);
+  liveHosts.add(engine);
+  return {
+    call: (run, calls) => (calls[0][1]?.[0] === ENDLESS ? new Promise(() => {}) : engine.call(run, calls)),
+    close() {
+      engine.close();
+      liveHosts.delete(engine);
+    },
+  };
+}
+
+describe.each([
+  ["on the page", startHost],
+  ["in a figure", (alone) => shareHost(alone, startHost)],
+])("%s", (_, start) => {
+  let connection;
+  let run;
+
+  beforeEach(async () => {
+    connection = new Connection(start);
+    ({ run } = await openPlayer(connection, CLUSTER));
+    vi.useFakeTimers();
+  });
+
+  afterEach(() => {
+    vi.useRealTimers();
+    connection.close();
+    expect(liveHosts.size).toBe(0);
+  });
+
+  async function cancelSlowOpening() {
+    const opening = new OpenRun().open(connection, { text: ENDLESS });
+    connection.cancelSlowOpenings();
+    await Promise.all([expect(opening).rejects.toThrow(Superseded), vi.runAllTimersAsync()]);
+  }
+
+  test("cancelling a slow opening keeps another run's branches", async () => {
+    await run.all(BRANCH);
+    await cancelSlowOpening();
+    expect(await run.do("branches")).toHaveLength(2);
+    expect(liveHosts.size).toBe(1);
+  });
+
+  test("cancelling keeps a branch that was still being made when the opening began", async () => {
+    await Promise.all([run.all(BRANCH), cancelSlowOpening()]);
+    expect(await run.do("branches")).toHaveLength(2);
+  });
+
+  test("a host that was kept for a run's branches ends with that run", async () => {
+    await run.all(BRANCH);
+    await cancelSlowOpening();
+    await openPlayer(connection, CLUSTER);
+    expect(liveHosts.size).toBe(2);
+
+    run.close();
+    expect(liveHosts.size).toBe(1);
+  });
+});
