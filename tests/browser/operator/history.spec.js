@@ -40,7 +40,7 @@ test("the user can set the initial value, and each key is shown with its order",
 
 test("an unsupported history is rejected with a line number", async ({ page }) => {
   await open(page);
-  const text = JSON.stringify({ type: "invoke", process: 0, f: "enqueue", value: 1 });
-  await drop(page, [{ name: "queue.json", text }]);
-  await expect(page.getByRole("alert")).toContainText("Line 1: this operation involves a queue");
+  const text = [lines(0, "add", 5), lines(1, "read", null, 5)].join("\n");
+  await drop(page, [{ name: "counter.json", text }]);
+  await expect(page.getByRole("alert")).toContainText("Line 1: this operation involves a set or a counter");
 });

@@ -1,7 +1,7 @@
 //! Builds operations from entries by pairing each invocation with its completion and grouping them by key.
 
 use crate::datum::Datum;
-use crate::entry::{self, Entry, Ignored, Kind};
+use crate::entry::{self, Entry, EntryError, Ignored, Kind};
 use crate::operation::{key_and_value, matches_invocation, operation, response};
 use crate::{End, KeyHistory, REGISTER, Request};
 use std::collections::BTreeMap;
@@ -55,19 +55,22 @@ pub(crate) struct Builder {
     pub(crate) operations: usize,
     pub(crate) ignored: Ignored,
     pub(crate) unparsed: Unparsed,
+    /// The line number and error message of the first entry of an unsupported data type.
+    pub(crate) unsupported: Option<(usize, String)>,
 }
 
 impl Builder {
     /// Processes the next entry, or the error for a line that has none.
     pub(crate) fn take(&mut self, number: usize, datum: Result<Datum, String>) {
-        let read = datum.map_err(|why| (why, None)).and_then(|datum| entry::read(datum, &mut self.ignored));
-        let (why, process) = match read {
+        let read =
+            datum.map_err(|why| (why.into(), None)).and_then(|datum| entry::read(datum, &mut self.ignored));
+        let (error, process) = match read {
             Ok(None) => return,
             Ok(Some(entry)) => match self.join(number, &entry) {
                 Ok(()) => return,
-                Err(why) => (why, Some((entry.process, entry.kind == Kind::Invoke))),
+                Err(error) => (error, Some((entry.process, entry.kind == Kind::Invoke))),
             },
-            Err((why, process)) => (why, process.map(|process| (process, true))),
+            Err((error, process)) => (error, process.map(|process| (process, true))),
         };
 
         // If an invocation is invalid, its completion counts as invalid too.
@@ -77,12 +80,15 @@ impl Builder {
         }
 
         self.unparsed.count += 1;
-        self.unparsed.first.get_or_insert((number, why));
+        match error {
+            EntryError::Invalid(why) => self.unparsed.first.get_or_insert((number, why)),
+            EntryError::Unsupported(why) => self.unsupported.get_or_insert((number, why)),
+        };
     }
 
-    /// Returns true if the file doesn't appear to be a history at all.
+    /// Returns true if the file doesn't appear to be the history of a key-value store.
     pub(crate) fn should_give_up(&self) -> bool {
-        self.operations == 0 && self.unparsed.count >= MAX_UNPARSED
+        self.unsupported.is_some() || (self.operations == 0 && self.unparsed.count >= MAX_UNPARSED)
     }
 
     /// Returns the index of a process, adding it if it's new.
@@ -112,10 +118,10 @@ impl Builder {
         u32::try_from(position).unwrap_or(u32::MAX)
     }
 
-    fn join(&mut self, number: usize, entry: &Entry) -> Result<(), String> {
+    fn join(&mut self, number: usize, entry: &Entry) -> Result<(), EntryError> {
         let process = self.process(&entry.process);
         if entry.kind == Kind::Invoke {
-            return self.invoke(number, entry, process);
+            return Ok(self.invoke(number, entry, process)?);
         }
 
         let (key, position) = match std::mem::replace(&mut self.in_flight[process], InFlight::Nothing) {
@@ -125,10 +131,8 @@ impl Builder {
                 return Ok(());
             }
             InFlight::Nothing => {
-                return Err(format!(
-                    "expected an invoke from {} before this response",
-                    named(&entry.process)
-                ));
+                let who = named(&entry.process);
+                return Err(format!("expected an invoke from {who} before this response").into());
             }
         };
 
@@ -137,7 +141,7 @@ impl Builder {
             let op = &request.op;
             let from = self.line_numbers[request.from as usize];
             let who = named(&entry.process);
-            return Err(format!("expected the response to `{op}`, which {who} invoked on line {from}"));
+            return Err(format!("expected the response to `{op}`, which {who} invoked on line {from}").into());
         }
 
         let response = match entry.kind {

@@ -18,6 +18,8 @@ pub(crate) enum Datum {
     Text(String),
     List(Vec<Datum>),
     Map(Vec<(String, Datum)>),
+    /// An EDN set, whose elements are never needed.
+    Set,
     /// Any value that a history has no use for.
     Other,
 }
@@ -74,6 +76,7 @@ impl Datum {
             Edn::Int(number) => Datum::Number(*number),
             Edn::Double(number) => Datum::Real(format!("{:?}", number.0)),
             Edn::Str(text) | Edn::Key(text) | Edn::Symbol(text) => Datum::Text(text.to_string()),
+            Edn::Set(_) => Datum::Set,
             _ if depth == DEPTH => Datum::Other,
             Edn::Tagged(_, inner) => Datum::of_edn(inner, depth + 1),
             Edn::Vector(list) | Edn::List(list) => {
@@ -103,6 +106,7 @@ impl fmt::Display for Datum {
                 write!(f, "[{}{}]", first.join(", "), if list.len() > 3 { ", …" } else { "" })
             }
             Datum::Map(_) => f.write_str("a map"),
+            Datum::Set => f.write_str("a set"),
             Datum::Other => f.write_str("an unsupported value"),
         }
     }

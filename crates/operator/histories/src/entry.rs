@@ -40,21 +40,18 @@ const FUNCTIONS: [(&str, Function); 9] = [
     ("sync", Function::Sync),
 ];
 
-/// Unsupported operations, each with the data type it belongs to.
-const UNSUPPORTED: [(&str, &str); 13] = [
-    ("txn", TRANSACTIONS),
-    ("add", "a set or a counter"),
-    ("remove", "a set"),
-    ("enqueue", "a queue"),
-    ("dequeue", "a queue"),
-    ("drain", "a queue"),
-    ("acquire", "a lock"),
-    ("release", "a lock"),
-    ("transfer", "a bank account"),
-    ("send", "a log"),
-    ("poll", "a log"),
-    ("generate", "unique IDs"),
-    ("broadcast", "a broadcast"),
+/// Unsupported data types, each with the operations that identify it. `remove` doesn't identify a set, because
+/// key-value stores have it too.
+const UNSUPPORTED: [(&str, &[&str]); 9] = [
+    (TRANSACTIONS, &["txn"]),
+    ("a set or a counter", &["add"]),
+    ("a counter", &["inc", "increment", "dec", "decr", "decrement"]),
+    ("a queue", &["enqueue", "dequeue", "drain"]),
+    ("a lock", &["acquire", "release", "lock", "unlock"]),
+    ("a bank account", &["transfer"]),
+    ("a log", &["send", "poll"]),
+    ("unique IDs", &["generate"]),
+    ("a broadcast", &["broadcast"]),
 ];
 const TRANSACTIONS: &str = "a transaction";
 const SUPPORTED: &str = "only read, write, cas, append and incr on single keys are supported";
@@ -62,6 +59,21 @@ const KEY: &str = "expected key: a string or an integer";
 
 /// Jepsen's name for its fault injector, which isn't a client.
 const NEMESIS: &str = "nemesis";
+
+/// The reason that an entry can't be used.
+#[derive(Debug)]
+pub(crate) enum EntryError {
+    /// The entry is malformed, but the rest of the history can still be checked.
+    Invalid(String),
+    /// The entry belongs to another data type, so checking the rest as a key-value store would be meaningless.
+    Unsupported(String),
+}
+
+impl<T: Into<String>> From<T> for EntryError {
+    fn from(why: T) -> EntryError {
+        EntryError::Invalid(why.into())
+    }
+}
 
 /// An invocation or a completion.
 #[derive(Clone, Debug, Default)]
@@ -93,16 +105,19 @@ pub(crate) struct Ignored {
 
 /// Parses an entry. Returns `None` for one that isn't from a client, such as Jepsen's nemesis. An error
 /// includes the entry's process, if it has one.
-pub(crate) fn read(datum: Datum, ignored: &mut Ignored) -> Result<Option<Entry>, (String, Option<String>)> {
+pub(crate) fn read(
+    datum: Datum,
+    ignored: &mut Ignored,
+) -> Result<Option<Entry>, (EntryError, Option<String>)> {
     let Datum::Map(mut fields) = datum else {
-        return Err((format!("expected a map with type and process, found {datum}"), None));
+        return Err((format!("expected a map with type and process, found {datum}").into(), None));
     };
     let position = fields.iter().position(|(name, _)| name == "process");
     let process = position.map(|position| fields.swap_remove(position));
     let process = process.map(|(_, value)| value).filter(|value| *value != Datum::Nothing);
     let Some(process) = process.as_ref().and_then(Datum::text).filter(|name| !name.is_empty()) else {
         let found = process.map_or(String::new(), |other| format!("; found {other}"));
-        return Err((format!("expected process: a number or a name{found}"), None));
+        return Err((format!("expected process: a number or a name{found}").into(), None));
     };
 
     if process == NEMESIS {
@@ -116,7 +131,7 @@ pub(crate) fn read(datum: Datum, ignored: &mut Ignored) -> Result<Option<Entry>,
     }
 }
 
-fn fields_of(fields: Vec<(String, Datum)>, ignored: &mut Ignored) -> Result<Entry, String> {
+fn fields_of(fields: Vec<(String, Datum)>, ignored: &mut Ignored) -> Result<Entry, EntryError> {
     let mut kind = None;
     let mut f = None;
     let mut entry = Entry::default();
@@ -141,10 +156,17 @@ fn fields_of(fields: Vec<(String, Datum)>, ignored: &mut Ignored) -> Result<Entr
     entry.kind = word("type", &KINDS, &kind.ok_or("expected type: invoke, ok, fail or info")?)?;
 
     let transaction = entry.value.as_ref().is_some_and(is_transaction).then_some(TRANSACTIONS);
-    let unsupported = UNSUPPORTED.iter().find(|(name, _)| matches!(&f, Some(Datum::Text(f)) if f == name));
-    if let Some(what) = transaction.or(unsupported.map(|(_, what)| *what)) {
+    let unsupported = UNSUPPORTED
+        .iter()
+        .find(|(_, names)| matches!(&f, Some(Datum::Text(f)) if names.contains(&f.as_str())));
+    // An `info` entry may come from a fault injector that isn't called `nemesis`.
+    if entry.kind != Kind::Info
+        && let Some(what) = transaction.or(unsupported.map(|(what, _)| *what))
+    {
         let other = if what == TRANSACTIONS { "; use Elle to check transactions" } else { "" };
-        return Err(format!("this operation involves {what}, but {SUPPORTED}{other}"));
+        return Err(EntryError::Unsupported(format!(
+            "this operation involves {what}, but {SUPPORTED}{other}"
+        )));
     }
 
     entry.f = f.map(|f| word("f", &FUNCTIONS, &f)).transpose()?;
@@ -166,10 +188,11 @@ fn nested(value: Datum) -> Datum {
     }
 }
 
-/// Returns true for a list of operations such as `[[:r 3 nil] [:append 4 2]]`.
+/// Returns true for a list of operations such as `[[:r 3 nil] [:append 4 2]]`, alone or as `[key list]`.
 fn is_transaction(value: &Datum) -> bool {
     let is_part = |it: &Datum| matches!(it, Datum::List(part) if matches!(part[..], [Datum::Text(_), _, _]));
     matches!(value, Datum::List(parts) if !parts.is_empty() && parts.iter().all(is_part))
+        || value.pair().is_some_and(|(_, inner)| is_transaction(inner))
 }
 
 /// Converts an `index` or `time` field to a sort key, in millionths.

@@ -17,7 +17,9 @@
 //! verdict, `why` explains a bad response, and `picture` lays out a key's operations for the page.
 //!
 //! Entries that can't be parsed are counted. If there are any, the verdict is always unknown, because the
-//! missing entries could change it. [`history_of`] exports a run's history for this crate or another checker.
+//! missing entries could change it. A history of another data type, such as a counter, gets no verdict at all.
+//!
+//! [`history_of`] exports a run's history for this crate or another checker.
 
 mod builder;
 mod datum;
@@ -123,20 +125,20 @@ impl HistoryParser {
     /// Parses the next chunk of the file.
     ///
     /// # Errors
-    /// Fails if the file is too large or clearly isn't a history.
+    /// Fails if the file is too large or clearly isn't the history of a key-value store.
     pub fn push(&mut self, bytes: &[u8]) -> Result<(), String> {
         let HistoryParser { reader, source, builder, size } = self;
         reader.push(bytes, &mut on_line(source, builder, size)).map_err(|files::Refused(why)| why)?;
         if *size > MAX_BYTES {
             return Err(too_large());
         }
-        if builder.should_give_up() { Err(no_operations_error(builder)) } else { Ok(()) }
+        if builder.should_give_up() { Err(refusal(builder)) } else { Ok(()) }
     }
 
     /// Finishes parsing and returns the history.
     ///
     /// # Errors
-    /// Fails if the file contains no operations.
+    /// Fails if the file contains no operations, or any on an unsupported data type.
     pub fn end(mut self) -> Result<History, String> {
         let HistoryParser { reader, source, builder, size } = &mut self;
         let notes = std::mem::take(reader)
@@ -144,8 +146,8 @@ impl HistoryParser {
             .map_err(|files::Refused(why)| why)?;
 
         source.end(&mut |number, entry| builder.take(number, entry));
-        if builder.operations == 0 {
-            return Err(no_operations_error(builder));
+        if builder.operations == 0 || builder.should_give_up() {
+            return Err(refusal(builder));
         }
 
         let sorted = builder.order();
@@ -188,8 +190,9 @@ fn on_line<'a>(
     }
 }
 
-fn no_operations_error(builder: &Builder) -> String {
-    match &builder.unparsed.first {
+/// Returns the reason that a file can't be checked.
+fn refusal(builder: &Builder) -> String {
+    match builder.unsupported.as_ref().or(builder.unparsed.first.as_ref()) {
         Some((line, why)) => format!("line {line}: {why}"),
         None => "the file contains no client operations".to_owned(),
     }

@@ -1,9 +1,9 @@
 //! Converts an entry's fields into a typed operation or response, allowing for the conventions of different
 //! Jepsen tests.
 
+use crate::Request;
 use crate::datum::Datum;
-use crate::entry::{Entry, Function, Ignored};
-use crate::{REGISTER, Request};
+use crate::entry::{Entry, EntryError, Function, Ignored};
 use check::history::Response;
 use protocol::{Op, Reply};
 use std::sync::Arc;
@@ -75,7 +75,11 @@ pub(crate) fn matches_invocation(request: &Request, entry: &Entry) -> bool {
 }
 
 /// Parses the response in an `ok` entry.
-pub(crate) fn response(request: &Request, entry: &Entry, ignored: &mut Ignored) -> Result<Response, String> {
+pub(crate) fn response(
+    request: &Request,
+    entry: &Entry,
+    ignored: &mut Ignored,
+) -> Result<Response, EntryError> {
     let op = &request.op;
     if entry.invalid {
         return match op {
@@ -97,17 +101,17 @@ pub(crate) fn response(request: &Request, entry: &Entry, ignored: &mut Ignored) 
     let result =
         result.map(|value| without_version(value, is_cas, ignored)).filter(|value| **value != Datum::Nothing);
     match op {
-        Op::Cas { old, new, .. } => cas_response([old, new], result, entry.found.as_ref()),
+        Op::Cas { old, new, .. } => Ok(cas_response([old, new], result, entry.found.as_ref())?),
         _ if entry.found.is_some() => Err("`found` is only allowed for a cas that didn't match".into()),
         Op::Get { .. } => match result.map(|value| (value, value.text())) {
             None => Ok(Response::Reply(Reply::Value(None))),
             Some((_, Some(text))) if text.is_empty() => Ok(Response::Blank),
             Some((_, Some(text))) => Ok(Response::Reply(Reply::Value(Some(text.into())))),
-            Some((Datum::List(_) | Datum::Other, None)) if **op.key() == *REGISTER => {
-                Err("this reads a set or a list; only keys with single values are supported".into())
-            }
+            Some((Datum::List(_) | Datum::Set, None)) => Err(EntryError::Unsupported(
+                "this reads a set or a list; only keys with single values are supported".into(),
+            )),
             Some((value, None)) => {
-                Err(format!("expected value: the string that was read, or null; found {value}"))
+                Err(format!("expected value: the string that was read, or null; found {value}").into())
             }
         },
         Op::Incr { .. } => match result {
@@ -117,7 +121,8 @@ pub(crate) fn response(request: &Request, entry: &Entry, ignored: &mut Ignored) 
         Op::Sync { .. } => Ok(Response::Reply(Reply::Synced)),
         Op::Set { value, .. } | Op::Append { value, .. } => match result {
             Some(result) if result.text().as_deref() != Some(value) => {
-                Err(format!("expected the value from the invoke ({value:?}) or no value; found {result}"))
+                Err(format!("expected the value from the invoke ({value:?}) or no value; found {result}")
+                    .into())
             }
             _ => Ok(Response::Reply(Reply::Stored)),
         },

@@ -227,6 +227,42 @@ fn a_partly_invalid_history_has_an_unknown_verdict() {
 }
 
 #[test]
+fn another_data_type_is_refused_in_every_format_although_its_reads_parse() {
+    let types = [
+        ("txn", "a transaction"),
+        ("add", "a set or a counter"),
+        ("inc", "a counter"),
+        ("enqueue", "a queue"),
+        ("acquire", "a lock"),
+    ];
+    for (name, form) in FORMS {
+        for (f, what) in types {
+            let text = form.replace("READ", "1").replace("write", f).replace("put", f);
+            let message = check_history(&text, BUDGET).expect_err(name);
+            assert!(message.contains(&format!(": this operation involves {what}, ")), "{name}: {message}");
+        }
+
+        let message = check_history(&form.replace("READ", "[1]"), BUDGET).expect_err(name);
+        assert!(message.contains(": this reads a set or a list"), "{name}: {message}");
+    }
+}
+
+#[test]
+fn only_a_client_of_another_data_type_causes_a_refusal() {
+    for (row, wanted) in [
+        ("0 :ok :read [7 #{1 2}]", None),
+        ("1 :invoke :write [7 [[:w 1 2]]]", None),
+        ("0 :ok :read [7", Some(Judgement::Unknown)),
+        ("1 :invoke :remove [7 nil]", Some(Judgement::Unknown)),
+        (":chaos :info :add :n4", Some(Judgement::Unknown)),
+        (":nemesis :invoke :add :n4", Some(Judgement::Linearizable)),
+    ] {
+        let report = check_history(&format!("0 :invoke :read [7 nil]\n{row}"), BUDGET);
+        assert_eq!(report.ok().map(|report| report.judgement), wanted, "{row}");
+    }
+}
+
+#[test]
 fn a_file_without_operations_is_rejected() {
     for text in ["", "\n\n", "{\"type\":\"info\",\"process\":\"nemesis\",\"f\":\"kill\"}\n"] {
         assert_eq!(check_history(text, BUDGET).expect_err(text), "the file contains no client operations");
