@@ -36,8 +36,11 @@ mod trace;
 mod unused;
 mod verify;
 
+use clap::error::{ContextKind, ContextValue};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use output::{escape_controls, print_stderr};
+use std::error::Error;
+use std::num::{IntErrorKind, ParseIntError};
 use std::process::ExitCode;
 use std::sync::LazyLock;
 
@@ -116,7 +119,8 @@ fn main() -> ExitCode {
     // Usage errors echo the arguments, so escape any control characters and parse them again.
     let matches = Program::command().try_get_matches().unwrap_or_else(|_| {
         Program::command()
-            .get_matches_from(std::env::args_os().map(|word| escape_controls(&word.to_string_lossy())))
+            .try_get_matches_from(std::env::args_os().map(|word| escape_controls(&word.to_string_lossy())))
+            .unwrap_or_else(|error| with_number_tip(error).exit())
     });
     let program = Program::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     unused::warn_about_arguments(&Program::command(), &matches);
@@ -142,6 +146,16 @@ fn main() -> ExitCode {
         print_stderr(&error);
         ExitCode::from(2)
     })
+}
+
+/// Says what a numeric option takes, because Rust's own message only mentions an “invalid digit”.
+fn with_number_tip(mut error: clap::Error) -> clap::Error {
+    let cause = error.source().and_then(|cause| cause.downcast_ref::<ParseIntError>());
+    if cause.is_some_and(|cause| *cause.kind() == IntErrorKind::InvalidDigit) {
+        let tip = "the value must be a whole number, written only in digits";
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+    }
+    error
 }
 
 fn code(passed: bool) -> ExitCode {

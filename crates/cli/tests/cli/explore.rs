@@ -60,6 +60,12 @@ fn a_violation_exits_with_1_and_prints_a_scenario_that_verifies() {
     assert_verifies(&out);
 }
 
+#[test]
+fn a_fractional_seed_is_a_usage_error_that_asks_for_a_whole_number() {
+    let (code, _, err) = run(&["explore", "raft", "--seed", "0.5"], "");
+    assert!(code == 2 && err.contains("must be a whole number"), "{err}");
+}
+
 /// These counterexamples advance the clock and hold messages, rather than delivering them one by one.
 #[test]
 fn counterexamples_on_fifo_channels_also_verify() {

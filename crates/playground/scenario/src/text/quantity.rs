@@ -19,8 +19,13 @@ impl<'a> Parser<'a> {
         self.within(at, digits, what, min, max)
     }
 
-    /// Converts digits to a number and checks its range.
+    /// Converts the digits before the cursor to a number, and checks that it's whole and in range.
     pub(super) fn within(&self, at: usize, digits: &str, what: &str, min: u64, max: u64) -> ParseResult<u64> {
+        let mut ahead = self.cursor;
+        if (ahead.eat_here(".") || ahead.eat_here("e-")) && !ahead.digits().is_empty() {
+            return Err(self.cursor.from(at).unexpected(&format!("{what}, which must be a whole number")));
+        }
+
         let number = digits.parse().ok().filter(|number| (min..=max).contains(number));
         number.ok_or_else(|| {
             let message = format!("{} is out of range", super::cursor::excerpt(digits));
