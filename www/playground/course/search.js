@@ -27,6 +27,8 @@ import RULES from "./rules.txt?raw";
  */
 
 const MAX_RESULTS = 10;
+/** The rest of a query is ignored, because MiniSearch takes quadratic time on long words and on many similar ones. */
+const MAX_QUERY_LENGTH = 1_000;
 const STOP_WORDS = new Set(
   `a about all an and any are as at be between but by can cant could do does doesnt dont for from has have how i
   if in is isnt it its just must my not of on or should so still than that the their there they this to was what
@@ -91,14 +93,17 @@ export class SearchIndex {
 
   /**
    * Returns the best items, best first.
-   * @param {string} query
+   * @param {string} text
    */
-  search(query) {
+  search(text) {
+    const query = text.slice(0, MAX_QUERY_LENGTH);
     const terms = termsOf(query);
+    const phrase = terms.join();
+
     const named = PROTOCOLS.filter(({ key }) => terms.includes(processTerm(key)));
     const boostDocument = (/** @type {number} */ id) => {
       const { protocol, isTask } = this.items[id];
-      if (this.names[id] === terms.join()) return 10; // as in “what is a quorum?”
+      if (this.names[id] === phrase) return 10; // as in “what is a quorum?”
 
       // “Paxos” includes Multi-Paxos.
       const isOther = protocol && named.length > 0 && !named.some(({ key }) => protocol.endsWith(key));

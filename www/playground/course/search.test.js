@@ -33,6 +33,10 @@ test.each([
   expect(keys(query).slice(0, expected.length)).toEqual(expected);
 });
 
+test("only the start of an enormous query is searched", () => {
+  expect(keys(`readindex ${"z".repeat(1_000_000)} partition`)).toEqual(["three"]);
+});
+
 test("every spelling of a compound matches", () => {
   for (const query of ["PreVote", "prevote", "pre-vote", "pre vote", "pre_vote"])
     expect(keys(query)[0], query).toBe("two");
