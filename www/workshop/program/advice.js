@@ -15,13 +15,45 @@ const NO_CLONE =
   "`structuredClone` isn't available. Messages are copied when they're sent. For other data, use `[...list]`, " +
   "`{ ...object }` or `JSON.parse(JSON.stringify(value))`.";
 
+/** Clearer versions of the interpreter's messages that don't mention `undefined` or `null`. */
+const REWORDED = new Map([
+  ["cannot convert to object", "Expected an object, but the value is `undefined` or `null`."],
+  ["not an object", "Expected an object. Is the value `undefined` or `null`?"],
+  ["invalid 'in' operand", "Expected an object after `in`. Is the value `undefined` or `null`?"],
+]);
+const FAILED_ASSIGNMENT = /^(cannot set property|'.*' is read-only|object is not extensible)/;
+
 /**
- * Returns the message to show for a failure.
+ * Returns a failure with the line and the message to show.
+ * @param {Failure} failure
+ * @param {Syntax} syntax
+ * @returns {Failure}
+ */
+export function withAdvice(failure, syntax) {
+  const line = FAILED_ASSIGNMENT.test(failure.message) ? assignmentLine(failure.line, syntax) : failure.line;
+  return { ...failure, line, message: adviceFor(failure, syntax) };
+}
+
+/**
+ * Returns the first line of the assignment to a property that covers a line. QuickJS blames the end of its value.
+ * @param {number} line
+ * @param {Syntax} syntax
+ */
+function assignmentLine(line, syntax) {
+  const innermost = syntax.nodes.find((node) => {
+    const setsProperty = node.type === "AssignmentExpression" && node.left.type === "MemberExpression";
+    const coversLine = lineOf(node) <= line && line <= (node.loc?.end.line ?? 0);
+    return coversLine && (setsProperty || node.type.endsWith("Statement"));
+  });
+  return innermost?.type === "AssignmentExpression" ? lineOf(innermost) : line;
+}
+
+/**
  * @param {Failure} failure
  * @param {Syntax} syntax
  */
-export function adviceFor({ message, line, caller }, syntax) {
-  let text = message;
+function adviceFor({ message, line, caller }, syntax) {
+  let text = REWORDED.get(message) ?? message;
   if (/^'?structuredClone'? is not defined$/.test(message)) text = NO_CLONE;
   if (message === "not a function") text = describeCall(line, syntax) ?? message;
 

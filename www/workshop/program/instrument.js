@@ -84,6 +84,7 @@ export function instrument(syntax, isTraced) {
     }
     if (isTraced && !assigned.has(/** @type {*} */ (node))) traceFields(node, syntax, insertions);
     guard(node, syntax, insertions);
+    markLine(node, syntax, insertions);
     if (isTraced) trace(node, syntax, insertions);
     watch(node, syntax, captures, insertions);
   }
@@ -224,6 +225,25 @@ function guard(node, syntax, insertions) {
     // QuickJS would read this as the start of an HTML comment.
     insertions.wrap(node, "");
   }
+}
+
+/**
+ * Reads a name, to no effect, before destructuring or before iterating over a literal. QuickJS blames their
+ * failures on the last name that it read, which may be in the previous statement.
+ * @param {AnyNode} node
+ * @param {Syntax} syntax
+ * @param {Insertions} insertions
+ */
+function markLine(node, syntax, insertions) {
+  if (node.type === "VariableDeclarator" && node.init && node.id.type.endsWith("Pattern")) {
+    insertions.wrap(node, "{}=$$stop,");
+  }
+
+  const parent = syntax.parents.get(node)?.type ?? "";
+  const destructures = node.type === "AssignmentExpression" && node.left.type.endsWith("Pattern");
+  const isIterated = /^(Literal|ObjectExpression)$/.test(node.type) && /^(ForOf|Spread)/.test(parent);
+  if ((destructures && parent !== "ExpressionStatement") || isIterated)
+    insertions.wrap(node, "($$stop,", ")");
 }
 
 /**

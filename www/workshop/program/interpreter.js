@@ -4,7 +4,7 @@
 // compile.js checks the source and instrument.js prepares it. The code in inside/ then runs it in the sandbox
 // of quickjs.js, and values.js converts its state to and from text.
 
-import { adviceFor } from "./advice.js";
+import { withAdvice } from "./advice.js";
 import { UNSUPPORTED } from "./binary.js";
 import { compile } from "./compile.js";
 import { Boot } from "./inside/boot.js";
@@ -129,7 +129,7 @@ class LoadedProgram {
   load() {
     const collected = this.#run(false, "collect");
     let failure = "size" in collected ? collected.failure : collected;
-    if (failure) failure = { ...failure, message: adviceFor(failure, this.syntax) };
+    if (failure) failure = withAdvice(failure, this.syntax);
     else {
       this.#names = collected.names;
       const started = this.#handle(`["n1",${collected.size}]\n\n\n["start"]`);
@@ -201,9 +201,10 @@ class LoadedProgram {
       return state + result;
     }
 
-    const message = result.isOutOfMemory ? ABORTS.memory : adviceFor(result, this.syntax);
+    const failure = withAdvice(result, this.syntax);
+    const message = failure.isOutOfMemory ? ABORTS.memory : failure.message;
     // The engine's JSON parser rejects half of a surrogate pair.
-    return { ...result, message: message.replace(/\p{Surrogate}/gu, "\uFFFD") };
+    return { ...failure, message: message.replace(/\p{Surrogate}/gu, "\uFFFD") };
   }
 
   /**
