@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { encodeProgramLink } from "../../www/workshop/program/link.js";
 import { violationsInBothThemes } from "./support/axe.js";
 import { settled } from "./support/playback.js";
@@ -26,6 +27,18 @@ test("deleting a line leads to a failing run, which can be stepped through and f
 
   await button(page, "Put the line back").click();
   await expect(headline(page)).toHaveText("This run no longer fails.");
+});
+
+test("a double vote is explained by its two leaders, and opens at the second vote", async ({ page }) => {
+  const raft = readFileSync(new URL("../../www/workshop/examples/raft.js", import.meta.url), "utf8");
+  await page.goto("./write.html");
+  await code(page).press("ControlOrMeta+a");
+  await page.keyboard.insertText(raft.replace("&& isFree", ""));
+  await button(page, "Attack").click();
+  await settled(page);
+
+  await expect(headline(page)).toHaveText(/^n1 and n2 both lead term 1 at event \d+\. Broken at/);
+  await expect(page.getByText(/The trouble starts at event \d+: .*vote/)).toBeVisible();
 });
 
 test("the workshop shows twenty lines of code and the playback controls on a small laptop", async ({

@@ -16,6 +16,8 @@ import { readOptions } from "../../../www/workshop/cli/options.js";
 import { readSubmissions } from "../../../www/workshop/cli/submissions.js";
 import { THREADS } from "../../../www/workshop/cli/threads.js";
 import { encodeProgramLink } from "../../../www/workshop/program/link.js";
+import { shipped } from "./harness.js";
+import { plant } from "./planted-bugs.js";
 
 const SETTINGS = { stage: "retries", findsHighest: false, seed: 1, schedules: 100 };
 const THROWS = "onRequest(() => { throw new Error('=1+1'); });";
@@ -269,4 +271,12 @@ test("a flag that has no effect gets a warning, and doesn't change the exit code
 
   expect((await run(file, "--column", "Name")).code).toBe(2);
   expect(warnings.mock.calls).toEqual([["warning: --column has no effect without a class list"]]);
+});
+
+test("two leaders in one term are reported before the stall that fails the program", async () => {
+  const file = write("votes-twice.js", plant(shipped("examples/raft"), [["&& isFree", ""]]));
+  const { code, printed } = await run(file, "--schedules", "1");
+
+  expect(code).toBe(1);
+  expect(printed).toContain("votes-twice.js: n1 and n2 both lead term 1. Then “Progress” is violated: ");
 });

@@ -29,12 +29,15 @@ const counted = (count, noun) => `${formatCount(count)} ${noun}${count === 1 ? "
 const FULL_BUDGET = `the full budget is ${counted(DEFAULT_SCHEDULES, "schedule")}`;
 
 /**
- * Returns a sentence on a verdict.
+ * Describes a verdict in a sentence or two.
  * @param {Report} report
  */
 export function describe({ verdict, stage, schedules, failure, mistake, provisional }) {
   if (mistake) return mistake.message;
-  if (failure) return `“${failure.name}” is violated: ${failure.words}.`;
+  if (failure) {
+    const violation = `“${failure.name}” is violated: ${failure.words}.`;
+    return failure.twoLeaders ? `${failure.twoLeaders}. Then ${violation}` : violation;
+  }
 
   const tried = `${counted(schedules, "schedule")} (stage ${stage})`;
   if (verdict !== "passed") return `Not finished: stopped after ${tried}.`;

@@ -1,7 +1,7 @@
 // Plays a run ahead of the user to find out whether it fails and where the trouble starts. The page describes
 // a failure from this review and not from the attack's report, so the description stays true after an edit.
 
-import { lastWorkingStep } from "../program/failure.js";
+import { troubleBefore } from "../program/failure.js";
 
 /** @import { RemoteRun } from "../../engine/remote-run.js" */
 /** @import { Frame, Harm, Violation } from "../../engine/types" */
@@ -15,7 +15,8 @@ import { lastWorkingStep } from "../program/failure.js";
  * @property {Violation | null} violation the run's first violation
  * @property {Harm | null} impact
  * @property {Violation | null} sign the first sign of trouble, if there is one before the violation
- * @property {RunPosition | null} lastWorking the last step that worked, if the violation is a stall
+ * @property {Violation | null} twoLeaders the election of a second leader in one term, on the way to the violation
+ * @property {RunPosition | null} lastWorking the last step that worked before a stall, unless there were two leaders
  * @property {Mistake | null} exception what the program threw, if anything
  * @property {RunPosition} end where the violation happens, or else where the review stopped
  * @property {number} steps how many of the script's steps lead there
@@ -57,8 +58,7 @@ export async function reviewRun(run, until) {
   return {
     violation: frame.checks.broken[0] ?? violation,
     impact: frame.harm ?? last.harm ?? null,
-    sign: hints.find((hint) => hint.position < position) ?? null,
-    lastWorking: violation && lastWorkingStep(violation),
+    ...troubleBefore(violation, hints),
     exception: notes.find(({ error }) => error)?.error ?? null,
     end: { at, position },
     steps: actions.length,

@@ -159,15 +159,16 @@ function renderFailure(page, review, violation, restore) {
 }
 
 /**
- * Returns the first sentence of a failure's headline.
+ * Returns the start of a failure's headline.
  * @param {Review} review
  * @param {boolean} isReplayed true if the run has been replayed after an edit
  */
-function openingOf({ lastWorking, end }, isReplayed) {
+function openingOf({ twoLeaders, lastWorking, end }, isReplayed) {
   const outcome = lastWorking
     ? `stalled after event ${groupDigits(lastWorking.position)}.`
     : `broken at event ${groupDigits(end.position)}.`;
-  return isReplayed ? `Still ${outcome}` : capitalise(outcome);
+  const verdict = isReplayed ? `Still ${outcome}` : capitalise(outcome);
+  return twoLeaders ? `${twoLeaders.text} at event ${groupDigits(twoLeaders.position)}. ${verdict}` : verdict;
 }
 
 /**

@@ -214,12 +214,12 @@ class Coordinator {
    * @returns {Promise<AttackResult>}
    */
   async failureResult(worker, failure, schedules) {
-    const { run, warnings } = await worker.call("review", failure);
+    const { run, warnings, twoLeaders } = await worker.call("review", failure);
     return {
       verdict: "broken",
       seed: this.seed,
       schedules,
-      failure,
+      failure: twoLeaders ? { ...failure, twoLeaders } : failure,
       run,
       warnings: [...this.warnings, ...warnings],
     };

@@ -60,12 +60,12 @@ export function replayFailure({ Program, Run }, stage, earlier, notesOf) {
 }
 
 /**
- * Returns a failing run's link, and the warnings that its events raise. The link opens at the last step that
- * worked before a stall. Other failures open at the first hint before them, if there is one.
+ * Returns a failing run's link, which opens where the trouble starts, the warnings that its events raise, and any
+ * two leaders of one term.
  * @param {ProgramEngine} engine
  * @param {Failure} failure
  * @param {(run: ProgramRun) => StepNotes[]} notesOf
- * @returns {{ run: string, warnings: Mistake[] }}
+ * @returns {{ run: string, warnings: Mistake[], twoLeaders?: string }}
  */
 export function reviewFailure({ Run }, { text, invariant }, notesOf) {
   const run = Run.fromText(text);
@@ -74,19 +74,35 @@ export function reviewFailure({ Run }, { text, invariant }, notesOf) {
     if (!violation) return { run: run.link(true), warnings: [] };
 
     const warnings = warningsUntil(violation.position, run, notesOf);
-    const hint = run.hints().find(({ position }) => position < violation.position);
-    run.seek((lastWorkingStep(violation) ?? hint ?? violation).position);
-    return { run: run.link(true), warnings };
+    const { lastWorking, sign, twoLeaders } = troubleBefore(violation, run.hints());
+    run.seek((lastWorking ?? sign ?? violation).position);
+    return { run: run.link(true), warnings, twoLeaders: twoLeaders?.text };
   } finally {
     run.free();
   }
 }
 
 /**
+ * Returns the moments that lead up to a violation. Two leaders in one term say more about a stall than its last
+ * working step does, so that step is then left out.
+ * @param {Violation | null} violation
+ * @param {Violation[]} hints
+ */
+export function troubleBefore(violation, hints) {
+  const end = violation?.position ?? 0;
+  const twoLeaders = hints.find(({ key, position }) => key === "election-safety" && position <= end) ?? null;
+  return {
+    sign: hints.find(({ position }) => position < end) ?? null,
+    twoLeaders,
+    lastWorking: violation && !twoLeaders ? lastWorkingStep(violation) : null,
+  };
+}
+
+/**
  * Returns the event after which a stalled run stopped getting anywhere, or null for any other violation.
  * @param {Violation} violation
  */
-export function lastWorkingStep({ key, position: end, witnesses }) {
+function lastWorkingStep({ key, position: end, witnesses }) {
   const { position, at } = witnesses[1];
   return key === "progress" && position !== null && at !== null && position < end ? { position, at } : null;
 }

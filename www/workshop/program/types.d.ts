@@ -122,6 +122,8 @@ export interface Failure {
   name: string;
   /** What went wrong, as a sentence without a full stop. */
   words: string;
+  /** Says which two servers led the same term on the way to the violation, if any did. It has no full stop either. */
+  twoLeaders?: string;
   /** The program's line if it threw an exception or failed an assertion, and otherwise 0. */
   line: number;
   /** The run as scenario text, and its length in steps. */
