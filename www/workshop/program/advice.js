@@ -17,9 +17,9 @@ const NO_CLONE =
 
 /** Clearer versions of the interpreter's messages that don't mention `undefined` or `null`. */
 const REWORDED = new Map([
-  ["cannot convert to object", "Expected an object, but the value is `undefined` or `null`."],
-  ["not an object", "Expected an object. Is the value `undefined` or `null`?"],
-  ["invalid 'in' operand", "Expected an object after `in`. Is the value `undefined` or `null`?"],
+  ["cannot convert to object", "A value is undefined or null."],
+  ["not an object", "Expected an object. Is the value undefined or null?"],
+  ["invalid 'in' operand", "Expected an object after `in`. Is the value undefined or null?"],
 ]);
 const FAILED_ASSIGNMENT = /^(cannot set property|'.*' is read-only|object is not extensible)/;
 

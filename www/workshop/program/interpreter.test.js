@@ -125,13 +125,13 @@ describe("state survives between events", () => {
 describe("an event fails with a line, and leaves no trace", () => {
   test.each([
     ["missing()", /'missing' is not defined/],
-    ["const { command } = [][0]", /is `undefined` or `null`/],
+    ["const { command } = [][0]", /is undefined or null/],
     ["let a = 1, [b] = null", /of null/],
-    ["for (var { a } = null; ; );", /is `undefined` or `null`/],
-    ["let a; if (({ a } = null));", /is `undefined` or `null`/],
+    ["for (var { a } = null; ; );", /is undefined or null/],
+    ["let a; if (({ a } = null));", /is undefined or null/],
     ["for (const a of null);", /of null/],
     ["const a = [...{}]", /not iterable/],
-    ["'a' in null", /`undefined` or `null`/],
+    ["'a' in null", /undefined or null/],
     ["servers[9].vote = {\nfrom: me }", /'vote' of undefined/],
     ["throw 'no'", /threw no/],
     ["throw null", /threw null/],
