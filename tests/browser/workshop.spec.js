@@ -33,6 +33,7 @@ test("a double vote is explained by its two leaders, and opens at the second vot
   const raft = readFileSync(new URL("../../www/workshop/examples/raft.js", import.meta.url), "utf8");
   await page.goto("./write.html");
   await code(page).press("ControlOrMeta+a");
+  await page.keyboard.press("Delete");
   await page.keyboard.insertText(raft.replace("&& isFree", ""));
   await button(page, "Attack").click();
   await settled(page);
