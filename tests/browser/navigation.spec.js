@@ -1,5 +1,5 @@
 // Interrupts every way into a screen while its downloads and the engine's replies are held back. The last request must
-// win, and the address must agree with the screen.
+// win, and the address must agree with the screen. A screen must stay until the next one has been downloaded.
 
 import { follow, open, SMALL_CLUSTER } from "./support/cluster.js";
 import { drop } from "./support/drop.js";
@@ -40,6 +40,7 @@ function dropScenario(page) {
   return drop(page, [{ name: "mine.scenario", text: "consensus 1\nprotocol zab\n" }]);
 }
 
+const nameOf = (step) => (step === dropScenario ? "a dropped file" : step);
 const isLink = (step) => typeof step === "string" && /^[#?]/.test(step);
 const historyIndex = (page) => page.evaluate(() => navigation.currentEntry.index);
 
@@ -104,7 +105,7 @@ const screenState = (page) =>
 
 for (const [start, steps, screen] of WAYS) {
   const last = steps.at(-1);
-  const name = last === dropScenario ? "a dropped file" : last;
+  const name = nameOf(last);
 
   for (const interruption of ["a link", "Back"])
     test(`${name} is overtaken by ${interruption}`, async ({ page }) => {
@@ -146,6 +147,66 @@ for (const [start, steps, screen] of WAYS) {
     expect(await screenState(page)).toMatchObject({ screen, title, isCovered: false });
   });
 }
+
+/** The downloads that no screen waits for: the glossaries, and more workers for the engine that is already cached. */
+const IN_BACKGROUND = /\/(shared|raft|author-worker|worker|engine|engine_bg)-[\w-]{8}\./;
+
+/** More ways, whose screens need views that the start hasn't loaded. */
+const COLD_WAYS = [
+  ["#plan", [LESSON], "lesson"],
+  ["#plan", [preferDiagram, `${LESSON}/2`], "lesson"],
+  [LESSON, [`?sandbox${EARLIER}`], "sandbox"],
+  [LESSON, ["?play=hand"], "sandbox"],
+  [LESSON, ["?play=quiz"], "commentary"],
+];
+
+async function preferDiagram(page) {
+  await page.evaluate(() => localStorage.setItem("consensus-playground.details", "yes"));
+  await page.reload();
+}
+
+for (const [start, steps, screen] of [...WAYS, ...COLD_WAYS]) {
+  const last = steps.at(-1);
+
+  test(`${nameOf(last)} keeps the old screen during each download`, async ({ page }) => {
+    await open(page, start);
+    await performSteps(page, steps.slice(0, -1));
+    const hasChanged = await page.locator("consensus-app").evaluateHandle((app) => {
+      const { run, screen } = app;
+      return () => app.run !== run || app.screen.name !== screen.name;
+    });
+
+    const late = [];
+    let queue = Promise.resolve();
+    const letThrough = async (route) => {
+      const url = route.request().url();
+      await page.evaluate(() => new Promise(requestAnimationFrame));
+      if (!IN_BACKGROUND.test(url) && (await hasChanged.evaluate((check) => check()))) late.push(url);
+      await route.continue();
+    };
+    await page.route(/\.(js|wasm)$/, (route) => {
+      queue = queue.then(() => letThrough(route));
+    });
+
+    await performSteps(page, [last]);
+    await queue;
+    expect({ late, ...(await screenState(page)) }).toMatchObject({ late: [], screen });
+  });
+}
+
+test.describe("on a first visit", () => {
+  test.use({ isFirstVisit: true });
+
+  for (const start of ["#build-raft", "#six-rules", "#plan", "?play=logs", "?play=history", LESSON])
+    test(`${start} is the same after Rules and Back`, async ({ page }) => {
+      const content = () => page.locator("consensus-app").ariaSnapshot();
+      await open(page, start);
+      const before = await content();
+
+      await performSteps(page, ["Rules", () => page.goBack()]);
+      expect(await content()).toBe(before);
+    });
+});
 
 test("Share pauses the run at the press, and its edits outlast a comparison and a reload", async ({
   page,

@@ -42,7 +42,7 @@ export class RoutedPage {
     return this.run.info?.title ?? null;
   }
 
-  async loadModesFor() {
+  async loadScreenFor() {
     return [];
   }
 

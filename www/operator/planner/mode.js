@@ -71,12 +71,20 @@ export class PlanMode {
    * @param {import("../../playground/app/router.js").Navigation} to
    * @param {string} link
    */
-  enter(to, link) {
+  async enter(to, link) {
+    const session = new Remote(startPlanWorker, openLocalSession);
     const enter = () => {
-      this.session = new Remote(startPlanWorker, openLocalSession);
+      this.session = session;
       this.load(link.split("/").slice(1).join("/"));
     };
-    return to.show(null, { enter });
+
+    try {
+      // The first call waits for the planner's engine to download.
+      this.choices = await this.page.router.whileHere(session.call("choices"));
+      await to.show(null, { enter });
+    } finally {
+      if (session !== this.session) session.close();
+    }
   }
 
   /**
@@ -110,7 +118,6 @@ export class PlanMode {
     page.redraw();
 
     try {
-      if (!this.choices[0].length) this.choices = await session?.call("choices");
       /** @type {Progress | null} */
       let progress = await session?.call(method, text);
       while (progress && requestId === this.requestId) {

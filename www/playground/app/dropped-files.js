@@ -14,7 +14,7 @@ export async function openDropped(page, files, to) {
   for (const handle of FILE_HANDLERS) if (await handle(page, files, to)) return;
 
   const { sandbox, router, scenarioText } = page;
-  const [text] = await Promise.all([readScenario(files[0]), sandbox.load()]);
+  const [text] = await Promise.all([readScenario(files[0]), sandbox.loadWith("text")]);
   const enter = () => sandbox.takeRun();
 
   // The editor points out an invalid scenario's errors. It is a tab, so it needs some run that the sandbox can show.

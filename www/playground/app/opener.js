@@ -8,6 +8,7 @@ import { loadDiagram } from "./diagram-choice.js";
 import { openFrontPage, openLink } from "./open-link.js";
 import { findPoster, replacePoster } from "./poster.js";
 import { Router } from "./router.js";
+import { isFirstStory } from "./run-kind.js";
 
 /** @import { Cursor } from "../../views/player/cursor.js" */
 /** @import { OpenRun } from "../../views/player/open-run.js" */
@@ -118,9 +119,23 @@ export class PageOpener {
     return this.app.page.lesson.linkHere();
   }
 
-  /** @param {OpenRun} run */
-  loadModesFor(run) {
-    return this.app.page.modes.loadFor(run);
+  /**
+   * Downloads the modes and views for a run that is still off screen, so that `showRun` never waits for the network.
+   * @param {OpenRun} run
+   * @param {Entry} entry
+   * @returns {Promise<Mode[]>} the modes that the run was made for
+   */
+  async loadScreenFor(run, entry) {
+    const { page, diagram } = this.app;
+    if (!run.info) return [];
+
+    const [modes] = await Promise.all([
+      page.modes.loadFor(run),
+      page.sandbox.loadFor(run, entry),
+      page.lessonPicture.loadFor(run),
+      diagram.isChosen && !isFirstStory(run) && loadDiagram(),
+    ]);
+    return modes;
   }
 
   /**
@@ -133,11 +148,11 @@ export class PageOpener {
     const { lesson, lessonPicture, sandbox, firstScreen, scenarioText } = app.page;
     firstScreen.stop();
     scenarioText.dropped = null;
+    lessonPicture.clear();
     app.page.modes.leave();
 
     /** @param {Cursor} cursor */
     const prepare = async (cursor) => {
-      if (app.diagram.isChosen && !lesson.isFirst) await loadDiagram();
       if (isBack) await cursor.go();
       await sandbox.onRunOpened(cursor);
       await lessonPicture.onRunOpened(cursor);

@@ -1,9 +1,11 @@
 // The sandbox as the page shows it. A run without a story opens in the sandbox, and the user can take any
 // story there too. In that case the address says so, so that a reload or a shared link shows the same screen.
 
+import { isManual } from "../../engine/manual-mode.js";
 import { track } from "../../ui/pending.js";
 import { storedText, storeText } from "../../ui/storage.js";
 import { Sandbox } from "../sandbox/sandbox.js";
+import { kindOf } from "./run-kind.js";
 import { screenOf } from "./screens.js";
 import { renderStory } from "./template.js";
 
@@ -69,19 +71,48 @@ export class PageSandbox extends Sandbox {
   }
 
   /**
+   * Loads the sandbox and one of its tabs.
+   * @param {string} [tab]
+   */
+  async loadWith(tab = this.tab) {
+    await this.load();
+    await this.screen?.loadTab(tab, this.host.loadEditor);
+  }
+
+  /**
+   * Loads the sandbox if an arriving run will be shown in it.
+   * @param {import("../../views/player/open-run.js").OpenRun} run
+   * @param {import("./router.js").Entry} entry
+   */
+  async loadFor(run, entry) {
+    const { situation, address } = this.app;
+    const { notes, frame, hideAnswer } = run;
+    if (!frame || hideAnswer) return; // the quiz has a screen of its own
+
+    const { picture } = screenOf({
+      ...situation,
+      run: { ...situation.run, kind: kindOf(run) },
+      mode: { ...situation.mode, screens: notes.isOnRulesPage ? ["rules"] : [] },
+      choices: { ...situation.choices, sandbox: entry !== "new" && address.has(OPTION) },
+    });
+    if (picture === "sandbox") await this.loadWith(notes.tab ?? (isManual(frame) ? "hand" : "logs"));
+  }
+
+  /**
    * Enters or leaves the sandbox at the user's request, which the browser's Back button undoes.
    * @param {boolean} isChosen
+   * @param {string} [tab] the tab that is about to be opened
    */
-  choose(isChosen) {
+  choose(isChosen, tab) {
     return this.app.opener.navigate(async (to) => {
-      await this.load();
+      if (isChosen) await this.loadWith(tab);
       await to.keepRun(() => this.setChosen(isChosen));
     });
   }
 
   /** @type {Sandbox["reveal"]} */
   async reveal(tab, choice) {
-    if (this.app.screen.name === "sandbox" || (await this.choose(true))) await super.reveal(tab, choice);
+    if (this.app.screen.name === "sandbox" || (await this.choose(true, tab))) await super.reveal(tab, choice);
   }
 
   /** @param {boolean} isChosen */
@@ -115,6 +146,9 @@ export class PageSandbox extends Sandbox {
 
     if (isBack) this.setChosen(run.notes.isInSandbox);
     else this.setChosen(entry === "new" ? isEditingStory : address.has(OPTION) && run.frame !== null);
+
+    // Without a run, no frame will tell the sandbox that it has closed.
+    if (!run.frame) this.followPace();
   }
 
   /** @type {Sandbox["onRunOpened"]} */

@@ -27,7 +27,7 @@ import { OpenRun } from "../../views/player/open-run.js";
 /**
  * What the router needs from the page.
  * @typedef {Pick<import("./opener.js").PageOpener,
- *   "connection" | "player" | "address" | "linkHere" | "loadModesFor" | "showRun" | "fail">} Host
+ *   "connection" | "player" | "address" | "linkHere" | "loadScreenFor" | "showRun" | "fail">} Host
  */
 
 export class Router {
@@ -151,7 +151,7 @@ export class Navigation {
     const { host } = router;
     const run = given ?? new OpenRun();
     Object.assign(run.notes, this.notes, notes);
-    const modes = await host.loadModesFor(run);
+    const modes = await host.loadScreenFor(run, this.entry);
 
     await this.#commit(run, () => {
       const isBack = run === router.returnTo;

@@ -35,8 +35,10 @@ export async function openRoute(page, name, to) {
   const current = player.info?.protocol.key ?? FIRST;
   if (name === "sandbox" && to.entry === "new" && sandbox.isFreePlay)
     return address.entry === "own" || to.keepRun();
-  if (name === "sandbox" && sandbox.lastRun)
+  if (name === "sandbox" && sandbox.lastRun) {
+    await sandbox.load();
     return to.open({ link: sandbox.lastRun }, { enter: () => sandbox.takeRun() });
+  }
   if (name === "sandbox" || name === "free") return to.open({ text: freshCluster(current) }, { plays: true });
   if (name === "hand") return openManual(page, current, to);
 
@@ -52,8 +54,7 @@ export async function openRoute(page, name, to) {
  * @param {string} protocol
  * @param {Navigation} to
  */
-async function openManual({ player, sandbox }, protocol, to) {
-  await to.open({ text: freshCluster(protocol, MANUAL_SERVERS) + MANUAL_MODE });
+async function openManual({ player }, protocol, to) {
+  await to.open({ text: freshCluster(protocol, MANUAL_SERVERS) + MANUAL_MODE }, { notes: { tab: "hand" } });
   await player.move((cursor) => cursor.runTo(0)); // manual mode starts with the scenario's two actions
-  sandbox.select({ tab: "hand" });
 }

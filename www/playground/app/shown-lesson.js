@@ -16,11 +16,10 @@ import { FREE } from "../../content/titles.js";
 import { courseUrl } from "../../ui/urls.js";
 import { proceed, toNamedStep } from "../../views/player/controls.js";
 import { lessonPage, questionPage } from "../share/site-address.js";
+import { FIRST_STORY, isFirstStory, originOf } from "./run-kind.js";
 
 /** @import { Page } from "../modes/types" */
 
-/** The first story's name in a link. Its first screen is the front page, which has no link. */
-const FIRST_STORY = "first-story";
 /** Follows a step's link while the story is replayed without the rule that the step offers to switch off. */
 export const RULE_OFF = "/off";
 
@@ -45,16 +44,12 @@ export class ShownLesson {
     return this.page.run.source.lesson ?? "";
   }
 
-  /** If the user's own run has been reopened from the browser's history, the link to the step that they left. */
   get origin() {
-    const { source, notes } = this.page.run;
-    return String(("link" in source && notes.origin) || "");
+    return originOf(this.page.run);
   }
 
-  /** True if the current run is the page's first scenario. */
   get isFirst() {
-    const { source } = this.page.run;
-    return "text" in source ? source.text === openingScenario() : this.origin.startsWith(FIRST_STORY);
+    return isFirstStory(this.page.run);
   }
 
   /**

@@ -72,6 +72,24 @@ const NARROW = 284;
 /** The tabs that need no code of their own to be loaded. */
 const PRELOADED = ["task", "logs", "events", "step"];
 
+/**
+ * Loads a tab's code. The editor and the diagram are the largest tabs, and all the others share one module.
+ * @param {string} tab
+ * @param {PanelView["loadEditor"]} loadEditor
+ * @returns {Promise<{ bodies?: Record<string, Tab>, styles?: import("lit").CSSResult[] }>}
+ */
+export async function loadTab(tab, loadEditor) {
+  if (PRELOADED.includes(tab)) return {};
+  if (tab === "text") return { bodies: loadEditor && { text: await loadEditor() } };
+  if (tab === "diagram") {
+    await track(import("../diagram/diagram.js"));
+    return {};
+  }
+
+  const { tabs, tabStyles, meterStyles } = await track(import("./tabs.js"));
+  return { bodies: tabs, styles: [tabStyles, meterStyles] };
+}
+
 export class Panel extends BaseElement {
   static properties = {
     view: { attribute: false },
@@ -190,25 +208,11 @@ export class Panel extends BaseElement {
     this.bubble("more", { button, tabs: keys.map((key) => ({ key, name: NAMES[key] })) });
   }
 
-  /**
-   * Loads the editor or the diagram, which are the largest tabs, or else all the other tabs.
-   * @param {string} part
-   */
-  async load(part) {
-    if (part === "diagram") {
-      await track(import("../diagram/diagram.js"));
-      return;
-    }
-
-    if (part === "text") {
-      const text = await this.view?.loadEditor?.();
-      if (text) this.bodies = { ...this.bodies, text };
-      return;
-    }
-
-    const { tabs, tabStyles, meterStyles } = await track(import("./tabs.js"));
-    addStyles(this.renderRoot, tabStyles, meterStyles);
-    this.bodies = { ...this.bodies, ...tabs };
+  /** @param {string} tab */
+  async load(tab) {
+    const { bodies, styles = [] } = await loadTab(tab, this.view?.loadEditor);
+    addStyles(this.renderRoot, ...styles);
+    this.bodies = { ...this.bodies, ...bodies };
   }
 
   willUpdate() {
@@ -218,9 +222,8 @@ export class Panel extends BaseElement {
   updated() {
     this.focused.restore();
 
-    const part = ["text", "diagram"].includes(this.shown) ? this.shown : "others";
     const isLoaded = PRELOADED.includes(this.shown) || this.bodies[this.shown];
-    if (this.view && !isLoaded) this.loading[part] ??= this.load(part);
+    if (this.view && !isLoaded) this.loading[this.shown] ??= this.load(this.shown);
 
     const body = this.renderRoot.querySelector(".body");
     if (body && this.opened !== this.shown) body.scrollTop = 0;

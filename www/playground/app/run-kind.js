@@ -1,0 +1,44 @@
+// Classifies a run, whether or not it's on screen yet.
+
+import { openingScenario } from "../../content/scenarios.js";
+import { stepsOf } from "../../views/player/story/story.js";
+import { isExperiment } from "../sandbox/experiment-story.js";
+
+/** @import { OpenRun } from "../../views/player/open-run.js" */
+
+/** The first story's name in a link. Its first screen is the front page, which has no link. */
+export const FIRST_STORY = "first-story";
+
+/**
+ * If the user's own run has been reopened from the browser's history, returns the link to the step that they left.
+ * @param {OpenRun} run
+ */
+export function originOf({ source, notes }) {
+  return String(("link" in source && notes.origin) || "");
+}
+
+/** @param {OpenRun} run */
+export function isFirstStory(run) {
+  const { source } = run;
+  return "text" in source ? source.text === openingScenario() : originOf(run).startsWith(FIRST_STORY);
+}
+
+/**
+ * True if the run has steps for the story bar, or has left a story that had them.
+ * @param {OpenRun} run
+ */
+export function isStory(run) {
+  const { info } = run;
+  return (info !== null && stepsOf(info).length > 0 && !isExperiment(info)) || originOf(run) !== "";
+}
+
+/**
+ * @param {OpenRun} run
+ * @returns {import("./screens.js").Situation["run"]["kind"]}
+ */
+export function kindOf(run) {
+  if (!run.info) return "none";
+  if (run.isFixed) return run.info.comparison ? "comparison" : "recording";
+  if (isFirstStory(run)) return "first";
+  return isStory(run) ? "story" : "free";
+}
