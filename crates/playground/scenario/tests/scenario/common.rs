@@ -543,7 +543,9 @@ fn config() -> impl Strategy<Value = Config> {
 }
 
 pub(crate) fn scenarios() -> impl Strategy<Value = Scenario> {
-    (runs(), prop_oneof![3 => Just(None), 1 => runs().prop_map(|rival| Some(Box::new(rival)))]).prop_map(
+    // Unboxed, this strategy's state is large enough to overflow a test's stack in an unoptimised build.
+    let runs = runs().boxed();
+    (runs.clone(), prop_oneof![3 => Just(None), 1 => runs.prop_map(|rival| Some(Box::new(rival)))]).prop_map(
         |(run, rival)| {
             let engine = run.config.engine;
             let rival = rival.map(|mut rival: Box<Scenario>| {
