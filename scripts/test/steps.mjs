@@ -38,8 +38,9 @@ export function checkNames(steps, names) {
  * Runs all the steps, even after a failure, and sets the process's exit code.
  * @param {Record<string, Step>} steps
  * @param {string[]} names
+ * @param {string[]} [notes] for the summary
  */
-export async function runSteps(steps, names) {
+export async function runSteps(steps, names, notes) {
   /** @type {Result[]} */
   const results = [];
   for (const [index, name] of names.entries()) {
@@ -49,7 +50,7 @@ export async function runSteps(steps, names) {
     results.push({ ...tally, name, seconds: secondsSince(startedAt) });
   }
 
-  print(`\n${summaryOf(results, secondsSince(0))}`);
+  print(`\n${summaryOf(results, secondsSince(0), notes)}`);
   process.exitCode = results.some(({ failed }) => failed > 0) ? 1 : 0;
 }
 
@@ -57,8 +58,9 @@ export async function runSteps(steps, names) {
  * Returns the failures, a row for each step, what wasn't tested, and the total.
  * @param {Result[]} results
  * @param {number} totalSeconds includes the installation
+ * @param {string[]} [notes] come before the total, because other programs read the last line
  */
-export function summaryOf(results, totalSeconds) {
+export function summaryOf(results, totalSeconds, notes = []) {
   const failures = results.filter(({ failed, report }) => failed > 0 && report);
   const untested = results.filter(({ failed, report }) => failed === 0 && report);
 
@@ -73,6 +75,7 @@ export function summaryOf(results, totalSeconds) {
     ...reports,
     [...rows, rowOf("total", totalSeconds, "")].join("\n"),
     ...untested.map(({ name, report }) => `NOT TESTED: ${name}. ${report}`),
+    ...notes,
     formatTally(results.reduce(add, NONE)),
   ].join("\n\n");
 }

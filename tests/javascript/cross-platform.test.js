@@ -1,10 +1,9 @@
 // Checks that the WebAssembly engine matches the native one. Firefox and WebKit replay a sample of the same
 // recordings (tests/browser/cross-platform.spec.js).
 
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { played, Run, root } from "./engines.js";
-import { checkedInRecords, checksumOf, generatedRecords, goldenRecords } from "./records.js";
+import { played, Run } from "./engines.js";
+import { checkedInRecords, checksumOf, frozenLinks, generatedRecords, goldenRecords } from "./records.js";
 
 test.each([...generatedRecords(), ...checkedInRecords()])(
   "$name matches the native engine",
@@ -24,10 +23,9 @@ test.each(goldenRecords())("$name matches its recorded trace", ({ source, trace,
 });
 
 test("every frozen link can be shown", () => {
-  const entries = readFileSync(new URL("tests/data/frozen/links/links.txt", root), "utf8").split("\n\n");
-  const links = entries.filter((entry) => !entry.startsWith("#")).map((entry) => entry.split("\n"));
+  const links = frozenLinks();
   expect(links.length).toBeGreaterThan(90);
-  for (const [name, link] of links) {
+  for (const { name, link } of links) {
     const run = Run.fromLink(link);
     expect(run.info().seed, name).toBe(/^seed (\d+)/m.exec(run.text())?.[1] ?? "1"); // some are above 2^53
     expect(run.frame().position, name).toBeGreaterThan(0);

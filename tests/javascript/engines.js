@@ -6,7 +6,7 @@ import { listFiles } from "../../scripts/files.mjs";
 
 export const root = new URL("../../", import.meta.url);
 
-export const { Run } = await loadEngine();
+export const { Author, Run } = await loadEngine();
 
 /** Opens a scenario from its text. */
 export const open = async (text) => Run.fromText(text);

@@ -44,6 +44,17 @@ export function checkedInRecords() {
   }));
 }
 
+/** Returns the published links, each with the fingerprint and the number of events that it had when it was frozen. */
+export function frozenLinks() {
+  const blocks = read("tests/data/frozen/links/links.txt").split("\n\n");
+  const entries = blocks.filter((block) => !block.startsWith("#"));
+  return entries.map((entry) => {
+    const [name, link, summary] = entry.split("\n");
+    const [fingerprint, events] = summary.split(/ +/);
+    return { name, link, fingerprint, events: Number(events) };
+  });
+}
+
 /** Returns the golden runs that have a full recorded trace. */
 export function goldenRecords() {
   const traceOf = (path) => path.replace("behaviours", "expected/traces").replace(/scenario$/, "trace");

@@ -33,11 +33,12 @@ test("the summary shows a shared error once, and never counts skipped tests as p
     { name: "browser", skipped: 3, report: "Install one." },
   ].map((result) => ({ passed: 0, failed: 0, seconds: 1, ...result }));
 
-  expect(summaryOf(results, 5).split("\n\n")).toEqual([
+  expect(summaryOf(results, 5, ["There are more tests."]).split("\n\n")).toEqual([
     "FAILED: build, unit",
     "No engine.",
     expect.stringMatching(/^browser +1 s +– 3 skipped$/m),
     "NOT TESTED: browser. Install one.",
+    "There are more tests.",
     "7 passed, 2 failed, 3 skipped",
   ]);
 });
