@@ -10,7 +10,7 @@ import { listedQuestions, protocolLinks, questionList } from "./question-list.mj
 /** @import { Chapter, Lesson } from "./course.mjs" */
 
 /** The placeholders in www/course.html. */
-const HOUR_PLACEHOLDER = "<!-- the hour -->";
+const ESSENTIALS_PLACEHOLDER = "<!-- the essentials -->";
 const COURSE_PLACEHOLDER = "<!-- the course -->";
 const CLAIMS_PLACEHOLDER = "<!-- the claims -->";
 const PROTOCOLS_PLACEHOLDER = "<!-- the protocols -->";
@@ -23,7 +23,7 @@ const BUGS = "bugs-of-real-systems";
 const VERDICTS = { right: "True", loose: "Not quite", wrong: "False" };
 
 /**
- * Renders the card for a lesson in the essential hour.
+ * Renders the card for an essential lesson.
  * @param {Lesson} lesson
  * @param {number} index
  */
@@ -98,7 +98,7 @@ function countsOf(cards) {
   return {
     questions: listedQuestions().length,
     claims: claims().length,
-    hour: cards.length,
+    essentials: cards.length,
     minutes: cards.reduce((sum, { minutes }) => sum + minutes, 0),
   };
 }
@@ -121,7 +121,7 @@ export const coursePagePlugin = {
       chapterOf(one, all),
     ]);
     return html
-      .replace(HOUR_PLACEHOLDER, () => cards.map(cardOf).join("\n"))
+      .replace(ESSENTIALS_PLACEHOLDER, () => cards.map(cardOf).join("\n"))
       .replace(COURSE_PLACEHOLDER, () => sections.join("\n"))
       .replace(CLAIMS_PLACEHOLDER, () => claims().map(claimOf).join("\n"))
       .replace(/\{(\w+)\}/g, (_, name) => String(counts[name]))

@@ -43,15 +43,15 @@ const SECONDS_PER_QUESTION = 10;
  */
 
 /**
- * Returns the lessons of the essential hour in order. `shows` and `step` choose the picture on each card: the
+ * Returns the essential lessons in order. `shows` and `step` choose the picture on each card: the
  * servers at that step, optionally with a client. A card without a step compares the protocols' failover
  * times.
  */
 export function essentialLessons() {
-  const lines = read("hour.txt").trimEnd().split("\n");
+  const lines = read("essentials.txt").trimEnd().split("\n");
   return lines.map((line) => {
     const [, key, shows, step] = /^([\w-]+) (?:(servers|client) (\d+)|protocols)$/.exec(line) ?? [];
-    if (!key) throw new Error(`www/lessons/hour.txt: invalid line: ${line}`);
+    if (!key) throw new Error(`www/lessons/essentials.txt: invalid line: ${line}`);
     return { key, shows, step };
   });
 }
@@ -246,13 +246,13 @@ function courseModule() {
     title: chapter.title,
     lessons: chapter.lessons.map(({ key, title, minutes }) => ({ key, title, minutes })),
   });
-  const hourKeys = essentialLessons().map(({ key }) => key);
+  const essentialKeys = essentialLessons().map(({ key }) => key);
   return `export const keyOf = ${keyOf};
 export const chapters = ${JSON.stringify(course().map(outlineOf))};
 export const unlisted = ${JSON.stringify(outlineOf(unlisted()))};
 export const moved = ${JSON.stringify(movedLessons())};
 const lessons = chapters.flatMap((chapter) => chapter.lessons);
-export const hour = ${JSON.stringify(hourKeys)}.map((key) => lessons.find((lesson) => lesson.key === key));`;
+export const essentials = ${JSON.stringify(essentialKeys)}.map((key) => lessons.find((lesson) => lesson.key === key));`;
 }
 
 /**

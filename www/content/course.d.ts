@@ -16,8 +16,8 @@ declare module "virtual:course" {
   export const chapters: { key: string; title: string; lessons: Lesson[] }[];
   /** The lessons that have left the course but still open, as a chapter without a title. */
   export const unlisted: (typeof chapters)[number];
-  /** The lessons of the essential hour, in order. */
-  export const hour: Lesson[];
+  /** The essential lessons, in order. */
+  export const essentials: Lesson[];
   /** Maps a moved lesson's old key to its current one. A value with a step points into a different lesson. */
   export const moved: Record<string, string>;
   /** Returns the key of the lesson with the given title. */

@@ -34,7 +34,7 @@ test("each chapter ends with a question that is answered on the stage and shows 
   }
 });
 
-test("the essential hour leads from the first story through its lessons to the Rules page", () => {
+test("the essential lessons lead from the first story to the Rules page", () => {
   const titles = new Map(course().flatMap(({ lessons }) => lessons.map(({ key, title }) => [key, title])));
   const names = essentialLessons().map(({ key }) => titles.get(key));
   const next = [START_TITLE, ...names].map((title) => lessonAfter(title ?? "").next?.title);

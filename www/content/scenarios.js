@@ -1,7 +1,7 @@
 // The built-in scenarios (a first story for each protocol, and the lessons) and the order in which the course
 // presents them.
 
-import { chapters, hour, keyOf, moved, unlisted } from "virtual:course";
+import { chapters, essentials, keyOf, moved, unlisted } from "virtual:course";
 import { opening } from "virtual:opening";
 import { track } from "../ui/pending.js";
 import { courseProgress, moveProgress } from "./progress.js";
@@ -70,8 +70,7 @@ export const PUZZLES = "puzzles";
 const all = [...chapters, unlisted].flatMap((chapter) =>
   chapter.lessons.map((one) => ({ ...one, chapter, isQuestion: isQuestion(one.title) })),
 );
-/** The lessons of the essential hour. */
-const hourLessons = hour.flatMap(({ key }) => all.filter((one) => one.key === key));
+const essentialLessons = essentials.flatMap(({ key }) => all.filter((one) => one.key === key));
 
 moveProgress(moved);
 
@@ -109,7 +108,7 @@ export const COURSE_PAGE = { key: "course", title: "The course", words: "Back to
 
 /**
  * Returns the lesson that follows `lesson`, or the first story if it's undefined. That's the lecture's next
- * lesson, or the next unfinished one in the essential hour, or else the next in course order.
+ * lesson, or the next unfinished essential lesson, or else the next in course order.
  * @param {Lesson | undefined} lesson
  */
 function nextLesson(lesson) {
@@ -118,9 +117,9 @@ function nextLesson(lesson) {
   if (session.length > 0 && (!lesson || session.includes(lesson))) return after(session)[0] ?? null;
 
   const { lessons: seen } = courseProgress();
-  const isInHour = !lesson || hourLessons.includes(lesson);
-  if (lesson === hourLessons.at(-1)) return RULES_PAGE;
-  const next = isInHour && after(hourLessons).find(({ key }) => !seen[key]?.isDone);
+  const isEssential = !lesson || essentialLessons.includes(lesson);
+  if (lesson === essentialLessons.at(-1)) return RULES_PAGE;
+  const next = isEssential && after(essentialLessons).find(({ key }) => !seen[key]?.isDone);
   return next || (after(all).find(({ chapter }) => chapter !== unlisted) ?? COURSE_PAGE);
 }
 

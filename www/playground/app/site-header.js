@@ -62,8 +62,8 @@ async function embedded() {
   if (editor) return { link: await editor.link(), title: editor.workbench.draft?.name ?? SITE_NAME };
   if (lesson) return { link: lesson, title: document.querySelector("h1")?.textContent ?? SITE_NAME };
 
-  const { hour } = await track(import("virtual:course"));
-  return { link: hour[0].key, title: hour[0].title };
+  const { essentials } = await track(import("virtual:course"));
+  return { link: essentials[0].key, title: essentials[0].title };
 }
 
 /** By default a figure follows the system's theme, not the one chosen for this site. */

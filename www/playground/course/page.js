@@ -1,7 +1,7 @@
 // The course page's script, which shows the user's progress and where to continue. The cards and chapters are
 // already in the HTML.
 
-import { chapters, hour, moved } from "virtual:course";
+import { chapters, essentials, moved } from "virtual:course";
 import { courseProgress, moveProgress } from "../../content/progress.js";
 import { seenCards } from "../../content/rule-cards.js";
 import { playgroundUrl } from "../../ui/urls.js";
@@ -15,7 +15,7 @@ const lessons = chapters.flatMap((chapter) => chapter.lessons);
 
 function show() {
   const progress = courseProgress();
-  const { words, address, key } = nextStep(seenCards().length > 0, hour, lessons, progress);
+  const { words, address, key } = nextStep(seenCards().length > 0, essentials, lessons, progress);
   markLessons(progress, key);
 
   const button = /** @type {HTMLAnchorElement} */ (document.querySelector("#front .go"));
