@@ -1,4 +1,4 @@
-// Gives a run in this thread the interface of `Engine`, so that the CLI can share code with the page.
+// Gives a run in this thread an asynchronous interface like `RemoteRun`'s, so that the CLI can share code with the page.
 
 /** @import { Run, RunConstructor } from "./types" */
 /** @import { Call } from "./worker-host.js" */

@@ -158,7 +158,7 @@ export interface TimelineWindow {
 }
 
 /**
- * The methods of a run. `Engine` in engine.js offers the same methods asynchronously. On failure they throw
+ * The methods of a run. The page calls them asynchronously, through `RemoteRun`. On failure they throw
  * an Error that explains how to fix the problem.
  */
 export interface Run {
@@ -166,7 +166,7 @@ export interface Run {
 
   /** Returns the current moment: the servers, the messages in flight, the clients and a caption. */
   frame(): Frame;
-  /** Moves forward by one event. Returns false at the limit of a million events. */
+  /** Moves forward by one event. Returns false if nothing is left to happen, or the run has reached a limit. */
   step(): boolean;
   /**
    * Runs until a time, stopping early if the script pauses. Returns the time reached. The time counts from the
@@ -187,7 +187,7 @@ export interface Run {
   // Everything else.
 
   info(): Info;
-  /** @internal Returns the changes since the last call, or the whole frame, as JSON. `Engine` rebuilds the frame. */
+  /** @internal Returns the changes since the last call, or the whole frame, as JSON. `RemoteRun` rebuilds it. */
   frameDelta(all: boolean): string;
   /** Returns up to `most` trace lines, one per event, starting at a position. */
   lines(from: Position, most: Amount): string[];
@@ -236,6 +236,7 @@ export interface Run {
   captions(from: Position): Moment[];
   rules(): RuleView[];
   options(): OptionView[];
+  /** Returns the invariants that the protocol doesn't guarantee, each with the reason. */
   declines(): Declined[];
   /** Switches a rule on or off and replays the same schedule. The previous run is preserved as a branch. */
   switchRule(rule: Rule, on: boolean): void;
@@ -466,7 +467,7 @@ export interface History {
 export interface AuthorConstructor {
   /** Finds errors without running the scenario, and maps each scenario line to its line in the text. */
   check(text: Scenario): Checked;
-  /** Returns completions for the partial word at the end of `text`. */
+  /** Returns the words that are valid at the end of `text`. A partly typed word doesn't narrow the list. */
   offers(text: string): OfferView[];
   /**
    * Runs a scenario to the end. It passes if all remarks are hints. `stuck` reports a long stall, and `alsoViolated`
