@@ -86,7 +86,9 @@ fn action() -> impl Strategy<Value = Action> {
         message().prop_map(Action::Duplicate),
         (message(), 0u64..50).prop_map(|(message, by)| Action::Delay(message, Span::ms(by))),
     ];
-    prop_oneof![1 => submit, 4 => servers, 2 => wires, 4 => messages]
+
+    // Unboxed, these strategies' state is large enough to overflow a test's stack in an unoptimised build.
+    prop_oneof![1 => submit, 4 => servers.boxed(), 2 => wires.boxed(), 4 => messages.boxed()]
 }
 
 /// Generates actions, each with the delay before it in milliseconds and whether to look ahead first.
