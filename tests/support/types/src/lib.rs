@@ -28,8 +28,9 @@ struct Declarations {
 
 impl TypeVisitor for Declarations {
     fn visit<T: TS + 'static + ?Sized>(&mut self) {
-        let name = T::ident(&self.config);
-        if T::output_path().is_some() && !self.texts.contains_key(&name) {
+        // Built-in types need no declaration, and a map has no name.
+        let name = T::output_path().map(|_| T::ident(&self.config));
+        if let Some(name) = name.filter(|name| !self.texts.contains_key(name)) {
             let declaration = T::decl(&self.config).replace("\n */\n", " */ ").replace("\n/**", "\n  /**");
             let text = format!("\n{}export {declaration}\n", T::docs().unwrap_or_default());
             let text = text.replace("/**\n * ", "/** ").replace("\n */", " */").replace("\n * ", " ");
