@@ -1,4 +1,4 @@
-// Reads and writes the link in the address bar, which always describes the run on screen. Each navigation
+// Reads and writes the link in the address bar, which leads back to the run on screen. Each navigation
 // adds an entry to the browser's history; changes within a run replace the current entry. The exception
 // is a link that couldn't be opened, perhaps because a newer version made it: its entry is never replaced.
 
