@@ -46,27 +46,37 @@ fn identify_leaders(files: &[Vec<Line>], names: &mut Names) {
     let authors: BTreeSet<NodeId> = all().map(|line| line.server).collect();
     let named_leader =
         |line: &Line| line.leader.or(line.transfer_target()).filter(|leader| !authors.contains(leader));
-    let by_time: BTreeMap<i64, NodeId> = all().filter_map(|line| line.at.zip(named_leader(line))).collect();
-    // The clocks can't tell a winner from the leader before or after it, but its own log may name those as peers.
+    let by_time: BTreeMap<i64, &Line> =
+        all().filter_map(|line| named_leader(line).and(line.at).zip(Some(line))).collect();
     let peer = |line: &Line| match line.symptom {
         Some(Symptom::LostLeader(peer) | Symptom::Unreachable(peer, _)) => Some(peer),
-        _ => line.transfer_target(),
+        _ => named_leader(line),
     };
     let peers: BTreeSet<(NodeId, NodeId)> =
         all().filter_map(|line| Some((line.server, peer(line)?))).collect();
 
     for line in reliable().filter(|line| line.role == Some(Role::Leader)) {
-        let around = |at: i64| {
-            let window = at.saturating_sub_unsigned(MAX_SKEW)..at.saturating_add_unsigned(MAX_SKEW);
-            let mut named = by_time
-                .range(window)
-                .map(|(_, leader)| leader)
-                .filter(|leader| !peers.contains(&(line.server, **leader)));
-            named.next().filter(|first| named.all(|other| other == *first))
+        let reports = |before: u64, after: u64| {
+            let window = line
+                .at
+                .map_or(0..0, |at| at.saturating_sub_unsigned(before)..at.saturating_add_unsigned(after));
+            by_time.range(window).map(|(_, report)| *report)
         };
-        let leader = line.term.and_then(|term| by_term.get(&term)).or_else(|| around(line.at?));
-        if let Some(leader) = leader {
-            names.infer_writer(line.server, *leader);
+        let at_once = || reports(SECOND / 10, SECOND).find_map(named_leader);
+        // A report by a skewed clock only counts if it can't be about the leader before or after this one.
+        let with_skew = || {
+            let mut named = reports(MAX_SKEW, MAX_SKEW)
+                .filter(|report| report.rejection.is_none())
+                .filter_map(named_leader);
+            named
+                .next()
+                .filter(|first| !peers.contains(&(line.server, *first)) && named.all(|other| other == *first))
+        };
+
+        if let Some(leader) =
+            line.term.and_then(|term| by_term.get(&term).copied()).or_else(at_once).or_else(with_skew)
+        {
+            names.infer_writer(line.server, leader);
         }
     }
 

@@ -15,6 +15,7 @@ use super::{
     Cause, CauseKind, Citation, Departure, Fact, Finding, LONG_OUTAGE, LeaderLoss, LossReason, MINUTE,
     Position, Quote, Servers, State,
 };
+use crate::MAX_SKEW;
 use crate::line::{Kind, Lifecycle, Line, LinkErrorKind, Rejection, Role, Symptom};
 use crate::order::TOLERANCE;
 use protocol::NodeId;
@@ -317,8 +318,9 @@ impl Collector<'_> {
 
         match previous.end {
             Some((at, Departure::LostQuorum | Departure::HigherTerm { .. } | Departure::SteppedDown)) => {
-                let is_late = context.between(current.from, at) > LOG_LAG
-                    && context.is_clearly_after(at, current.from)
+                let agree = context.input.clocks.agree(server, current.leader);
+                let margin = if agree { LOG_LAG + TOLERANCE.unsigned_abs() } else { MAX_SKEW };
+                let is_late = context.between(current.from, at) > margin
                     && !context.has_started(server, previous.from, at);
                 is_late.then_some(Fact::LateStepDown(server).at(at))
             }

@@ -293,7 +293,8 @@ fn evidence(context: &Context, diagnosis: &Diagnosis) -> Vec<Citation> {
 fn decisive_position(context: &Context, diagnosis: &Diagnosis, open: Option<&Outage>) -> Position {
     let last_line = context.lines.len() - 1;
     let last_evidence = diagnosis.evidence.iter().map(|line| line.position()).max().unwrap_or(last_line);
-    let last_evidence = diagnosis.vanished.values().copied().fold(last_evidence, usize::max);
+    let stops = diagnosis.down.iter().filter_map(|server| context.last_lifecycle(*server));
+    let last_evidence = diagnosis.vanished.values().copied().chain(stops).fold(last_evidence, usize::max);
 
     let has_later_start = context.lines[last_evidence..].iter().any(|line| line.starts_process());
 

@@ -92,10 +92,12 @@ fn search_milestone(context: &Context, server: NodeId, search: &Search) -> Miles
     }
 
     let first = &context.lines[search.first];
+    // NATS logs an election once without its term, and once with it.
+    let is_logged_twice = search.elections == 2 && search.terms.len() == 1;
     let campaign = search.has_campaigned().then(|| Campaign {
         is_in_progress: first.role.is_none() && first.received().is_some_and(|reply| reply.granted.is_some()),
         is_pre_vote: search.elections == 0 || search.is_stuck_in_pre_vote(),
-        is_repeated: search.elections.max(search.pre_votes) > 1,
+        is_repeated: !is_logged_twice && search.elections.max(search.pre_votes) > 1,
         terms: search.terms.first().copied().zip(search.terms.last().copied()),
     });
     Milestone::Search { server, lost: search.lost.filter(|lost| *lost != server), campaign }

@@ -98,3 +98,17 @@ fn punctuation_is_not_part_of_a_ratis_groups_name() {
     let group = analyse(&[log]).group.expect("the group is named");
     assert_eq!((group.name.as_str(), group.others.len()), ("01AB", 0));
 }
+
+#[test]
+fn a_winner_does_not_take_the_name_of_the_leader_that_it_had_just_followed() {
+    let log = "08:00:01.100 I REPL [replexec-1] Member db-2:27017 is now in state PRIMARY\n\
+               08:00:04.100 I REPL [replexec-1] transition to PRIMARY from SECONDARY";
+    assert_eq!(analyse(&[log]).summary().leader.as_deref(), Some("this server"));
+}
+
+#[test]
+fn an_election_that_nats_logs_twice_is_one_election() {
+    let log = "08:00:01.100 [DBG] RAFT [aaaaAAAA - _meta_] Switching to candidate state\n\
+               08:00:01.101 [DBG] RAFT [aaaaAAAA - _meta_] Sending out voteRequest {term:2 lastTerm:1}";
+    assert_mentions(&analyse(&[log]).report(), &["starts an election in term 2"], &["several"]);
+}
