@@ -2,7 +2,9 @@ import type {
   AuthorConstructor,
   BesideConstructor,
   FuturesConstructor,
+  Run,
   RunConstructor,
+  RunSettings,
   SearchConstructor,
 } from "../types/engine/types.js";
 
@@ -10,7 +12,7 @@ export type * from "../types/engine/types.js";
 
 /** The engine's classes, which support every protocol. */
 export interface Engine {
-  Run: RunConstructor;
+  Run: RunConstructor & (new (settings?: RunSettings) => Run);
   Author: AuthorConstructor;
   Beside: BesideConstructor;
   Search: SearchConstructor;

@@ -3,8 +3,17 @@
 
 import type { Caption, Info, Pause, Run, Violation } from "../engine/types.js";
 
+type Internal = "free" | "frameDelta" | "cutAt" | "diagramEvents" | "skipRepeats" | "skipBroadcast" | "broadcastCard";
+
 export type Asked = {
-  [Method in Exclude<keyof Run, "free" | "frameDelta" | "cutAt" | "diagramEvents" | "text" | "link">]: (
+  /** Sends a command from c1 to the server that it believes is the leader. */
+  submit(command: string): Promise<void>;
+  /** Sends a command from c1 to a server. */
+  submit(target: string, command: string): Promise<void>;
+  /** Stops playback, like `halt`. */
+  pause(): Promise<void>;
+} & {
+  [Method in Exclude<keyof Run, Internal | "text" | "link">]: (
     ...args: Parameters<Run[Method]>
   ) => Promise<ReturnType<Run[Method]>>;
 } & {

@@ -1,11 +1,24 @@
 // Written by `UPDATE_GOLDEN=1 cargo test -p types` from the types in crates/.
 
+/** What an action does to a run. */
+export type ActionEffect = "fault" | "maintenance" | "request" | "control";
+
+/** What kind of action something is. */
+export type ActionInfo = {
+  /** The action's keyword in a scenario, such as `crash`. */ kind: string,
+  /** A short label, such as `Crash n1` or `x=1`. */ label: string,
+  /** What the action does to the run. */ effect: ActionEffect,
+  /** How a story's title mentions the action, such as `a crash`. Empty if it doesn't. */ topic: string,
+  /** If the rest of the run depends on the action, the kinds of action that undo it, which may be none. */ lastsUntil: Array<string> | null,
+};
+
 /** An item in an action menu. */
 export type ActionView = {
   /** The scenario line to pass to `act`. */ line: string,
   /** The menu label. */ label: string,
   /** False if the action is impossible right now. */ enabled: boolean,
   /** Why the action is impossible; empty if it is enabled. */ why: string,
+  /** Where the item goes in a menu, lowest first, or `None` if it's rarely needed. */ rank: number | null,
 };
 
 /** An answer that the user can choose. */
@@ -238,8 +251,10 @@ export type Declined = {
 /** What one event sent, delivered and changed. */
 export type DiagramEvent = {
   /** The position after the event. */ position: number,
+  /** When the event happened. */ at: number,
   /** The server or client at which it happened, if there is a single one. */ place: string | null,
   /** The action that was performed, as a scenario line. */ action: string | null,
+  /** What kind of action that is. */ actionInfo?: ActionInfo,
   /** True if a server's timer fired. */ isTimeout: boolean,
   /** The messages that were sent, as they looked then. */ sent: Array<MessageFrame>,
   /** The IDs of the messages that arrived. */ delivered: Array<number>,
@@ -256,6 +271,7 @@ export type DiagramEvents = {
   /** True if the events follow on from those that the caller has. Otherwise, the first one stands for everything up to its position: it lists every server, and has sent whatever is in flight. */ isContinuation: boolean,
   /** Identifies the run up to the last event, so that the next request can continue from there. */ token: string,
   /** Each client that sends a request, with the number of the first server that it asks. */ clients: Array<[string, number]>,
+  /** The position after which the story's first step begins, or 0. Events that lead beyond it start there. */ storyStart: number,
 };
 
 /** A server after an event. */
@@ -284,6 +300,13 @@ export type DiskView = {
 
 /** The state of the writes that an event made or completed. */
 export type DiskWrite = "saved" | "pending";
+
+/** An event that shares a later one's card. */
+export type EarlierEvent = {
+  /** The position after the event. */ position: number,
+  /** The server that acted, if there is a single one. */ actor: string | null,
+  /** The message that was delivered or lost. */ message: MessageFrame | null,
+};
 
 /** A message that was delivered or lost. */
 export type EndedMessage = {
@@ -331,6 +354,7 @@ export type Fault = {
 export type FaultView = {
   /** The time of the fault, in microseconds. */ at: number,
   /** The action as its author wrote it. */ text: string,
+  /** What kind of action it is. */ info: ActionInfo,
 };
 
 /** The headline and the key events at the cursor. */
@@ -419,6 +443,7 @@ export type Headline = {
   /** One short sentence. */ title: string,
   /** The title, with the entries that it names. */ titleParts: Array<SentencePart>,
   /** The details, including any change of leader, discarded entry or retry since the last action. */ body: Array<SentencePart>,
+  /** The same details sentence by sentence, for a view that only has room for the first few. */ sentences: Array<Array<SentencePart>>,
   /** What to try first in an untouched cluster, or empty. An interactive view can show it in place of the body. */ hint: string,
   /** The keys of the switched rules that haven't made a difference yet. */ dormant: Array<string>,
 };
@@ -528,6 +553,7 @@ export type KeyEvent = {
   /** The client's operation that the event is about. */ op?: OpName,
   /** What the event's operation or entry does. */ content?: ContentKind,
   /** The index of the event's entry. */ index?: number,
+  /** For a retry, how many times the client has now sent its request. */ attempt?: number,
 };
 
 /** The kind of a key event. */
@@ -637,11 +663,13 @@ export type MessageFrame = {
   /** The message's term. */ term: Term,
   /** The term's colour: 1 to 8, or 0 before the first term. */ hue: number,
   /** The short label on the arrow. */ label: string,
-  /** What `label` says besides the message's kind and term, such as `entry 4`. It may be empty. */ detail: string,
+  /** The label for a picture that draws `entries` after it, such as `Accept 1.1 slot 4`. Absent if `label` will do. */ heading?: string,
+  /** What `label` says besides the message's kind and term, such as `index 4`. It may be empty. */ detail: string,
   /** The last few entries that the message carries. A client's request carries its command. */ entries: Array<MessageEntry>,
   /** The term and fields as text, such as `term 2, success true`. */ says: string,
   /** True for keep-alive traffic such as heartbeats. */ routine: boolean,
   /** True if this response rejects the request. */ refusal?: boolean,
+  /** True if this reply tells a client that its write succeeded, and has no value to return. */ confirmsWrite?: boolean,
   /** Whether this reply from one server to another agrees or refuses. Absent if it does neither, or if that isn't known. */ verdict?: "yes" | "no",
   /** True if the message has already arrived or, if `lost` is set, been lost. */ isPast?: boolean,
 };
@@ -777,8 +805,11 @@ export type ObservedView = {
   /** The same names, shortened to fit in the picture. */ labels: Array<string>,
   /** The program that was recognised, with a warning if support for it is experimental. */ program: string | null,
   /** The number of recognised lines. */ lines: number,
+  /** The number of messages that both ends logged, apart from heartbeats. */ arrows: number,
   /** The formatted times of the first and last lines. */ span: [string, string],
   /** The first line's local time in milliseconds since 1970, or null if it has no date. */ begins: number | null,
+  /** The formatted time of each line that has a caption, by its position. */ times: { [key in number]: string },
+  /** For each server, the formatted times at which it leads, stops or ends its log, by their places on the time axis. */ lanes: Array<{ [key in number]: string }>,
   /** Notes on how the files were read. */ notes: Array<string>,
   /** The whole answer: whether there is a leader, why not, and any other findings. */ answer: string,
   /** The first sentence of the answer. */ headline: string,
@@ -866,6 +897,7 @@ export type PastActionView = {
   /** The position after the action. */ position: number,
   /** The action as a scenario line. */ text: string,
   /** Why the action was refused; empty if it succeeded. */ refused: string,
+  /** What kind of action it is. */ info: ActionInfo,
 };
 
 /** A point where the scenario waits for the user. */
@@ -1103,6 +1135,8 @@ export type StepCard = {
   /** What the event did to the server's disk, if anything. */ disk: DiskWrite | null,
   /** The messages that were sent, or that are waiting for the disk. */ sent: Array<SentMessages>,
   /** The rule that decided the outcome. */ rule: RuleCite | null,
+  /** On a broadcast's card, the events before this one that differ from it only in the server. */ earlier?: Array<EarlierEvent>,
+  /** Says whose values a broadcast's card shows, unless they are the same for every server. */ note?: string,
 };
 
 /** A step of the story. */

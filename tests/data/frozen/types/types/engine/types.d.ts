@@ -25,7 +25,7 @@ export type Place = string;
 export type Server = string;
 /** a client such as "c1" */
 export type Client = string;
-/** a scenario as text */
+/** a scenario as text, such as "consensus 1\nprotocol raft" */
 export type Scenario = string;
 /** a link */
 export type Link = string;
@@ -98,6 +98,12 @@ export interface Frame extends Omit<Answers.Frame, "nodes" | "clients" | "messag
   clients: ClientFrame[];
   /** @internal True if this frame illustrates a violation. Set by `views/player/violation.js`. */
   isHarmed?: boolean;
+  /** @internal True if these marks would answer a question. Set by `views/player/story/spoilers.js`. */
+  hidesConflicts?: boolean;
+  /** @internal */
+  hidesCommits?: boolean;
+  /** @internal */
+  hidesQuorums?: boolean;
   /** @internal In a side-by-side comparison, each run's frame. See `comparison/run.js`. */
   sides?: Frame[];
 }
@@ -115,7 +121,7 @@ export interface Info extends Answers.Info {
 }
 
 /**
- * The space-time diagram between two times (scale "time") or two positions (scale "steps"). The first lanes
+ * The sequence diagram between two times (scale "time") or two positions (scale "steps"). The first lanes
  * are the servers, and the rest are the clients.
  */
 export interface TimelineWindow {
@@ -152,7 +158,7 @@ export interface TimelineWindow {
 }
 
 /**
- * The methods of a run. `Engine` in engine.js offers the same methods asynchronously. On failure they throw
+ * The methods of a run. The page calls them asynchronously, through `RemoteRun`. On failure they throw
  * an Error that explains how to fix the problem.
  */
 export interface Run {
@@ -160,24 +166,28 @@ export interface Run {
 
   /** Returns the current moment: the servers, the messages in flight, the clients and a caption. */
   frame(): Frame;
-  /** Moves forward by one event. Returns false at the limit of a million events. */
+  /** Moves forward by one event. Returns false if nothing is left to happen, or the run has reached a limit. */
   step(): boolean;
   /**
    * Runs until a time, stopping early if the script pauses. Returns the time reached. The time counts from the
    * start of the run, so `run(frame().at + 1_000_000)` plays one more second.
    */
   run(until: Instant): Instant;
-  /** Sends a command to a server. With a null target, the client picks the server it believes is the leader. */
+  /** Sends a command from c1 to the server that it believes is the leader. */
+  submit(command: Command): void;
+  /** Sends a command from c1 to a server. */
+  submit(target: Server, command: Command): void;
+  /** Sends a command from any client. With a null target, the client picks the server. */
   submit(client: Client, target: Server | null, command: Command): void;
-  /** Cuts every link between the groups. */
+  /** Cuts every link between the groups. The servers that aren't named form one more. */
   partition(groups: Groups): void;
-  /** Restores every link. */
+  /** Restores every link, if any is cut. */
   heal(): void;
 
   // Everything else.
 
   info(): Info;
-  /** @internal Returns the changes since the last call, or the whole frame, as JSON. `Engine` rebuilds the frame. */
+  /** @internal Returns the changes since the last call, or the whole frame, as JSON. `RemoteRun` rebuilds it. */
   frameDelta(all: boolean): string;
   /** Returns up to `most` trace lines, one per event, starting at a position. */
   lines(from: Position, most: Amount): string[];
@@ -208,7 +218,7 @@ export interface Run {
   seekLine(line: Whole): void;
   /** Returns to the point where the user left the story. */
   toStory(): void;
-  /** @internal Returns part of the run as data for a space-time diagram. */
+  /** @internal Returns part of the run as data for a sequence diagram. */
   window(from: Instant, to: Instant, pixels: Amount, scale: Scale): TimelineWindow;
   /** @internal Returns the events that lead to a position, or only those since the result that `token` is from. */
   diagramEvents(to: Position, limit: Whole, token: string): Answers.DiagramEvents;
@@ -226,6 +236,7 @@ export interface Run {
   captions(from: Position): Moment[];
   rules(): RuleView[];
   options(): OptionView[];
+  /** Returns the invariants that the protocol doesn't guarantee, each with the reason. */
   declines(): Declined[];
   /** Switches a rule on or off and replays the same schedule. The previous run is preserved as a branch. */
   switchRule(rule: Rule, on: boolean): void;
@@ -242,6 +253,12 @@ export interface Run {
   stepCard(position: Position): StepCard;
   /** Moves to the next or previous event that isn't a heartbeat. Returns false if there is none nearby. */
   skipHeartbeats(forward: boolean): boolean;
+  /** @internal Moves to the next or previous event that shows something new. */
+  skipRepeats(forward: boolean): boolean;
+  /** @internal Like `skipRepeats`, but stops that differ only in the server are one, as they are for *Step*. */
+  skipBroadcast(forward: boolean): boolean;
+  /** @internal Like `stepCard`, but the card also covers the earlier events of such a stop. */
+  broadcastCard(position: Position): StepCard;
   /** Moves to the next or previous event in which a rule applied. Returns false if there is none nearby. */
   toFiring(rule: Rule, forward: boolean): boolean;
   /**
@@ -303,6 +320,17 @@ export interface Run {
   toLink(atCursor?: boolean): string;
   fingerprint(): string;
   free(): void;
+}
+/** The settings of a fresh cluster. For any others, write a scenario. */
+export interface RunSettings {
+  /** "raft" (the default), "paxos", "multi-paxos" or "zab". */
+  protocol?: string;
+  /** The default is 3. */
+  servers?: number;
+  /** The default is 1. */
+  clients?: number;
+  /** Decides the timeouts and the messages' delays. */
+  seed?: number;
 }
 export interface RunConstructor {
   fromText(text: Scenario): Run;
@@ -409,6 +437,8 @@ export interface Beside {
   info(side: Whole): Info;
   window(side: Whole, from: Instant, to: Instant, pixels: Amount): TimelineWindow;
   frame(side: Whole, at: Instant): Frame;
+  /** @internal Returns the events that lead to a position in one of the runs. */
+  diagramEvents(side: Whole, to: Position, limit: Whole): Answers.DiagramEvents;
   text(): string;
   link(at?: Instant, passed?: Amount): string;
   free(): void;
@@ -437,7 +467,7 @@ export interface History {
 export interface AuthorConstructor {
   /** Finds errors without running the scenario, and maps each scenario line to its line in the text. */
   check(text: Scenario): Checked;
-  /** Returns completions for the partial word at the end of `text`. */
+  /** Returns the words that are valid at the end of `text`. A partly typed word doesn't narrow the list. */
   offers(text: string): OfferView[];
   /**
    * Runs a scenario to the end. It passes if all remarks are hints. `stuck` reports a long stall, and `alsoViolated`
