@@ -12,7 +12,7 @@ fn a_violation_is_the_headline_and_exits_with_1() {
     assert_eq!((code, err.as_str()), (1, ""));
     assert!(out.starts_with("Safety violation: "), "{out}");
     assert!(
-        out.contains(&format!("Violation of “Terms never decrease”: {three}, line 13, at 12:00:12.038")),
+        out.contains(&format!("Violation of “Terms never decrease”: {three}, line 13, at 12:00:12.009")),
         "{out}"
     );
 }
