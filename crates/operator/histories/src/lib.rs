@@ -17,7 +17,7 @@
 //! verdict, `why` explains a bad response, and `picture` lays out a key's operations for the page.
 //!
 //! Entries that can't be parsed are counted. If there are any, the verdict is always unknown, because the
-//! missing entries could change it. A history of another data type, such as a counter, gets no verdict at all.
+//! missing entries could change it. A history of another data type, such as a counter, is refused.
 //!
 //! [`history_of`] exports a run's history for this crate or another checker.
 

@@ -4,7 +4,7 @@
 //! Most programs name the group in each line. Where they don't, lines belong to different groups if two
 //! containers claim the same server ID, or if no line connects their servers.
 
-use crate::line::{Line, Members, Symptom};
+use crate::line::{Line, Members};
 use crate::names::{MAX_SERVERS, Names, too_many};
 use crate::parse::{GroupLines, Logs, SkippedLine};
 use crate::program::Program;
@@ -101,7 +101,7 @@ impl Selection {
                 partition.values().filter_map(|lines| lines.iter().filter_map(|at| line(at).at).min()).max();
             let is_current = |lines: &BTreeSet<_>| lines.iter().any(|at| line(at).at >= newest_start);
             // A server in the wrong cluster campaigns endlessly, so it may well have the most lines.
-            let has_mismatch = self.files.iter().flatten().any(|line| mismatched_peer(line).is_some());
+            let has_mismatch = self.files.iter().flatten().any(|line| line.mismatched_peer().is_some());
             let credibility = |lines: &BTreeSet<_>| {
                 has_mismatch
                     .then(|| (self.authors(lines).len(), lines.iter().any(|at| line(at).shows_leader())))
@@ -156,8 +156,8 @@ impl Selection {
         selected: &BTreeSet<(usize, usize)>,
     ) -> Option<(NodeId, Line)> {
         let other = partition.values().find(|lines| *lines != selected).filter(|_| partition.len() == 2)?;
-        let complaint = self.lines(other).filter(|line| mismatched_peer(line).is_some()).last()?;
-        let mismatched: BTreeSet<NodeId> = self.lines(selected).filter_map(mismatched_peer).collect();
+        let complaint = self.lines(other).filter(|line| line.mismatched_peer().is_some()).last()?;
+        let mismatched: BTreeSet<NodeId> = self.lines(selected).filter_map(Line::mismatched_peer).collect();
         let without_log = &mismatched - &self.authors(selected);
 
         let member =
@@ -236,13 +236,6 @@ impl Selection {
         for server in mentioned.chain(self.members.iter_mut().flatten().flatten()) {
             *server = numbers[server];
         }
-    }
-}
-
-fn mismatched_peer(line: &Line) -> Option<NodeId> {
-    match line.symptom {
-        Some(Symptom::ClusterMismatch(peer)) => Some(peer),
-        _ => None,
     }
 }
 

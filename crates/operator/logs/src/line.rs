@@ -475,6 +475,13 @@ impl Line {
         }
     }
 
+    pub(crate) fn mismatched_peer(&self) -> Option<NodeId> {
+        match self.symptom {
+            Some(Symptom::ClusterMismatch(peer)) => Some(peer),
+            _ => None,
+        }
+    }
+
     /// Returns the voters that the line lists, if any.
     pub(crate) fn voters(&self) -> Option<&[NodeId]> {
         let voters = self.members.as_ref().and_then(|sets| sets.first()).unwrap_or(&self.listed_voters);

@@ -294,19 +294,9 @@ impl Collector<'_> {
 
     /// Returns the line at which a server stopped, if the diagnosis reports that as the loss of the leader.
     fn reported_departure(&self, server: NodeId) -> Option<Position> {
-        match self.leader_loss? {
-            LeaderLoss {
-                leader,
-                reason:
-                    LossReason::Departed {
-                        how: Departure::ShutDown | Departure::Stopped | Departure::Crashed,
-                        at,
-                        ..
-                    },
-                ..
-            } if *leader == server => Some(*at),
-            _ => None,
-        }
+        let loss = self.leader_loss.filter(|loss| loss.leader == server)?;
+        let LossReason::Departed { how, at, .. } = loss.reason else { return None };
+        matches!(how, Departure::ShutDown | Departure::Stopped | Departure::Crashed).then_some(at)
     }
 
     /// Reports a previous leader that didn't notice in time that it had been replaced.

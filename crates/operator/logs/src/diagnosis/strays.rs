@@ -7,19 +7,13 @@
 use super::Position;
 use super::events::{Event, EventKind};
 use crate::MAX_SKEW;
-use crate::line::{Lifecycle, Line, Symptom};
+use crate::line::{Lifecycle, Line};
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns each such server, and the line at which it started on its own.
 pub(super) fn find(lines: &[Line], events: &[Event]) -> BTreeMap<NodeId, Position> {
-    let mismatched: BTreeSet<NodeId> = lines
-        .iter()
-        .filter_map(|line| match line.symptom {
-            Some(Symptom::ClusterMismatch(peer)) => Some(peer),
-            _ => None,
-        })
-        .collect();
+    let mismatched: BTreeSet<NodeId> = lines.iter().filter_map(Line::mismatched_peer).collect();
     mismatched.into_iter().filter_map(|server| Some((server, lone_start(lines, events, server)?))).collect()
 }
 
@@ -35,9 +29,7 @@ fn lone_start(lines: &[Line], events: &[Event], server: NodeId) -> Option<Positi
     let own = || lines[start..].iter().filter(|line| line.server == server);
     let is_alone = own().rev().find_map(Line::voters)? == [server] && own().any(Line::shows_leader);
     let earliest = lines[start].at.map(|at| at.saturating_sub_unsigned(MAX_SKEW));
-    let is_refused = lines
-        .iter()
-        .any(|line| line.at >= earliest && line.symptom == Some(Symptom::ClusterMismatch(server)));
+    let is_refused = lines.iter().any(|line| line.at >= earliest && line.mismatched_peer() == Some(server));
     // If the others have never had a leader, this server may be the cluster, and they the newcomers.
     let others_had_leader =
         events.iter().any(|event| event.server != server && matches!(event.kind, EventKind::LeaderSeen(..)));

@@ -1,6 +1,7 @@
 //! Chooses the next step for the operator from the typed diagnosis. Commands and settings are only named for
 //! the program that was recognised, and no step destroys data.
 
+use super::cause::Tense;
 use super::{Writer, singular_or_plural};
 use crate::diagnosis::{
     BrokenLinks, CauseKind, Departure, Diagnosis, Doubt, Fact, Finding, LeaderLoss, LossReason, Quote,
@@ -180,7 +181,7 @@ impl Writer<'_> {
         }
     }
 
-    /// Names no command, because programs that embed etcd, such as k3s, manage its members themselves.
+    /// This advice doesn't name a command, because programs that embed etcd, such as k3s, manage its members themselves.
     fn add_again(&self, servers: &Servers) -> Advice {
         let text = format!(
             "To bring {} back while the others have a quorum, move {} data aside and add it as a new member.",
@@ -434,12 +435,7 @@ impl Writer<'_> {
     }
 
     fn check_running(&self, servers: &Servers) -> String {
-        format!(
-            "Check whether {} {} {}.",
-            self.joined_with_and(servers),
-            singular_or_plural(servers, "is", "are"),
-            self.running()
-        )
+        format!("Check whether {}.", self.are(servers, self.running(), Tense::Present))
     }
 
     /// A sealed Vault refuses its peers' connections, just as a stopped one does.

@@ -90,11 +90,7 @@ impl Writer<'_> {
                 )
             }
             State::UnidentifiedLeader { witness, at, name: None } => {
-                format!(
-                    "{} had a leader at {}, but its log doesn't say which server",
-                    self.name(*witness),
-                    self.when(*at)
-                )
+                self.did(*witness, "had a leader", *at) + ", but its log doesn't say which server"
             }
             State::NoLeader { since } => format!("the cluster has had no leader {}", self.since(*since)),
             State::NoLeaderOn { servers, since } => {
@@ -225,11 +221,7 @@ impl Writer<'_> {
                 format!("{} lost contact with {role}, {name}, at {}", self.name(*follower), self.when(*at))
             }
             LossReason::Challenged { candidate, at } => {
-                format!(
-                    "{role} was {name}, and {} started an election at {}",
-                    self.name(*candidate),
-                    self.when(*at)
-                )
+                format!("{role} was {name}, and {}", self.did(*candidate, "started an election", *at))
             }
             LossReason::Unknown { at } => {
                 let witness = self.name(self.logs.lines[*at].server);

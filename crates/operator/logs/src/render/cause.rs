@@ -22,10 +22,6 @@ impl Tense {
     fn verb<'a>(self, subject: &Servers, singular: &'a str, plural: &'a str, past: &'a str) -> &'a str {
         self.pick(singular_or_plural(subject, singular, plural), past)
     }
-
-    fn be(self, subject: &Servers) -> &'static str {
-        self.pick(singular_or_plural(subject, "is", "are"), singular_or_plural(subject, "was", "were"))
-    }
 }
 
 fn not_joined(tense: Tense) -> &'static str {
@@ -79,9 +75,7 @@ impl Writer<'_> {
             CauseKind::Unreachable { links, voters } => self.unreachable(links, *voters, tense),
             CauseKind::NotJoined(_) => not_joined(tense).to_owned(),
             CauseKind::Ineligible { servers, reason } => self.ineligible(servers, *reason, tense),
-            CauseKind::PeersStarting(servers) => {
-                format!("{} {} still starting up", self.joined_with_and(servers), tense.be(servers))
-            }
+            CauseKind::PeersStarting(servers) => self.are(servers, "still starting up", tense),
             CauseKind::DiskFailure { fault, quote } => self.disk_failure(*fault, quote),
             CauseKind::Rejected(rejected) => self.rejected(rejected, tense),
             CauseKind::StaleLease { voter, candidate } => format!(
@@ -89,13 +83,7 @@ impl Writer<'_> {
                 self.name(*voter),
                 self.name(*candidate)
             ),
-            CauseKind::SplitVote(servers) => {
-                format!(
-                    "{} {} competing in the same elections",
-                    self.joined_with_and(servers),
-                    tense.pick("are", "were")
-                )
-            }
+            CauseKind::SplitVote(servers) => self.are(servers, "competing in the same elections", tense),
             CauseKind::NoReplies { candidate, peers } => format!(
                 "{} {} requesting votes, but its log shows no reply from {}",
                 self.name(*candidate),
@@ -107,21 +95,17 @@ impl Writer<'_> {
 
     fn disk_failure(&self, fault: DiskFault, quote: &Quote) -> String {
         let problem = if fault == DiskFault::Full { "ran low on disk space" } else { "hit a storage error" };
-        format!(
-            "{} {problem} at {}{}",
-            self.name(quote.server),
-            self.when(quote.at),
-            parenthesised(Some(quote))
-        )
+        self.did(quote.server, problem, quote.at) + &parenthesised(Some(quote))
+    }
+
+    /// Returns a clause such as "a is down" or "a and b were down".
+    pub(super) fn are(&self, servers: &Servers, state: &str, tense: Tense) -> String {
+        let verb = tense.verb(servers, "is", "are", singular_or_plural(servers, "was", "were"));
+        format!("{} {verb} {state}", self.joined_with_and(servers))
     }
 
     fn quorum_lost(&self, servers: &Servers, state: &str, tense: Tense) -> String {
-        format!(
-            "{} {} {state}, which {} no quorum",
-            self.joined_with_and(servers),
-            tense.be(servers),
-            tense.pick("leaves", "left")
-        )
+        format!("{}, which {} no quorum", self.are(servers, state, tense), tense.pick("leaves", "left"))
     }
 
     /// Vault logs the same lines when it's sealed as when it shuts down.
@@ -137,13 +121,10 @@ impl Writer<'_> {
 
     fn unreachable(&self, links: &[BrokenLinks], voters: Option<usize>, tense: Tense) -> String {
         let clauses: Vec<String> = links.iter().map(|links| self.broken_links(links, tense)).collect();
+        let needs = tense.pick("needs", "needed");
         let quorum = voters.map(|voters| match voters {
-            2 => format!(", and a quorum {} both voters", tense.pick("needs", "needed")),
-            _ => format!(
-                ", and a quorum {} {} of the {voters} voters",
-                tense.pick("needs", "needed"),
-                voters / 2 + 1
-            ),
+            2 => format!(", and a quorum {needs} both voters"),
+            _ => format!(", and a quorum {needs} {} of the {voters} voters", voters / 2 + 1),
         });
         clauses.join("; ") + &quorum.unwrap_or_default()
     }
@@ -162,17 +143,17 @@ impl Writer<'_> {
                 // The peers without an error come last, so that the last error doesn't seem to apply to them.
                 let mut peers = Vec::from_iter(&links.errors);
                 peers.sort_by_key(|(_, errors)| errors.is_empty());
-                let peers: Vec<String> = peers
-                    .iter()
-                    .map(|(peer, errors)| self.name(**peer).to_owned() + &described(errors))
-                    .collect();
-                list(peers.iter().map(String::as_str), "or")
+                list(
+                    peers.iter().map(|(peer, errors)| self.name(**peer).to_owned() + &described(errors)),
+                    "or",
+                )
             }
         };
         format!("{} {} reach {peers}", self.joined_with_and(&links.from), tense.pick("can't", "couldn't"))
     }
 
     pub(super) fn ineligible(&self, servers: &Servers, reason: Ineligibility, tense: Tense) -> String {
+        let names = self.joined_with_and(servers);
         let cannot = tense.pick("can't", "couldn't");
         let problem = match reason {
             Ineligibility::NoCluster => {
@@ -188,16 +169,11 @@ impl Writer<'_> {
             Ineligibility::PendingChange => {
                 format!("{} a pending membership change", tense.verb(servers, "has", "have", "had"))
             }
-            Ineligibility::NoQuorum => {
-                return format!("{} {cannot} reach a quorum", self.joined_with_and(servers));
-            }
+            Ineligibility::NoQuorum => return format!("{names} {cannot} reach a quorum"),
         };
 
-        format!(
-            "{} {problem}, so {} {cannot} start an election",
-            self.joined_with_and(servers),
-            singular_or_plural(servers, "it", "they")
-        )
+        let they = singular_or_plural(servers, "it", "they");
+        format!("{names} {problem}, so {they} {cannot} start an election")
     }
 
     pub(super) fn rejected(&self, Rejected { voters, candidate, reason }: &Rejected, tense: Tense) -> String {

@@ -94,11 +94,7 @@ impl Writer<'_> {
     }
 
     fn unknown_addresses(&self, addresses: &[String], error: Option<&LinkError>) -> String {
-        format!(
-            "couldn't connect to {}{}",
-            list(addresses.iter().map(String::as_str), "or"),
-            link_error(error)
-        )
+        format!("couldn't connect to {}{}", list(addresses.iter(), "or"), link_error(error))
     }
 
     pub(super) fn finding(&self, finding: &Finding) -> String {

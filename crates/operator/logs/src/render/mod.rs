@@ -94,12 +94,10 @@ impl Writer<'_> {
     }
 }
 
-fn list<'a>(items: impl Iterator<Item = &'a str>, conjunction: &str) -> String {
-    match items.collect::<Vec<_>>().as_slice() {
-        [] => String::new(),
-        [only] => (*only).to_owned(),
-        [others @ .., last] => format!("{} {conjunction} {last}", others.join(", ")),
-    }
+fn list(items: impl Iterator<Item: Into<String>>, conjunction: &str) -> String {
+    let mut items: Vec<String> = items.map(Into::into).collect();
+    let last = items.pop().unwrap_or_default();
+    if items.is_empty() { last } else { format!("{} {conjunction} {last}", items.join(", ")) }
 }
 
 /// Picks the form of a word that agrees with the number of servers.

@@ -58,7 +58,7 @@ pub(crate) fn check(observed: &Observed) {
         let (time, line) = evidence.as_ref().map_or(("", ""), |line| (&line.time, &line.text));
         assert_on_line(time, line);
 
-        // This is the only statement with two times. The second is that of a later line.
+        // This is the only statement with two times. The second comes from a later line.
         if *kind == "no-leader-earlier" {
             let logged: BTreeSet<String> =
                 observed.lines.iter().flat_map(|line| times_on(&line.text, observed)).collect();
