@@ -61,25 +61,27 @@ fn prerequisites(line: &Line) -> [Option<Cause>; 3] {
     [message.map(sends), implied, line.leader.zip(line.term).map(|(leader, term)| Cause::Leads(leader, term))]
 }
 
+fn indexed(streams: &[Vec<Line>]) -> impl Iterator<Item = (LineIndex, &Line)> {
+    (0..streams.len()).flat_map(|stream| (0..).map(move |index| (stream, index)).zip(&streams[stream]))
+}
+
 /// Returns the pairs of lines in different streams that must be in order.
 pub(super) fn constraints(streams: &[Vec<Line>]) -> Vec<Constraint> {
-    let line = |(stream, index): LineIndex| &streams[stream][index];
-    let all = || (0..streams.len()).flat_map(|stream| (0..streams[stream].len()).map(move |n| (stream, n)));
     // If an event is logged more than once, only its first occurrence is certain to come first.
     let mut first: BTreeMap<Cause, LineIndex> = BTreeMap::new();
-    for at @ (stream, _) in all() {
-        for cause in effects(line(at)).into_iter().flatten() {
+    for (at @ (stream, _), line) in indexed(streams) {
+        for cause in effects(line).into_iter().flatten() {
             let known = first.entry(cause).or_insert(at);
-            let (known_stream, _) = *known;
-            if known_stream != stream && line(at).at < line(*known).at {
+            let (known_stream, index) = *known;
+            if known_stream != stream && line.at < streams[known_stream][index].at {
                 *known = at;
             }
         }
     }
 
     let mut found = succession(streams);
-    for at in all() {
-        let causes = prerequisites(line(at)).into_iter().filter_map(|cause| first.get(&cause?));
+    for (at, line) in indexed(streams) {
+        let causes = prerequisites(line).into_iter().filter_map(|cause| first.get(&cause?));
         found.extend(causes.map(|cause| (*cause, at)));
     }
 
@@ -89,11 +91,8 @@ pub(super) fn constraints(streams: &[Vec<Line>]) -> Vec<Constraint> {
 
 /// Puts each victory before the reports of it that give no term. A report that seems to come moments before the
 /// victory can't be about an earlier one, unless the winner's own log shows that it had just been leading.
-pub(super) fn reports(streams: &[Vec<Line>]) -> Vec<Constraint> {
-    let all = || {
-        let lines = |stream: usize| (0..).map(move |index| (stream, index)).zip(&streams[stream]);
-        (0..streams.len()).flat_map(lines).filter_map(|(index, line)| Some((index, line, line.at?)))
-    };
+pub(super) fn reports(streams: &[Vec<Line>], time: impl Fn(&Line) -> Option<i64>) -> Vec<Constraint> {
+    let all = || indexed(streams).filter_map(|(index, line)| Some((index, line, time(line)?)));
 
     // These are the times at which each server took office, and without a line, those at which it left.
     let mut changes: BTreeMap<(NodeId, i64), Option<LineIndex>> = BTreeMap::new();
@@ -124,7 +123,7 @@ fn succession(streams: &[Vec<Line>]) -> Vec<Constraint> {
         // HashiCorp's library only logs the term when the server becomes a candidate.
         let mut candidacy = None;
         let mut highest = 0;
-        let is_alone = lines.iter().rev().find_map(Line::voters).is_some_and(|voters| voters.len() == 1);
+        let voters = lines.iter().rev().find_map(Line::voters);
         for (index, line) in lines.iter().enumerate().filter(|(_, line)| line.is_sparse) {
             let term = line.epoch.or(line.term);
             // The terms of a cluster that was recreated start again.
@@ -135,7 +134,7 @@ fn succession(streams: &[Vec<Line>]) -> Vec<Constraint> {
             match line.role {
                 Some(Role::Candidate) => candidacy = term,
                 // A cluster of one may be a stray server, which counts its own terms.
-                Some(Role::Leader) if !is_alone => {
+                Some(Role::Leader) if voters != Some(&[line.server]) => {
                     if let Some(term) = term.or(candidacy) {
                         elections.entry(term).or_insert((stream, index));
                         highest = term;

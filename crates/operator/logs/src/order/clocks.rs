@@ -4,10 +4,10 @@
 //! Any other delay between an election and its discovery may be real.
 
 use super::causality::{Constraint, LineIndex};
+use crate::MAX_SKEW;
 use crate::line::{Line, Location, Role};
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::RangeInclusive;
 
 // Times and shifts are in microseconds.
 const SECOND: i64 = 1_000_000;
@@ -60,6 +60,13 @@ struct Bound {
     location: Location,
 }
 
+impl Bound {
+    fn contradicts(&self, other: &Bound) -> bool {
+        (self.cause, self.effect) == (other.effect, other.cause)
+            && self.shift.saturating_add(other.shift) > TOLERANCE
+    }
+}
+
 impl Clocks {
     /// Returns the time by which a line is ordered.
     pub(super) fn time(&self, line: &Line) -> Option<i64> {
@@ -78,8 +85,14 @@ impl Clocks {
             lines.iter().for_each(|line| clock_of[line.server.slot()] = clock_of[lines[0].server.slot()]);
         }
 
-        let bounds = bounds(streams, constraints, &clock_of);
-        let sightings = streams.iter().flat_map(|lines| sightings(lines, &clock_of)).collect();
+        let sightings: Vec<Sighting> = streams.iter().flat_map(|lines| sightings(lines, &clock_of)).collect();
+        let mut bounds = bounds(streams, constraints, &clock_of);
+        // A leader may return with a new log and followers that don't name it, which only the terms reveal.
+        let handovers = handovers(&sightings, servers);
+        if !handovers.iter().any(|handover| bounds.iter().any(|bound| bound.contradicts(handover))) {
+            bounds.extend(handovers);
+        }
+
         let groups = (0..servers).collect();
         let mut matcher = Matcher { sightings, bounds, shifts: vec![0; servers], groups, largest: None };
         while matcher.join_two_groups() {}
@@ -136,7 +149,7 @@ fn sightings(lines: &[Line], clock_of: &[usize]) -> Vec<Sighting> {
         if line.shows_no_leader() || line.lifecycle.is_some() {
             is_searching = line.lifecycle.is_none();
             is_settled = false;
-        } else if let Some(at) = line.at.filter(|_| leader.is_some() || follows) {
+        } else if let Some(at) = line.own_time().filter(|_| leader.is_some() || follows) {
             let is_new_leader =
                 leader.is_some() && sightings.last().is_some_and(|last| last.leader != leader);
             if !is_settled || is_new_leader {
@@ -149,6 +162,37 @@ fn sightings(lines: &[Line], clock_of: &[usize]) -> Vec<Sighting> {
     }
 
     sightings.split_off(sightings.len().saturating_sub(MAX_MOMENTS))
+}
+
+/// Lets the order within each log stand in for terms. If a quorum's logs list the same leaders in the same order,
+/// and the others only end sooner, they describe the same elections. Each victory then precedes the reports of it.
+fn handovers(sightings: &[Sighting], servers: usize) -> Vec<Bound> {
+    let mut named: Vec<Sighting> = sightings.iter().copied().filter(|seen| seen.leader.is_some()).collect();
+    named.sort_by_key(|seen| (seen.clock, seen.at));
+    named.dedup_by_key(|seen| (seen.clock, seen.leader));
+    let logs: Vec<&[Sighting]> = named.chunk_by(|one, next| one.clock == next.clock).collect();
+
+    let longest = logs.iter().copied().max_by_key(|log| log.len()).unwrap_or_default();
+    let is_prefix =
+        |log: &&[Sighting]| log.iter().zip(longest).all(|(own, other)| own.leader == other.leader);
+    let complete = logs.iter().filter(|log| log.len() == longest.len()).count();
+    // If a leader comes back, a shorter log could match in more than one place.
+    let leaders: BTreeSet<_> = longest.iter().map(|seen| seen.leader).collect();
+    if complete * 2 <= servers || leaders.len() < longest.len() || !logs.iter().all(is_prefix) {
+        return Vec::new();
+    }
+
+    let bound = |log: &[Sighting], turn: usize| {
+        let winner = logs.iter().find(|log| log.get(turn).is_some_and(|seen| seen.is_election))?;
+        let delay = |turn: usize| winner[turn].at.saturating_sub(log[turn].at);
+        let is_late = |turn: usize| delay(turn) > MAX_SKEW.cast_signed();
+
+        // A log may begin with a re-election, or record a victory late, so one delay doesn't show a wrong clock.
+        let is_wrong = if turn == 0 { winner[0].at > log.get(1)?.at } else { (0..=turn).all(is_late) };
+        let Sighting { clock: effect, location, .. } = log[turn];
+        is_wrong.then_some(Bound { cause: winner[turn].clock, effect, shift: delay(turn), location })
+    };
+    logs.iter().flat_map(|log| (0..log.len()).filter_map(|turn| bound(log, turn))).collect()
 }
 
 /// Joins groups of clocks that are known to agree once shifted, until nothing links any two groups.
@@ -204,7 +248,7 @@ impl Matcher {
     /// Returns the difference in time zone, preferably none, at which two groups have elections in common. The
     /// result is the number of those elections, the shift of the group `moved`, and the line of one election.
     fn best_shift(&self, fixed: usize, moved: usize) -> Option<(usize, i64, Location)> {
-        let allowed = self.allowed_shifts(fixed, moved);
+        let allowed = self.min_shift(fixed, moved)..=self.min_shift(moved, fixed).saturating_neg();
         let count =
             |group| self.sightings.iter().filter(|sighting| self.groups[sighting.clock] == group).count();
         // Long logs match here and there by chance.
@@ -252,19 +296,13 @@ impl Matcher {
         elections
     }
 
-    /// Returns the shifts of the group `moved` that causality allows.
-    fn allowed_shifts(&self, fixed: usize, moved: usize) -> RangeInclusive<i64> {
-        let strictest = |from: usize, to: usize| {
-            let between = self
-                .bounds
-                .iter()
-                .filter(|bound| (self.groups[bound.cause], self.groups[bound.effect]) == (from, to));
-            let remaining = |bound: &Bound| {
-                bound.shift.saturating_add(self.shifts[bound.cause]).saturating_sub(self.shifts[bound.effect])
-            };
-            between.map(remaining).max().unwrap_or(i64::MIN).saturating_sub(TOLERANCE)
+    /// Returns the smallest shift of the group `moved` that causality allows.
+    fn min_shift(&self, fixed: usize, moved: usize) -> i64 {
+        let remaining = |&Bound { cause, effect, shift, .. }: &Bound| {
+            let shift = shift.saturating_add(self.shifts[cause]).saturating_sub(self.shifts[effect]);
+            ((self.groups[cause], self.groups[effect]) == (fixed, moved)).then_some(shift)
         };
-        strictest(fixed, moved)..=strictest(moved, fixed).saturating_neg()
+        self.bounds.iter().filter_map(remaining).max().unwrap_or(i64::MIN).saturating_sub(TOLERANCE)
     }
 }
 

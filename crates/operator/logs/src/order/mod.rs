@@ -72,7 +72,9 @@ pub(crate) fn merge(files: Vec<Vec<Line>>, servers: usize) -> Ordered {
 
     let mut waits: BTreeMap<LineIndex, Vec<LineIndex>> = BTreeMap::new();
     // A winner may log its victory a moment after its followers do, so their reports say nothing about the clocks.
-    for (cause, effect) in constraints.into_iter().chain(causality::reports(&streams)) {
+    for (cause, effect) in
+        constraints.into_iter().chain(causality::reports(&streams, |line| clocks.time(line)))
+    {
         waits.entry(effect).or_default().push(cause);
     }
 
