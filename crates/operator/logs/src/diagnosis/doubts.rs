@@ -119,17 +119,19 @@ fn absent_quorum(context: &Context, leadership: &Leadership, absent: &Servers) -
 fn disputed(context: &Context, leadership: &Leadership, absent: &Servers) -> Option<Doubt> {
     let leader = leadership.leader;
     let is_comparable = |server: NodeId| context.input.clocks.agree(server, leader);
-    let has_later_term =
-        |server: NodeId| leadership.term.is_some() && context.cluster[server.slot()].term > leadership.term;
-    let is_confirmed = !leadership.followers.is_empty()
-        || context
-            .observed
-            .iter()
-            .any(|server| *server != leader && !absent.contains(server) && is_comparable(*server));
+    let (before, since) = context.lines.split_at(leadership.from);
+    let others = context.observed.difference(absent).filter(|server| **server != leader);
+    let (behind, current): (Servers, Servers) = others
+        .filter(|server| is_comparable(**server))
+        .partition(|server| is_behind(context, leadership, **server));
+    let is_confirmed = !leadership.followers.is_empty() || !current.is_empty();
+
+    // A log that ended earlier only vouches for the leader's clock, and the last epoch only rules out a successor.
+    let has_last_epoch = context.has_all_logs() && since.iter().any(|line| line.epoch.is_some());
+    let is_plausible = !behind.is_empty() || has_last_epoch;
 
     // The leader's own log may show that it succeeded a server, had its vote, or has noticed its absence.
     let is_accounted_for = |server: NodeId| {
-        let (before, since) = context.lines.split_at(leadership.from);
         let followed =
             |line: &Line| line.leader == Some(server) || line.symptom == Some(Symptom::LostLeader(server));
         let has_vote = |line: &Line| {
@@ -143,14 +145,31 @@ fn disputed(context: &Context, leadership: &Leadership, absent: &Servers) -> Opt
 
     let has_led = |server: NodeId| context.leaderships.iter().any(|other| other.leader == server);
     let is_unexplained = |&server: &NodeId| {
-        context.voters.contains(server)
-            && !is_comparable(server)
+        let own = context.lines.iter().rev().filter(|line| line.server == server);
+        let mut states = own.filter(|line| line.shows_leader() || line.shows_no_leader());
+        let has_lost_leader =
+            states.next().is_some_and(Line::shows_no_leader) && states.any(Line::shows_leader);
+        let is_missing =
+            absent.contains(&server) && !is_accounted_for(server) && (has_lost_leader || !is_plausible);
+
+        !is_comparable(server)
             && (!context.down.contains(&server) || has_led(server))
-            && (has_later_term(server) || !is_accounted_for(server))
+            && (is_missing || has_left_early(context, leadership, server))
     };
 
-    let servers: Servers = absent.iter().copied().filter(is_unexplained).collect();
+    let servers: Servers = context.voters.known.iter().copied().filter(is_unexplained).collect();
     (!is_confirmed && !servers.is_empty()).then_some(Doubt::Disputed(servers))
+}
+
+/// Returns true if a server's log seems to end before an election, but in a later term or after losing its winner.
+fn has_left_early(context: &Context, leadership: &Leadership, server: NodeId) -> bool {
+    let Leadership { leader, term, from, .. } = *leadership;
+    let own = context.lines.iter().rev().filter(|line| line.server == server);
+    let last_term = own.clone().take_while(|line| !line.starts_process()).find_map(|line| line.term);
+    let has_lost_it = context.cluster[server.slot()].leader == Some(leader)
+        && own.take_while(|line| !line.shows_leader()).any(|line| line.unreachable_peer() == Some(leader));
+
+    !context.has_logged_since(server, from) && (has_lost_it || (term.is_some() && last_term > term))
 }
 
 /// Returns true if a server's log ends in a term or epoch before the leader's. Whatever it did came before the election.

@@ -14,6 +14,7 @@ mod properties;
 mod skew;
 mod support;
 mod timeline;
+mod wrong_clocks;
 
 use logs::summary::Statement;
 use logs::{File, Observed, Summary};
