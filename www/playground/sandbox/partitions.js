@@ -6,15 +6,20 @@
 
 import { leadersOf } from "../../engine/leaders.js";
 import { serverNextTo, usualOrder, usualSeats } from "../../engine/seats.js";
+import { decidesOneValue } from "../../engine/terms.js";
+import { quorumOf } from "../../views/stage/islands.js";
+import { ringPoints } from "../../views/stage/ring.js";
 
 /** @import { Seats } from "../../engine/seats.js" */
-/** @import { Frame } from "../../engine/types" */
+/** @import { Frame, Info } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 
 /** @typedef {Pick<Frame, "nodes" | "clients" | "cuts">} Cluster */
 
 /** How much further round the ring a client looks for the minority, as a fraction of a turn. */
 const LEAN = 0.1;
+/** One side is above the other if their centres are closer than this, as a fraction of the ring's width. */
+const LEVEL = 0.01;
 
 /**
  * Returns the largest minority that contains the leader, or the last server if there is no leader. Its
@@ -86,20 +91,44 @@ export function reachableServer({ nodes, clients, cuts }) {
 }
 
 /**
- * Returns the two sides of a partition, smaller first, each with the server that should get its commands. It is
- * empty unless one of exactly two sides is the larger.
- * @param {Pick<Frame, "nodes" | "groups">} frame
+ * Returns the minority and the majority of a partition from left to right, each with the server that should get its
+ * commands. It is empty unless a write would fare differently on the two sides.
+ * @param {Cluster & Parameters<typeof quorumOf>[1]} frame
+ * @param {Info} info
  */
-export function sidesToWriteTo({ nodes, groups }) {
+export function sidesToWriteTo(frame, info) {
+  const { nodes, clients, cuts, groups } = frame;
+  const { seats = usualSeats(frame) } = info;
   if (groups.length !== 2 || groups[0].length === groups[1].length) return [];
 
-  return groups
+  const points = ringPoints(nodes.length, { x: 0, y: 0, w: 1, h: 1 });
+  const [minority, majority] = groups
     .toSorted((a, b) => a.length - b.length)
     .map((group, n) => {
       const members = nodes.filter(({ name }) => group.includes(name));
-      const server = leadersOf({ nodes: members })[0] ?? members.find(({ up }) => up) ?? members[0];
-      return { side: n === 0 ? "minority" : "majority", server: server.name };
+      const [leader] = leadersOf({ nodes: members });
+      const { name: server, commit } =
+        leader ?? members.find(({ up, paused }) => up && !paused) ?? members[0];
+      return {
+        side: n === 0 ? "minority" : "majority",
+        server,
+        hasDecided: decidesOneValue(info) && commit > 0,
+        hasLeader: leader !== undefined,
+        hasQuorum: quorumOf(group, frame).status === "quorum",
+        writers: clients.filter(({ name }) => isConnected(cuts, name, server)),
+        x: group.reduce((sum, name) => sum + points[seats.servers.indexOf(name)].x, 0) / group.length,
+      };
     });
+
+  // A client that reaches both sides takes its write to the majority, unless a leader accepts it and it isn't retried.
+  const isStranded = minority.writers.every(
+    (client) => !majority.writers.includes(client) || (minority.hasLeader && client.retriesManually),
+  );
+  const hasWriters = minority.writers.length > 0 && majority.writers.length > 0;
+  const isStuck = isStranded && !minority.hasQuorum && !minority.hasDecided;
+  if (!hasWriters || !isStuck || !majority.hasQuorum) return [];
+
+  return minority.x < majority.x + LEVEL ? [minority, majority] : [majority, minority];
 }
 
 /**

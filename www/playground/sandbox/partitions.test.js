@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Run } from "../../../tests/javascript/engines.js";
 import {
   clientFor,
   leaderMinority,
@@ -59,14 +60,38 @@ test("a minority that is next to neither client gets the nearer one", () => {
   expect(sides[0]).toEqual(["n2", "c2"]);
 });
 
+/** Returns the Submit buttons one second after a script, in a cluster that n2 leads unless it runs Paxos. */
+function buttonsAfter(settings, script) {
+  const start = settings.includes("protocol paxos") ? "" : "fire n2 election\nrun 200ms";
+  const run = Run.fromText(`consensus 1\n${settings}\n${start}\n${script}\n`.replaceAll("; ", "\n"));
+  run.seekTime(1_500_000);
+  return sidesToWriteTo(run.frame(), run.info()).map(({ side }) => side);
+}
+
+const TWO_CLIENTS = "protocol raft; clients 2";
+const PAXOS = "protocol paxos; clients 2";
+
 test.each([
-  ["its leader, or else a running server", "n1 n2 n3|n4 n5", ["n5", "n2"]],
-  ["nobody if the sides are equal", "n1 n2|n4 n5", []],
-  ["nobody if there are three sides", "n1 n2 n3|n4|n5", []],
-])("a write to one side of a partition goes to %s", (_, sides, servers) => {
-  const groups = sides.split("|").map((side) => side.split(" "));
-  const frame = { ...cluster(5, { leader: 2, down: [4] }), groups };
-  expect(sidesToWriteTo(frame).map(({ server }) => server)).toEqual(servers);
+  ["on the right", TWO_CLIENTS, "partition n2 c2 | n1 n3 c1", ["majority", "minority"]],
+  ["on the left", TWO_CLIENTS, "partition n3 c1 | n1 n2 c2", ["minority", "majority"]],
+  ["at the top", TWO_CLIENTS, "partition n1 c1 | n2 n3 c2", ["minority", "majority"]],
+  ["that only has a leader", "protocol raft; auto-retry off", "partition n2", ["majority", "minority"]],
+  ["before Paxos has decided", PAXOS, "partition n3 c1 | n1 n2 c2", ["minority", "majority"]],
+])("Submit splits in the order of the picture for a minority %s", (_, settings, script, sides) => {
+  expect(buttonsAfter(settings, script)).toEqual(sides);
+});
+
+test.each([
+  ["the sides are equal", `${TWO_CLIENTS}; servers 4`, "partition n1 n2 c1 | n3 n4 c2"],
+  ["there are three sides", `${TWO_CLIENTS}; servers 5`, "partition n1 n2 n3 c1 | n4 c2 | n5"],
+  ["the larger side has lost its majority", TWO_CLIENTS, "crash n2; partition n3 c1 | n1 n2 c2"],
+  ["a follower would send the client to the majority", "protocol raft; auto-retry off", "partition n3"],
+  ["the client would retry on the majority", "protocol raft", "partition n2"],
+  ["no client reaches the majority", TWO_CLIENTS, "partition n2 c1 c2 | n1 n3"],
+  ["no client reaches the minority", TWO_CLIENTS, "partition n2 | n1 n3 c1 c2"],
+  ["both sides know Paxos's value", PAXOS, "submit c1 x=1; run 1s; partition n3 c1 | n1 n2 c2"],
+])("Submit doesn't split if %s", (_, settings, script) => {
+  expect(buttonsAfter(settings, script)).toEqual([]);
 });
 
 test("a single client, clients that are already placed and other calls are left alone", () => {

@@ -163,16 +163,18 @@ export class Toolbar extends BaseElement {
   }
 
   /**
-   * During a partition, Submit splits into a button for each side, in the same space.
+   * During a partition whose sides would answer differently, Submit splits into a button for each, in the same space.
    * @param {Frame} frame
    */
-  renderCompact({ nodes, clients, cuts, groups }) {
+  renderCompact(frame) {
+    const { nodes, clients, cuts } = frame;
     const isCut = cuts.length > 0;
-    const sides = this.splits && clients.length > 0 ? sidesToWriteTo({ nodes, groups }) : [];
-    const halves = sides.map(
-      ({ side, server }, n) => html`
+    const info = this.owner?.player.info;
+    const sidesIn = (/** @type {Frame} */ shown) => (this.splits && info ? sidesToWriteTo(shown, info) : []);
+    const halves = sidesIn(frame).map(
+      ({ side, server }) => html`
         <button class="half" title="Submit ${this.shortCommand} to ${server}"
-          @click=${() => this.submit((frame) => sidesToWriteTo(frame)[n]?.server)}>
+          @click=${() => this.submit((now) => sidesIn(now).find((one) => one.side === side)?.server)}>
           <span>Submit to</span> <small>${side}</small>
         </button>`,
     );
