@@ -18,7 +18,7 @@ const DESCRIPTIONS = {
   height: "The height in pixels. Defaults to 420, 480 when the figure is narrow, and 880 for the sandbox.",
 };
 /** The methods that only the element has. */
-const OWN = ["play", "halt", "fromText", "fromLink", "next", "goToStep", "highlight"];
+const OWN = ["play", "halt", "fromText", "fromLink", "next", "back", "goToStep", "highlight"];
 const EVENTS = {
   open: "A scenario has been opened.",
   moment: "The figure has moved to another moment.",

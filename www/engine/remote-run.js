@@ -17,10 +17,12 @@ import { EngineDied, Superseded, unlessAborted } from "./errors.js";
  * What to open, and optionally the story step to open it at. `beside` sets the protocols that a scenario is
  * compared with (an empty list removes them), and `branches` compares two branches side by side. `program` is
  * the user's program that a scenario with `protocol program` runs; only the host for programs accepts it.
- * `lesson` is a built-in lesson's key, and `shortLink` is the address of a run on the Rules page.
+ * `lesson` is a built-in lesson's key, and `shortLink` is the address of a run on the Rules page. `lineNumbers` has
+ * the author's number for each line of a text that was completed for them.
  * @typedef {({ text: string, beside?: string[] } | { link: string } | { files: File[] } |
  *   { branches: import("./types").NamedBranch[], seen: { time: number, steps: number } }) &
- *   { step?: number, lesson?: string, shortLink?: string, program?: { source: string, stage: string } }} Source
+ *   { step?: number, lesson?: string, shortLink?: string, lineNumbers?: number[],
+ *     program?: { source: string, stage: string } }} Source
  */
 
 /**
@@ -102,6 +104,8 @@ let lastId = 0;
 export class RemoteRun {
   /** @type {Source} */
   source = { text: "" };
+  /** The current scenario, as the engine prints it. Empty until it has been fetched. */
+  text = "";
   /** Changes whenever the run's scenario may have changed. */
   revision = ++lastId;
   /** @type {AnswerFilter | null} hides parts of the results during the quiz */
@@ -258,6 +262,7 @@ export class RemoteRun {
     const results = (await this.#send(host, [...catchUp, ...calls, ...save])).slice(catchUp.length);
     if (mayChangeRun) {
       const [text, branches = []] = /** @type {[string, unknown[]?]} */ (results.splice(calls.length));
+      this.text = text;
       this.#saved = { text, program: this.source.program };
       this.hasBranches = branches.length > 1;
       this.revision = ++lastId;
@@ -329,7 +334,7 @@ export class RemoteRun {
  * @param {Source} source
  * @returns {Call}
  */
-function openingCall({ program, ...source }) {
+export function openingCall({ program, ...source }) {
   if (program) return ["withProgram", [program, openingCall(source)]];
   if ("files" in source) return ["fromFiles", [source.files]];
   if ("branches" in source) return ["fromBranches", [source.branches, source.seen]];

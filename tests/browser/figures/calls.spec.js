@@ -80,7 +80,7 @@ const ARGUMENTS = {
 /** The methods whose own names are attributes, and the calls that step 2 has no use for. */
 const ALIASES = { text: "toText", link: "toLink" };
 const IMPOSSIBLE = ["asTold", "mend", "resume"];
-const OWN_METHODS = ["play", "halt", "next", "goToStep", "highlight", "fromText", "fromLink"];
+const OWN_METHODS = ["play", "halt", "next", "back", "goToStep", "highlight", "fromText", "fromLink"];
 
 /** Calls a method at step 2 in three ways, and returns how each call ended and where it left the run. */
 async function callInEveryWay(figure, { method, args, text, placeholder }) {

@@ -103,22 +103,94 @@ test("only the user's partition adds a client and stops its retries, and Heal re
   expect(await retries(), "the author's settings stay").toEqual([false]);
 });
 
-test("after Step, an action waits for the user, and after Play the clock keeps running", async ({
+test("five presses lose a write after Step, and after Play", async ({ page, show }) => {
+  for (const first of ["Step", "Play"]) {
+    await show(EMPTY);
+    await press(page, first, 2_000);
+    for (const name of FIVE_PRESSES) await press(page, name);
+    await expect(caption(page), first).toContainText(ENDING);
+  }
+});
+
+test("Step follows a write message by message, during playback or with reduced motion", async ({
+  page,
+  show,
+}) => {
+  for (const reducedMotion of ["no-preference", "reduce"]) {
+    await page.emulateMedia({ reducedMotion });
+    await show(EMPTY);
+    await press(page, "Submit x=1", 0);
+
+    const copies = [];
+    for (let n = 0; n < 2; n += 1) {
+      await press(page, "Step");
+      const { nodes } = await callFigure(page, "frame");
+      copies.push(nodes.filter(({ cells }) => cells.some(({ chip }) => chip === "x=1")).length);
+    }
+    expect(copies, reducedMotion).toEqual([1, 3]);
+    await expect(announcement(page)).toContainText("x=1");
+  }
+});
+
+test("retries return however the user's partition ends, and a script's own switch stays", async ({
+  page,
+  show,
+}) => {
+  const areOn = async () => !(await callFigure(page, "frame")).clients[0].retriesManually;
+  const endings = {
+    heal: () => callFigure(page, "heal"),
+    line: () => callFigure(page, "act", "heal"),
+    "one side": () => callFigure(page, "partition", [["n1", "n2", "n3"]]),
+    "link by link": async () => {
+      const { cuts } = await callFigure(page, "frame");
+      for (const { from, to } of cuts.filter(({ from, to }) => from < to)) {
+        expect(await areOn()).toBe(false);
+        await callFigure(page, "restoreLink", from, to);
+      }
+    },
+  };
+
+  await show(EMPTY);
+  await callFigure(page, "act", "switch auto-retry off");
+  await callFigure(page, "partition", [["n1"]]);
+  await callFigure(page, "heal");
+  expect(await areOn()).toBe(false);
+
+  for (const [name, end] of Object.entries(endings)) {
+    for (const button of ["Start again", "Partition"]) await press(page, button);
+    await end();
+    expect(await areOn(), name).toBe(true);
+  }
+});
+
+test("a press keeps the run's branches, and doesn't reach a scenario that is still downloading", async ({
   page,
   show,
 }) => {
   await show(EMPTY);
-  await press(page, "Step");
-  await expect(announcement(page)).toContainText("election");
+  for (const at of [2_000_000, 1_000_000]) {
+    await callFigure(page, "seekTime", at);
+    await callFigure(page, "submit", "x=1");
+  }
+  await press(page, "Partition");
+  expect(await callFigure(page, "branches")).toHaveLength(2);
 
-  const { at } = await callFigure(page, "frame");
-  await press(page, "Submit x=1");
-  await expect(caption(page)).toContainText("Press Step or Play.");
-  expect((await callFigure(page, "frame")).at).toBe(at);
+  const request = new Promise((resolve) => page.route("**/next.scenario", resolve));
+  await page
+    .locator("consensus-playground")
+    .evaluate((figure) => figure.setAttribute("src", "next.scenario"));
+  for (const name of ["Start again", "Partition"]) await button(page, name).click();
+  await (await request).fulfill({ body: "consensus 1\nprotocol zab\nclients 2\n" });
+  expect(await callFigure(page, "toText")).toMatch(/protocol zab\n(?!.*partition)/s);
+});
 
-  await press(page, "Play");
-  await press(page, "Partition", 2 * MAX_PRESS_MS);
-  expect(await isPlaying(page)).toBe(true);
+test("settings need no header, and an error is on the author's line", async ({ page, show }) => {
+  await show("<consensus-playground>servers 5</consensus-playground>");
+  await expect(button(page, "Submit x=1")).toBeVisible();
+  expect((await callFigure(page, "info")).servers).toBe(5);
+
+  await show("<consensus-playground>\n  protocol zab\n  severs 5\n</consensus-playground>");
+  await expect(page.getByRole("alert")).toContainText("line 2, column 1");
 });
 
 test("the keyboard alone loses a write, and Page Down still follows the key events", async ({
@@ -132,7 +204,7 @@ test("the keyboard alone loses a write, and Page Down still follows the key even
   await playFor(page, MAX_PRESS_MS);
   await expect(caption(page)).toContainText("n2 timed out");
 
-  for (const keys of [["Tab"], ["Tab"], ["Shift+Tab", "Shift+Tab"], ["Tab"], ["Tab"]]) {
+  for (const keys of [["Tab"], ["Tab"], ["Shift+Tab"], ["Shift+Tab"], ["Tab", "Tab"]]) {
     for (const key of [...keys, "Enter"]) await page.keyboard.press(key);
     await settled(page);
     await playFor(page, MAX_PRESS_MS);

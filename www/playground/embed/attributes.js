@@ -4,12 +4,11 @@ import { FIRST } from "../../content/protocols.js";
 import { lesson, parseLessonAddress } from "../../content/scenarios.js";
 import { track } from "../../ui/pending.js";
 import { freshCluster } from "../sandbox/fresh-cluster.js";
+import { withHeader } from "./header.js";
 import { dedent, fragmentOf, inlineSource } from "./inline.js";
 
 /** @import { Source } from "../../engine/remote-run.js" */
 
-/** The scenario for an empty element: a cluster without a story. */
-const PLAIN = `consensus 1\nprotocol ${FIRST}\n`;
 /** The maximum size of a fetched scenario. */
 const MAX_BYTES = 256_000;
 
@@ -29,7 +28,8 @@ export async function sourceOf(element) {
   await whenDocumentParsed();
   const inside = inlineSource(element);
   if (inside && "link" in inside) return runOf(inside.link);
-  return inside ?? { text: element.hasAttribute("sandbox") ? freshCluster(FIRST) : PLAIN };
+  if (!inside && element.hasAttribute("sandbox")) return { text: freshCluster(FIRST) };
+  return withHeader(inside && "text" in inside ? inside.text : "");
 }
 
 /**

@@ -192,7 +192,16 @@ export class ConsensusPlayground extends Base {
 
   /** Plays to the next step. Resolves to false if there is none. */
   async next() {
-    return (await this.load()).next();
+    const figure = await this.load();
+    // The step is chosen in its turn but played outside it, so that later calls can stop or skip the playback.
+    const { arrival } = await figure.inSteps((cursor) => figure.steps.startNext(cursor));
+    return arrival;
+  }
+
+  /** Jumps to the previous step. Resolves to false if there is none. */
+  async back() {
+    const figure = await this.load();
+    return figure.inSteps((cursor) => figure.steps.back(cursor));
   }
 
   /**
@@ -201,7 +210,7 @@ export class ConsensusPlayground extends Base {
    */
   async goToStep(step) {
     const figure = await this.load();
-    await figure.inOrder((cursor) => figure.steps.goToNumber(cursor, step));
+    await figure.inSteps((cursor) => figure.steps.goToNumber(cursor, step));
   }
 
   /**

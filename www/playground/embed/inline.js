@@ -36,7 +36,8 @@ const TYPOGRAPHIC = { "“": "”", "„": "“", "«": "»" };
  */
 export function inlineSource(element) {
   const held = [...element.querySelectorAll(HOLDERS)].map(textOf);
-  const text = plainText(held.find((one) => BEGINNING.test(one)) ?? textOf(element));
+  const script = element.querySelector("script[type='text/plain']");
+  const text = plainText(held.find((one) => BEGINNING.test(one)) ?? textOf(script ?? element));
   const link = element.querySelector("a[href*='#']")?.getAttribute("href");
   if (link && !BEGINNING.test(text)) return { link: fragmentOf(link) };
   return text ? { text } : null;

@@ -3,6 +3,7 @@
 import { move, toStep } from "../../views/player/controls.js";
 import { answerKey, hideKeysFromHost, isHandledByTarget, moveOf } from "../../views/player/keys.js";
 
+/** @import { Cursor } from "../../views/player/cursor.js" */
 /** @import { Move } from "../../views/player/keys.js" */
 /** @import { Offer } from "../../views/player/story/offer.js" */
 
@@ -42,11 +43,11 @@ export class FigureInput {
    * @param {KeyboardEvent} event
    */
   #leavesKeyToHost({ key }) {
-    const { steps, sandbox } = this.figure;
+    const { steps, live, sandbox } = this.figure;
     if (sandbox?.isOpen) return false;
     if (key === "PageUp")
       return !steps.hasLeftSteps && steps.list.length > 0 && steps.now <= (steps.hasStory ? 0 : -1);
-    return key === "PageDown" && steps.isAtEnd;
+    return key === "PageDown" && (live.isOn && steps.isUsersRun ? !steps.hasNext : steps.isAtEnd);
   }
 
   /**
@@ -54,27 +55,31 @@ export class FigureInput {
    * @param {string} key
    */
   #move(name, key) {
-    const { story, player, live } = this.figure;
-    // A slide clicker follows the key events. Later presses don't wait for its playback.
-    if (live.isOn && key === "PageDown") return this.#inTurn(() => void this.go("event"));
-    if (live.isOn && key === "PageUp") return this.#inTurn(() => this.#backToStep());
+    const { story, player, steps, live } = this.figure;
+    // A slide clicker follows the author's steps. Later presses don't wait for its playback.
+    if (live.isOn && key === "PageDown") return this.#press((cursor) => steps.startNext(cursor));
+    if (live.isOn && key === "PageUp") return this.#press((cursor) => steps.back(cursor));
 
     const advancesOnSpace = !this.figure.isPlaying && (player.isReplayOver || story.advancesOnSpace);
     if (name === "go" || (name === "toggle" && advancesOnSpace)) return this.figure.bar?.press();
     if (name === "toggle" || name === "play") return this.toggle();
 
     story.autoplay = false; // users who step through the run set their own pace
-    return name === "back" ? this.back() : this.#inTurn(() => move(player, name));
+    return name === "back" ? this.back() : this.figure.reportErrors(move(player, name));
   }
 
   /**
-   * Carries out a press. In a live figure it waits for the earlier ones, which may take several moves each.
-   * @param {() => unknown} press
+   * Carries out a press in the run on screen, after the earlier presses and calls.
+   * @param {(cursor: Cursor) => unknown} make
    */
-  #inTurn(press) {
-    const { live } = this.figure;
-    const start = async () => press();
-    return this.figure.reportErrors(live.isBusy ? live.inTurn(start) : start());
+  #press(make) {
+    const { player, steps } = this.figure;
+    return this.figure.reportErrors(
+      player.press((cursor) => {
+        steps.update(cursor.frame);
+        return make(cursor);
+      }),
+    );
   }
 
   /**
@@ -82,38 +87,42 @@ export class FigureInput {
    * @param {Offer["kind"]} kind
    */
   go(kind) {
-    const { player, presenter, steps, live, opener, cameFrom } = this.figure;
+    const { presenter, steps, live, opener, cameFrom } = this.figure;
     this.figure.story.autoplay = false;
-    if (kind === "try") return this.figure.reportErrors(live.takeOver());
-    if (kind === "moment" && live.isOn) return this.figure.reportErrors(live.step(true));
-    if (kind === "event") return this.figure.reportErrors(this.figure.next());
-    if (kind === "rewind") return this.figure.reportErrors(player.move((cursor) => steps.goTo(cursor, 0)));
-    if (kind !== "return" || !cameFrom) return this.figure.reportErrors(presenter.performOffer(kind));
-    return this.figure.reportErrors(opener.openNext(cameFrom.source).then(() => this.toStep(cameFrom.line)));
+    if (kind === "try") return this.#press((cursor) => live.takeOver(cursor));
+    if (kind === "moment" && live.isOn) return this.figure.reportErrors(live.step());
+    if (kind === "event") return this.#press((cursor) => steps.startNextEvent(cursor));
+    if (kind === "rewind") return this.#press((cursor) => steps.goTo(cursor, 0));
+
+    const leavesWhatIf = kind === "return" && cameFrom;
+    return this.figure.reportErrors(leavesWhatIf ? opener.leaveWhatIf() : presenter.performOffer(kind));
   }
 
   /** Goes back one step, or one event in a live figure. */
   back() {
-    const { live } = this.figure;
-    return live.isOn ? this.figure.reportErrors(live.step(false)) : this.#backToStep();
+    const { story, steps, live, presenter, sandbox } = this.figure;
+    story.autoplay = false;
+    if (live.isOn) return this.figure.reportErrors(live.stepper.back());
+
+    const isAtEvents = steps.followsEvents && !steps.hasLeftSteps && !sandbox?.isOpen;
+    return isAtEvents
+      ? this.#press((cursor) => steps.back(cursor))
+      : this.figure.reportErrors(presenter.goBack());
   }
 
-  #backToStep() {
-    this.figure.story.autoplay = false;
-    const { steps, presenter, sandbox } = this.figure;
-    const isAtEvents = steps.followsEvents && !steps.hasLeftSteps && !sandbox?.isOpen;
-    return this.figure.reportErrors(isAtEvents ? steps.back() : presenter.goBack());
+  /** Returns to the step at which the user left the story, or else to the start. */
+  startAgain() {
+    const { steps, opener } = this.figure;
+    return this.#press((cursor) => (steps.hasStory ? steps.goTo(cursor, steps.now) : opener.restart(cursor)));
   }
 
   /** Pauses or starts playback. Starting also makes a story advance automatically. */
   toggle() {
-    return this.#inTurn(() => this.#toggleNow());
-  }
-
-  #toggleNow() {
+    const { story, player } = this.figure;
     if (this.figure.isPlaying) return this.figure.stopTime();
-    this.figure.story.autoplay = this.figure.story.steps.length > 0 && this.figure.story.onStory;
-    return move(this.figure.player, "play");
+
+    story.autoplay = story.steps.length > 0 && story.onStory;
+    return this.figure.reportErrors(move(player, "play"));
   }
 
   /**
@@ -121,10 +130,8 @@ export class FigureInput {
    * @param {number} line the step's line or, in a run without a story, its index
    */
   toStep(line) {
-    const { player, steps } = this.figure;
-    this.figure.story.autoplay = false;
-    return this.figure.reportErrors(
-      player.move((cursor) => (steps.hasStory ? toStep(cursor, line) : steps.goTo(cursor, line))),
-    );
+    const { story, steps } = this.figure;
+    story.autoplay = false;
+    return this.#press((cursor) => (steps.hasStory ? toStep(cursor, line) : steps.goTo(cursor, line)));
   }
 }

@@ -2,7 +2,7 @@
 
 import "../sandbox/toolbar.js";
 import { html, nothing, svg } from "../../ui/element.js";
-import { partsOf, plainText } from "../../views/player/commands.js";
+import { plainText } from "../../views/player/commands.js";
 import { FeedSource } from "../../views/player/feed-source.js";
 import { captionTextOf } from "../../views/player/story/content.js";
 import { hasPicture } from "./attributes.js";
@@ -12,7 +12,6 @@ import { hasPicture } from "./attributes.js";
 
 const INVITATION = "Step through it, submit a write or partition the network.";
 const CRASH = "Click a server to crash it.";
-const WAITING = "Press Step or Play.";
 const AGAIN = svg`<path d="M2.5 2.5v4h4M2.8 6.3A5.6 5.6 0 1 1 2.9 10"></path>`;
 
 /**
@@ -23,7 +22,7 @@ const AGAIN = svg`<path d="M2.5 2.5v4h4M2.8 6.3A5.6 5.6 0 1 1 2.9 10"></path>`;
 export function liveContent(figure, content) {
   return {
     ...content,
-    ...(content.tone ? {} : detailOf(figure, content)),
+    ...(content.tone ? {} : detailOf(figure)),
     verdict: null,
     answers: [],
     lastAction: "",
@@ -35,10 +34,9 @@ export function liveContent(figure, content) {
 /**
  * Returns what goes below the headline's title.
  * @param {Figure} figure
- * @param {Content} content
  * @returns {Partial<Content>}
  */
-function detailOf({ live, player, presenter, shown }, { stateOfCommand }) {
+function detailOf({ live, player, shown }) {
   const { frame, state } = player;
   const { card } = live.stepper;
   const sentences = FeedSource.of(player).feed?.headline.sentences;
@@ -46,11 +44,8 @@ function detailOf({ live, player, presenter, shown }, { stateOfCommand }) {
 
   if (state === "playing" || live.results.isResting) return { detail: "", sentences };
   if (live.isAtStart) return { detail: hasPicture(shown.parts) ? `${INVITATION} ${CRASH}` : INVITATION };
-  if (card?.earlier) return { detail: card.title };
-  if (card) return { detail: frame.told?.position === card.position ? frame.told.text : card.title };
-
-  const isWaiting = state === "paused" && presenter.reaction.captionPosition === frame.position;
-  return isWaiting ? { detail: "", sentences: [partsOf(WAITING, stateOfCommand), ...sentences] } : {};
+  if (!card) return {};
+  return { detail: !card.earlier && frame.told?.position === card.position ? frame.told.text : card.title };
 }
 
 /**
@@ -61,7 +56,7 @@ function detailOf({ live, player, presenter, shown }, { stateOfCommand }) {
 export function liveAnnouncement({ player, live }, content) {
   const { detail, sentences = [] } = content;
   const { isStepping, card } = live.stepper;
-  if (player.hasTarget || live.isBusy) return "";
+  if (player.hasTarget || player.isActing) return "";
 
   // While the clock runs, the details change faster than they can be read out.
   if (player.state === "playing") return captionTextOf(content);
@@ -75,7 +70,7 @@ export function liveAnnouncement({ player, live }, content) {
 export function renderLiveControls(figure) {
   const { live, story, steps, player, shown } = figure;
   const label = steps.hasStory ? `Back to step ${Math.max(story.now, 0) + 1}` : "Start again";
-  const startAgain = () => live.isAtStart || figure.reportErrors(live.startAgain());
+  const startAgain = () => live.isAtStart || figure.input.startAgain();
   // Without a caption, there is no corner for the label to move to when the row is too narrow for it.
   const text = shown.parts.has("caption") ? html`<b>${label}</b>` : nothing;
 

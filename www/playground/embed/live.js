@@ -1,14 +1,16 @@
 // The live figure, in which Step, Submit and Partition take the place of the dots and of Next. A figure is live from
 // the start if it has no story or script, and otherwise once the user has left that.
 //
-// An action plays to its result and rests there. A button that is pressed on the way skips to that result first, so
-// the same presses give every user the same run. The host page's calls don't come through here, so a script gets
-// exactly the cluster and the actions that it asks for.
+// An action always plays to its result and rests there. A button that is pressed on the way skips to that result
+// first, so the same presses give every user the same run. Presses take their turn in the player's queue, like the
+// host page's calls, but only a press adds a client or switches retries off.
 
 import { leadersOf } from "../../engine/leaders.js";
+import { timerReleaseCalls } from "../../views/player/presenter.js";
 import { withClients } from "../sandbox/partitions.js";
 import { Stepper } from "../sandbox/stepper.js";
 import { findResult, Results } from "./results.js";
+import { actWithRetries, isPartition, retriesOff } from "./retries.js";
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -20,14 +22,6 @@ const CLIENTS_LINE = /^\s*clients\b/m;
 const PROTOCOL_LINE = /^protocol .*$/m;
 
 export class LiveFigure {
-  /** True once the user has taken over from a story or a script. */
-  #isTakenOver = false;
-  /** True if the user's partition switched the clients' retries off. */
-  #hasStoppedRetries = false;
-  /** @type {Promise<unknown>} the end of the queue of presses, some of which take several moves */
-  #presses = Promise.resolve();
-  #pending = 0;
-
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
@@ -60,7 +54,8 @@ export class LiveFigure {
 
   get isOn() {
     const { steps, story } = this.figure;
-    const isOwnRun = this.#isTakenOver || steps.hasLeftSteps || (steps.hasStory && story.isContinued);
+    const isOwnRun =
+      this.results.latest !== null || steps.hasLeftSteps || (steps.hasStory && story.isContinued);
     return this.isPossible && (this.isBare || isOwnRun);
   }
 
@@ -70,31 +65,22 @@ export class LiveFigure {
     return this.isBare && !this.figure.steps.hasLeftSteps && frame?.at === 0 && frame.position <= 1;
   }
 
-  /** True while a press is being carried out. */
-  get isBusy() {
-    return this.#pending > 0;
-  }
-
-  /** Hands the cluster to the user, as it is at the last step. */
-  takeOver() {
-    return this.inTurn(async () => {
-      // A story that ends at a pause would take the first press of Play for itself.
-      await this.player.move((cursor) => cursor.frame.pause && cursor.jump(["leave"], ["proceed"]));
-      this.#isTakenOver = true;
-      this.results.restHere();
-    });
+  /**
+   * Hands the cluster to the user, as it is at the last step.
+   * @param {Cursor} cursor
+   */
+  async takeOver(cursor) {
+    // A story that ends at a pause would take the first press of Play for itself.
+    if (cursor.frame.pause) await cursor.jump(["leave"], ["proceed"]);
+    this.results.latest = { from: cursor.frame.position, at: cursor.frame.at };
+    this.figure.redraw();
   }
 
   /** Gives the controls back to the story or the script, unless the user's actions are still on screen. */
   handBack() {
-    this.#isTakenOver = false;
+    this.results.latest = null;
     this.figure.story.endsFree = false;
     this.stepper.closeCard();
-  }
-
-  onRunOpened() {
-    this.handBack();
-    this.#hasStoppedRetries = false;
   }
 
   /** @param {Frame} frame one that is about to be drawn */
@@ -107,41 +93,10 @@ export class LiveFigure {
     if (story.endsFree) this.stepper.follow(frame);
   }
 
-  /**
-   * Carries out a press once the earlier ones have finished.
-   * @template T
-   * @param {() => Promise<T>} press
-   */
-  inTurn(press) {
-    this.#pending += 1;
-    const turn = this.#presses.then(press).finally(() => {
-      this.#pending -= 1;
-      this.figure.redraw();
-    });
-
-    this.#presses = turn.catch(() => {});
-    return turn;
-  }
-
-  /** @param {boolean} isForward */
-  step(isForward) {
-    return this.inTurn(async () => {
-      await this.player.move((cursor) => this.results.skip(cursor));
-      await (isForward ? this.stepper.forward() : this.stepper.back());
-    });
-  }
-
-  /** Returns to the step at which the user left the story, or else to the start. */
-  startAgain() {
-    const { player, story, steps, opener } = this.figure;
-    return this.inTurn(async () => {
-      const { now } = story;
-      this.figure.stopTime();
-
-      // Acting after a story's last line extends the story itself, so only opening it again undoes that.
-      if (!steps.hasStory || story.isContinued) await opener.restart();
-      if (steps.hasStory) await player.move((cursor) => steps.goTo(cursor, Math.max(now, 0)));
-    });
+  /** Stops any playback, and moves on by one event. */
+  step() {
+    const rewinding = this.player.press((cursor) => this.results.rewindIfUnseen(cursor));
+    return Promise.all([rewinding, this.stepper.forward()]);
   }
 
   /**
@@ -149,8 +104,10 @@ export class LiveFigure {
    * @param {(frame: Frame) => Call[]} decide
    */
   actOn(decide) {
-    this.figure.reportErrors(this.inTurn(() => this.player.move((cursor) => this.#catchUp(cursor))));
-    return this.figure.actOn(decide);
+    return this.figure.actOn(async (_, cursor) => {
+      await this.#catchUp(cursor);
+      return decide(cursor.frame);
+    });
   }
 
   /**
@@ -159,75 +116,51 @@ export class LiveFigure {
    * @param {Cursor} cursor
    */
   async #catchUp(cursor) {
-    const { player, results } = this;
-    await results.skip(cursor);
+    await this.results.skip(cursor);
 
     const isUntouched = this.isBare && !this.figure.steps.hasLeftSteps;
-    if (!isUntouched || player.state === "paused" || leadersOf(cursor.frame).length > 0) return;
+    if (!isUntouched || leadersOf(cursor.frame).length > 0) return;
 
-    const { arePlayed } = results;
     const at = await findResult(cursor);
     if (at !== null) await cursor.seekTime(at);
-    if (!arePlayed) player.play();
   }
 
   /**
-   * Adds a second client if the user is about to partition the network, so that each side has one. A story keeps its
-   * clients, and so does a scenario that says how many it has.
-   * @param {(frame: Frame) => Call[]} decide
-   */
-  async provideClients(decide) {
-    const { player, steps, opener, run } = this.figure;
-    const isChosen = "text" in run.source && CLIENTS_LINE.test(run.source.text);
-    if (isChosen || steps.hasStory || player.frame?.clients.length !== 1) return;
-
-    const isNeeded = await player.move(({ frame }) => decide(frame).some(isPartition));
-    if (isNeeded) await opener.amend((text) => text.replace(PROTOCOL_LINE, "$&\nclients 2"));
-  }
-
-  /**
-   * Performs the user's actions, and plays to their result unless the user controls the clock.
+   * Performs the user's actions, and plays to their result.
    * @param {Cursor} cursor
    * @param {Call[]} calls
    */
   async perform(cursor, calls) {
-    const { player, presenter, story } = this.figure;
-    const { frame, info } = cursor;
-    const { arePlayed } = this.results;
-    if (arePlayed) player.stop();
+    const { figure, player } = this;
+    figure.stopTime();
+    figure.presenter.reaction.reset(); // it follows a cluster that Play has set running
+    figure.notify(""); // such as that nothing will happen until the user acts
 
-    const placed = withClients(frame, calls, info.seats);
-    await presenter.actAndPlay(cursor, ...this.#retrySwitch(frame, calls), ...placed);
-    this.#isTakenOver = true;
-    story.autoplay = false;
-    this.figure.notify(""); // such as that nothing will happen until the user acts
-    if (!arePlayed) return;
-
-    // The presenter would keep the cluster running, with a wait at each result.
-    player.rest();
-    player.allowReading(0);
-    presenter.reaction.reset();
-    await this.results.start(cursor);
+    // The hold keeps the moments before playback starts from being announced as the result.
+    player.hold("action");
+    try {
+      if (calls.some(isPartition)) await this.#provideClients(cursor);
+      const { frame, info } = cursor;
+      const placed = [...retriesOff(frame, calls), ...withClients(frame, calls, info.seats)];
+      await actWithRetries(cursor, [["narrate"], ...placed, ...timerReleaseCalls(frame)]);
+      await this.results.start(cursor);
+    } finally {
+      player.release("action");
+    }
   }
 
   /**
-   * Returns the call that switches retries off for a partition, or back on as it heals. A retry would otherwise hide
-   * which write survived. It must precede the action, because the headline is about the last one.
-   * @param {Frame} frame
-   * @param {Call[]} calls
-   * @returns {Call[]}
+   * Adds a second client, so that each side of a partition has one. A story keeps its clients, and so does a scenario
+   * that says how many it has, or a run whose other branches would be lost.
+   * @param {Cursor} cursor
    */
-  #retrySwitch({ clients }, calls) {
-    const areOn = clients.some(({ retriesManually }) => !retriesManually);
-    if (areOn && calls.some(isPartition)) {
-      this.#hasStoppedRetries = true;
-      return [["act", ["switch auto-retry off"]]];
-    }
+  async #provideClients(cursor) {
+    const { run, frame, info } = cursor;
+    const isChosen = "text" in run.source && CLIENTS_LINE.test(run.source.text);
+    if (isChosen || this.figure.steps.hasStory || run.hasBranches || frame.clients.length !== 1) return;
 
-    const restores = !areOn && this.#hasStoppedRetries && calls.some(([method]) => method === "heal");
-    return restores ? [["act", ["switch auto-retry on"]]] : [];
+    info.seats = undefined; // the usual seats have room for any number of clients
+    await cursor.replace(["fromText", [run.text.replace(PROTOCOL_LINE, "$&\nclients 2")]]);
+    await cursor.seekMoment(frame);
   }
 }
-
-/** @param {Call} call */
-const isPartition = ([method]) => method === "partition";

@@ -9,6 +9,7 @@ import { toFirstStep, toNamedStep } from "../../views/player/controls.js";
 import { OpenRun } from "../../views/player/open-run.js";
 import { runOf, sourceOf, unknownPartsError } from "./attributes.js";
 import { EventReporter } from "./events.js";
+import { withAuthorsLines } from "./header.js";
 import { fragmentOf, inlineSource } from "./inline.js";
 import { preparePrint } from "./printing.js";
 import { samplesOf } from "./samples.js";
@@ -26,8 +27,6 @@ export class FigureOpener {
   /** @type {Promise<void> | null} the most recent request to open a scenario */
   opening = null;
   isOpen = false;
-  /** @type {FindSource} returns the scenario being shown */
-  #source = () => this.#findSource();
   /** @type {string | null} the element's inline source when its scenario was opened, as JSON */
   #inside = null;
   /** How many requests to open a scenario haven't finished. */
@@ -73,51 +72,39 @@ export class FigureOpener {
    * @param {{ line: number, answer: number }} answer
    */
   async showWhatIf({ line, answer }) {
-    const { run, player } = this.figure;
-    const source = this.#source;
+    const { run, player, story } = this.figure;
+    const step = story.steps.findIndex((one) => one.line === line) + 1;
     const text = await run.do("asTold", line, answer);
-    await this.openNext(() => ({ text }));
+    if (this.#queued > 0) return; // the host page is replacing the story
 
-    this.figure.cameFrom = { source, line };
+    await this.openNext(() => ({ text }));
+    this.figure.cameFrom = { ...run.source, step };
     player.run.isWhatIf = true;
     player.play();
   }
 
-  /** Opens the scenario that is on screen again, without anything that has been done to it. */
-  restart() {
-    return this.openNext(this.#source);
+  /** Returns from the run of a wrong answer, if there is one on screen, to its question. */
+  async leaveWhatIf() {
+    const { cameFrom } = this.figure;
+    if (cameFrom && this.#queued === 0) await this.openNext(() => cameFrom);
   }
 
   /**
-   * Replaces the run with an edited copy at the same moment. To the host page, it's still the same run.
-   * @param {(text: string) => string} edit mustn't change any event
+   * Opens the scenario that is on screen again, without anything that has been done to it.
+   * @param {import("../../views/player/cursor.js").Cursor} cursor
    */
-  amend(edit) {
-    const before = this.opening ?? Promise.resolve();
-    const amending = before.catch(() => {}).then(() => this.#amend(edit));
-    this.opening = amending.catch(() => {}).then(() => before);
-    this.opening.catch(() => {}); // an earlier failure to open has already been reported
-    return amending;
-  }
-
-  /** @param {(text: string) => string} edit */
-  async #amend(edit) {
+  async restart(cursor) {
     const { figure } = this;
-    const { player } = figure;
-    const { state, hasTarget } = player;
     figure.stopTime();
+    figure.live.handBack();
+    figure.presenter.reset();
+    figure.notify("");
+    figure.picture.looks = null;
 
-    const text = await player.move(({ run }) => run.do("text"));
-    if (!text || !player.frame) return;
-    const { at, position } = player.frame;
-
-    const run = new OpenRun();
-    await run.open(figure.connection, { text: edit(text) });
-    await run.load();
-    await figure.beginRun(run, (cursor) => cursor.seekMoment({ at, position }));
-
-    if (state === "paused") player.pause();
-    else if (state === "playing" && !hasTarget) player.play();
+    await cursor.reopen();
+    figure.dispatch("open", cursor.info);
+    await cursor.run.load();
+    figure.followAutoplay();
   }
 
   /** Reopens the scenario if a framework has changed the element's content since it was shown. */
@@ -169,11 +156,12 @@ export class FigureOpener {
     const run = new OpenRun();
     try {
       const source = await find();
-      const wasRun = await this.#openInEngine(run, source);
+      const wasRun = await this.#openInEngine(run, source).catch((error) => {
+        throw source.lineNumbers ? withAuthorsLines(error, source.lineNumbers) : error;
+      });
       await run.load();
       await this.#finishCalls();
 
-      this.#source = () => source;
       figure.cameFrom = null;
       figure.notify(unknownPartsError(figure.shown.unknown));
       figure.reporter = new EventReporter(figure);
@@ -220,7 +208,7 @@ export class FigureOpener {
     this.figure.samples = samplesOf(cursor.info, survey);
     await this.figure.picture.onRunOpened(cursor);
     await this.figure.steps.onRunOpened();
-    this.figure.live.onRunOpened();
+    this.figure.live.handBack();
   }
 
   /** @param {unknown} error */

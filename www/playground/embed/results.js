@@ -1,6 +1,8 @@
 // Plays each of the user's actions to its result, and rests there. The result is found by simulating ahead, so it
 // doesn't depend on how long the user watches.
 
+import { prefersReducedMotion } from "../../ui/media-queries.js";
+
 /** @import { Feed, KeyEventKind } from "../../engine/types" */
 /** @import { Cursor } from "../../views/player/cursor.js" */
 /** @import { Figure } from "./figure.js" */
@@ -30,9 +32,12 @@ const ALL_AHEAD = 1_000_000;
 const MAX_EVENTS = 200;
 
 export class Results {
-  /** The time at which the latest result is complete, or null if there is none. */
-  #at = /** @type {number | null} */ (null);
-  #isOnItsWay = false;
+  /**
+   * The position just after the user's latest action, and the time at which its result is complete. It is null until
+   * the user acts or takes over.
+   * @type {{ from: number, at: number } | null}
+   */
+  latest = null;
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -40,19 +45,9 @@ export class Results {
     this.player = figure.player;
   }
 
-  /** False if the user has taken over the clock with Step or Play. */
-  get arePlayed() {
-    return this.player.state === "idle" || this.#isOnItsWay;
-  }
-
   /** True while the figure rests at a result. */
   get isResting() {
-    return this.player.state === "idle" && this.player.at === this.#at;
-  }
-
-  /** Treats the moment on screen as a result. */
-  restHere() {
-    this.#at = this.player.at;
+    return this.player.state === "idle" && this.player.at === this.latest?.at;
   }
 
   /**
@@ -62,13 +57,10 @@ export class Results {
   async start(cursor) {
     const { figure, player } = this;
     const at = (await findResult(cursor)) ?? settledAfter(player.at);
-    this.#at = at;
-    if (figure.steps.skipsPlayback || player.scale !== "time") return void (await cursor.seekTime(at));
+    this.latest = { from: cursor.frame.position, at };
 
-    this.#isOnItsWay = true;
-    player.playToTime(at).then(() => {
-      this.#isOnItsWay = false;
-    });
+    if (figure.steps.skipsPlayback || player.scale !== "time") await cursor.seekTime(at);
+    else player.playToTime(at);
   }
 
   /**
@@ -76,7 +68,17 @@ export class Results {
    * @param {Cursor} cursor
    */
   async skip(cursor) {
-    if (this.#isOnItsWay && this.#at !== null) await cursor.seekTime(this.#at);
+    const { at = 0 } = this.latest ?? {};
+    if (this.player.hasTarget && cursor.frame.at < at) await cursor.seekTime(at);
+  }
+
+  /**
+   * Returns from a result to its action if reduced motion skipped the way between them, so that Step can show it.
+   * @param {Cursor} cursor
+   */
+  async rewindIfUnseen(cursor) {
+    const { from = Infinity } = this.latest ?? {};
+    if (prefersReducedMotion() && this.isResting && from < cursor.frame.position) await cursor.seek(from);
   }
 }
 

@@ -1,8 +1,9 @@
-// Steps a figure through its story or, if it doesn't have one, through its key events.
+// Steps a figure through its story or, if it doesn't have one, through its key events. The steps belong to the
+// author's run, so going to one undoes whatever has been done to that run.
 
 import { isManual } from "../../engine/manual-mode.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
-import { toStep } from "../../views/player/controls.js";
+import { goBack, toStep } from "../../views/player/controls.js";
 import { withActions } from "../../views/player/story/key-steps.js";
 import { onlyChangesView, stepAt } from "../../views/player/story/story.js";
 import { figureChooser } from "./step-tables.js";
@@ -34,8 +35,11 @@ export class FigureSteps {
   isScripted = false;
   /** True if its leaders commit a no-op, which takes up a column of the logs in every term. */
   hasNoOps = false;
-  /** The run's revision when it was opened. */
-  opened = 0;
+  /** The run's scenario as it was opened, and as the host page's last call left it. */
+  opened = "";
+  scripted = "";
+  /** The last position in the author's run, for a run without a story. */
+  leftAt = 0;
   /** @type {{ revision: number, position: number } | null} where the next key event was found not to exist */
   end = null;
 
@@ -48,7 +52,7 @@ export class FigureSteps {
   async onRunOpened() {
     const { run } = this.figure;
     Object.assign(this, new FigureSteps(this.figure));
-    this.opened = run.revision;
+    this.opened = run.text;
     if (this.hasStory || !this.canFindEvents) return;
 
     const { events, actions } = await this.lookAhead();
@@ -56,6 +60,15 @@ export class FigureSteps {
     this.events = figureChooser.inSteps(story).map((step) => step[step.length - 1]);
     this.isScripted = actions.length > 0;
     this.hasNoOps = events.some(({ content }) => content === "noop");
+  }
+
+  /**
+   * Notes where the author's run is as a press or a call starts. The previous one may not have been drawn yet.
+   * @param {Frame} frame
+   */
+  update(frame) {
+    this.figure.story.update(frame);
+    if (!this.hasLeftSteps) this.leftAt = frame.position;
   }
 
   get hasStory() {
@@ -71,10 +84,19 @@ export class FigureSteps {
     return frame !== null && !player.isFixed && !program && !isManual(frame) && !frame.attempt;
   }
 
-  /** True if the user has acted, so that the steps no longer describe the run. */
+  get #isChanged() {
+    return this.figure.run.text !== this.opened;
+  }
+
+  /** True if the user or the host page has acted, so that the steps no longer describe the run. */
   get hasLeftSteps() {
-    const { story, run } = this.figure;
-    return this.hasStory ? !story.onStory : this.opened !== run.revision;
+    return this.hasStory ? !this.figure.story.onStory : this.#isChanged;
+  }
+
+  /** True if the user was the last to change a run that has steps to return to. */
+  get isUsersRun() {
+    const hasSteps = this.#count > 0 || this.canFindEvents;
+    return hasSteps && this.#isChanged && this.figure.run.text !== this.scripted;
   }
 
   /** True if Next leads to a key event, rather than to a step of the story. */
@@ -89,11 +111,21 @@ export class FigureSteps {
     return this.hasLeftSteps ? [] : this.events.map((_, line) => ({ line }));
   }
 
-  /** The index of the current step, or −1 before the first. */
+  get #count() {
+    return this.figure.story.steps.length || this.events.length;
+  }
+
+  /** The index of the current step or of the one that was left, or −1 before the first. */
   get now() {
     const { story, player } = this.figure;
     if (this.hasStory) return story.now;
-    return this.events.findLastIndex(({ position }) => position <= (player.frame?.position ?? 0));
+
+    const here = this.hasLeftSteps ? this.leftAt : (player.frame?.position ?? 0);
+    return this.events.findLastIndex(({ position }) => position <= here);
+  }
+
+  get hasNext() {
+    return this.now < this.#count - 1;
   }
 
   get isAtStep() {
@@ -109,20 +141,26 @@ export class FigureSteps {
     const { story, player, run } = this.figure;
     if (this.hasStory && !this.hasLeftSteps) return story.isOver;
     if (!this.canFindEvents) return false;
-    if (!this.hasLeftSteps) return this.now === this.events.length - 1;
+    if (!this.hasLeftSteps) return !this.hasNext;
     return this.end?.revision === run.revision && (player.frame?.position ?? 0) >= (this.end?.position ?? 0);
   }
 
   /**
-   * Jumps to a step.
+   * Jumps to a step of the author's run.
    * @param {Cursor} cursor
-   * @param {number} index
+   * @param {number} index −1 for the start
    */
   async goTo(cursor, index) {
     const { story, live } = this.figure;
     live.handBack();
-    if (this.hasStory) await toStep(cursor, story.steps[index].line);
-    else await cursor.seekMoment(this.events[index]);
+
+    // The engine keeps the author's run as a branch, unless it was continued after its last line.
+    if (this.#isChanged) await cursor.replace(["toStory"]);
+    if (this.#isChanged) await cursor.reopen();
+
+    if (this.hasStory) await toStep(cursor, story.steps[Math.max(index, 0)].line);
+    else await (index < 0 ? cursor.seek(0) : cursor.seekMoment(this.events[index]));
+    this.update(cursor.frame);
   }
 
   /**
@@ -130,7 +168,7 @@ export class FigureSteps {
    * @param {number} step the host page's number for a step, starting at 1
    */
   async goToNumber(cursor, step) {
-    const { length } = this.list;
+    const length = this.#count;
     if (length === 0) throw new Error("This run doesn't have any steps.");
     if (!Number.isInteger(step) || step < 1 || step > length)
       throw new Error(`There is no step ${String(step)}: pass a whole number from 1 to ${length}.`);
@@ -140,14 +178,22 @@ export class FigureSteps {
   }
 
   /**
-   * Starts playing to the next step. If the last call is still on its way there, it jumps instead.
+   * Starts playing to the next step. If the last call is still on its way there, or the user has acted, it jumps
+   * instead. After the host page's own action, it plays to what follows from that.
    * @param {Cursor} cursor
    * @returns {Promise<Departure>}
    */
   async startNext(cursor) {
-    const { story } = this.figure;
+    const { story, live } = this.figure;
     story.autoplay = false;
-    if (this.followsEvents) return this.#startNextEvent(cursor);
+    if (this.isUsersRun) {
+      const { now, hasNext } = this;
+      await this.goTo(cursor, hasNext ? now + 1 : now);
+      return { arrival: hasNext };
+    }
+
+    if (!this.#isChanged) live.handBack();
+    if (this.followsEvents) return this.startNextEvent(cursor);
     if (!this.hasStory) return { arrival: Boolean(await cursor.next()) };
     if (this.isAtEnd) return { arrival: false };
 
@@ -189,10 +235,11 @@ export class FigureSteps {
   }
 
   /**
+   * Starts playing to the next key event of the run on screen.
    * @param {Cursor} cursor
    * @returns {Promise<Departure>}
    */
-  async #startNextEvent(cursor) {
+  async startNextEvent(cursor) {
     const { player, run } = this.figure;
     const jumps = this.skipsPlayback;
     const { position } = cursor.frame;
@@ -210,12 +257,22 @@ export class FigureSteps {
     return { arrival: true };
   }
 
-  /** Returns to the previous key event, or to the start. */
-  back() {
-    return this.figure.player.move(async (cursor) => {
-      const event = this.events.findLast((one) => one.position < cursor.frame.position);
-      await (event ? cursor.seekMoment(event) : cursor.seek(0));
-    });
+  /**
+   * Jumps to the previous step. A run without a story goes from its first step to its start.
+   * @param {Cursor} cursor
+   * @returns {Promise<boolean>} false if there was none
+   */
+  async back(cursor) {
+    const { story, live } = this.figure;
+    story.autoplay = false;
+    live.handBack();
+    if (this.#isChanged) await this.goTo(cursor, this.now);
+
+    const { position, line } = cursor.frame;
+    const previous = this.events.findLastIndex((event) => event.position < position);
+    if (!this.hasStory) await this.goTo(cursor, previous);
+    else if (story.now > 0) await goBack(cursor, story);
+    return cursor.frame.position < position || cursor.frame.line < line;
   }
 
   /** Returns the run's actions and its key events, oldest first, including those that are still to come. */

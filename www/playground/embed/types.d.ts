@@ -22,6 +22,8 @@ export type Asked = {
   halt(): Promise<void>;
   /** Plays to the next step and resolves there. Resolves to false if there is none. */
   next(): Promise<boolean>;
+  /** Jumps to the previous step. Resolves to false if there is none. */
+  back(): Promise<boolean>;
   /** Jumps to a step. The first is 1. */
   goToStep(step: number): Promise<void>;
   /** Outlines a target such as `"n5"` or `"n5.log[2]"`, and dims the rest. Null clears the highlight. */

@@ -1,6 +1,7 @@
 // The moves through a run. The only way to get a cursor is to take a turn in the player's queue (`Player.move`), so
 // two moves never overlap, however many calls each one takes.
 
+import { openingCall } from "../../engine/remote-run.js";
 import { previewLines } from "./story/preview.js";
 import { linesAfter } from "./time/story-pace.js";
 
@@ -58,6 +59,25 @@ export class Cursor {
     } finally {
       clock.release("action");
     }
+  }
+
+  /**
+   * Stops playback, and puts another scenario or branch in the engine. Nothing is shown until the next move.
+   * @param {Call} call
+   */
+  async replace(call) {
+    const { run } = this;
+    this.#playback.interrupt();
+    await run.all([call]);
+
+    this.#playback.pacing.clearBeats();
+    run.losses.forget();
+    run.visited = { time: 0, steps: 0 };
+  }
+
+  /** Replaces the run with the scenario that it was opened from, without any branches. */
+  reopen() {
+    return this.replace(openingCall(this.run.source));
   }
 
   /** @param {number} from the position before the move */

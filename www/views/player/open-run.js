@@ -72,6 +72,7 @@ export class OpenRun extends RemoteRun {
       await this.all([["info"], ["text"], ["frame"]])
     );
     this.info = info;
+    this.text = text;
     this.isFixed = info.comparison !== undefined || "files" in this.source;
     this.canBranch = !this.isFixed;
     this.setFrame(frame);

@@ -282,7 +282,7 @@ export class Presenter {
  * @param {Frame | null} frame
  * @returns {Call[]}
  */
-function timerReleaseCalls(frame) {
+export function timerReleaseCalls(frame) {
   const isHeld = frame?.holds.includes("hold timers") && !isManual(frame) && !frame.attempt;
   return isHeld ? [["act", ["release timers"]]] : [];
 }

@@ -18,6 +18,7 @@ import { Story } from "../player/story/story.js";
 import { MAX_FRAME_MS } from "../player/time/playback.js";
 
 /** @import { Call, Host } from "../../engine/worker-host.js" */
+/** @import { Cursor } from "../player/cursor.js" */
 /** @import { StoryBar } from "../player/story/story-bar.js" */
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { ActionMenus, Item, MenuRequest } from "./action-menus.js" */
@@ -342,7 +343,7 @@ export class RunElement extends BaseElement {
   /**
    * Replaces the run on screen at once. Nothing is drawn, and no other move is made, until it has been prepared.
    * @param {import("../player/open-run.js").OpenRun} run a run that has been loaded
-   * @param {(cursor: import("../player/cursor.js").Cursor) => Promise<unknown>} prepare moves to the first moment to show
+   * @param {(cursor: Cursor) => Promise<unknown>} prepare moves to the first moment to show
    * @param {boolean} [keepsPrevious] true if the previous run may be shown again
    */
   async beginRun(run, prepare, keepsPrevious) {
@@ -428,13 +429,13 @@ export class RunElement extends BaseElement {
 
   /**
    * Decides on the user's actions in turn, and performs them. If they succeed, any earlier error notice is cleared.
-   * @param {(frame: Frame) => Call[]} decide
+   * @param {(frame: Frame, cursor: Cursor) => Call[] | Promise<Call[]>} decide
    * @param {boolean} [isStale] true if an earlier press may make them impossible, which isn't the user's mistake
    * @returns {Promise<boolean>} whether they succeeded
    */
   async actOn(decide, isStale = false) {
     const acting = this.player.press(async (cursor) => {
-      const calls = decide(cursor.frame);
+      const calls = await decide(cursor.frame, cursor);
       if (calls.length === 0) return false;
 
       await this.perform(cursor, calls);
@@ -453,7 +454,7 @@ export class RunElement extends BaseElement {
 
   /**
    * Performs the user's actions in their turn.
-   * @param {import("../player/cursor.js").Cursor} cursor
+   * @param {Cursor} cursor
    * @param {Call[]} calls
    */
   async perform(cursor, calls) {
