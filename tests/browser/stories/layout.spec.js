@@ -61,8 +61,18 @@ test("on a laptop, every kind of story has its main button and Back in the same 
   for (const place of places.slice(1)) expect(place).toEqual(places[0]);
 });
 
-test("on a phone, a shared story shows its title", async ({ page }) => {
-  await page.setViewportSize(PHONE);
-  await open(page, SHARED);
-  await expect(page.getByRole("banner").getByText("Our outage")).toBeInViewport({ ratio: 1 });
+test("a shared story or moment shows its whole title at every width", async ({ page }) => {
+  const title = "Our outage: a partition, two leaders and a lost write, as told in the third lecture";
+  const moment = `consensus 1\ntitle "${title}"\nprotocol raft\nopen at 1s\n`;
+
+  for (const text of [moment, `${moment}caption "One."\nstop\n`]) {
+    await open(page, `#text=${encodeURIComponent(text)}`);
+    for (const size of [PHONE, { width: 1366, height: 650 }, { width: 1440, height: 900 }]) {
+      await page.setViewportSize(size);
+      const shown = page.getByRole("region", { name: "Title" });
+      await expect(shown).toHaveText(title);
+      await expect(shown).toBeInViewport({ ratio: 1 });
+      expect(await shown.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
+    }
+  }
 });

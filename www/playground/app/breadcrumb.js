@@ -35,26 +35,48 @@ export function isInSandbox({ sandbox, modes }) {
  * @param {Page} page
  */
 export function renderBreadcrumb(page) {
-  const { lesson, title } = currentView(page);
-  const name = lesson?.title ?? experimentName(title);
-  if (!name || page.modes.wants.sheet || [START_TITLE, FREE].includes(name)) return nothing;
+  const { lesson, name } = currentView(page);
+  if (!name || page.modes.wants.sheet || isShared(page)) return nothing;
 
   // The sandbox's controls need the chapter's room.
   const { key, title: chapter } = (!page.sandbox.isOpen && lesson?.chapter) || {};
   const href = key === PUZZLES ? landingUrl("play", key) : courseUrl(key);
   return html`
-    <nav class="path" aria-label="Breadcrumb" ?data-shared=${!isBuiltIn(title)}>
+    <nav class="path" aria-label="Breadcrumb">
       ${chapter ? html`<a class="chapter" href=${href}>${chapter}</a>` : nothing}
       <span aria-current="page" title=${name}>${name}</span>
     </nav>`;
 }
 
 /**
- * Returns the title of the current view and its lesson, or the lesson in the URL until a run has opened.
+ * Renders a shared run's title in a row of its own, because the recipient hasn't seen it anywhere else.
+ * @param {Page} page
+ */
+export function renderSharedTitle(page) {
+  if (!isShared(page)) return nothing;
+  return html`<section class="shared-title" aria-label="Title" dir="auto">${currentView(page).name}</section>`;
+}
+
+/**
+ * True for a link or a story with a title that isn't one of the course's.
+ * @param {Page} page
+ */
+function isShared(page) {
+  const { title, name } = currentView(page);
+  const screen = page.screen().name;
+  const isLink = "link" in page.run.source && ["sandbox", "comparison"].includes(screen);
+  return name !== "" && !isBuiltIn(title) && (isLink || screen === "lesson");
+}
+
+/**
+ * Returns the current view's title, the name to show for it and its lesson. Until a run has opened, that is the
+ * lesson in the URL.
  * @param {Page} page
  */
 function currentView({ player: { info }, modes: { replacingMode }, address }) {
-  if (replacingMode) return { title: replacingMode.title ?? "" };
-  const lesson = findLesson(info ? { title: info.title } : { key: address.fragment.split("/")[0] });
-  return { lesson, title: info?.title ?? "" };
+  const key = address.fragment.split("/")[0];
+  const lesson = replacingMode ? undefined : findLesson(info ? { title: info.title } : { key });
+  const title = (replacingMode ?? info)?.title ?? "";
+  const name = lesson?.title ?? experimentName(title);
+  return { lesson, title, name: [START_TITLE, FREE].includes(name) ? "" : name };
 }

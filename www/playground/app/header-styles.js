@@ -2,6 +2,7 @@
 
 import { css, unsafeCSS } from "../../ui/element.js";
 import shared from "../../ui/header.css?inline";
+import { LOW, PORTRAIT } from "../../ui/media-queries.js";
 
 const liveHeader = css`
   header.site .path {
@@ -26,6 +27,24 @@ const liveHeader = css`
   .path .chapter + span::before {
     content: "›" / "";
     margin: 0 10px;
+  }
+  /* It shares the header's row of the grid, and starts where the header's text ends. */
+  .shared-title {
+    grid-area: bar;
+    margin: 52px 34px 4px;
+    color: var(--dim);
+    font-size: var(--s1);
+    font-weight: 650;
+    line-height: 1.25;
+    overflow-wrap: anywhere;
+  }
+  @media ${unsafeCSS(`${PORTRAIT}, ${LOW}`)} {
+    .shared-title {
+      margin: 38px 16px 2px;
+    }
+  }
+  :host([projected]) .shared-title {
+    display: none;
   }
   header.site > .cluster {
     display: flex;

@@ -119,21 +119,6 @@ const portrait = css`
     header.site:has(.steps) > .to-search {
       display: none;
     }
-    /* Somebody who follows a shared link hasn't seen its title anywhere else, so it gets a row of its own. */
-    :host([screen="lesson"]) header.site:has([data-shared]) {
-      position: relative;
-      margin-bottom: 26px;
-
-      & .path {
-        position: absolute;
-        inset: 40px 16px auto;
-        display: flex;
-        padding: 0;
-        background: none;
-        color: var(--ink);
-        font-weight: 650;
-      }
-    }
   }
   .steps > :is(playground-steps, playground-track) {
     height: 28px;
