@@ -1,4 +1,5 @@
-# Publishes a release for each version tag, such as v0.2.0, with the single-file page, the npm package and the CLI.
+# Publishes a release for each version tag, such as v0.2.0, with the single-file page, the player, the npm package
+# and the CLI.
 name: Release
 on:
   push:
@@ -27,6 +28,7 @@ jobs:
         run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm run package
       - run: npm run site -- --one-file --out target
+      - run: npm run site -- --player --out target
       - uses: actions/upload-artifact@v7
         with:
           name: web
@@ -34,6 +36,7 @@ jobs:
           path: |
             target/consensus-playground-*.tgz
             target/consensus-playground.html
+            target/consensus-player.zip
 
   cli:
     strategy:

@@ -9,7 +9,7 @@ import { track } from "../../ui/pending.js";
 import { base, controls } from "../../ui/styles.js";
 import { download } from "./download.js";
 import { allowsCrossOrigin, articleAddress, isFile, isLocal } from "./site-address.js";
-import { elementSnippet, frameSnippet, ownSiteSnippet } from "./snippets.js";
+import { elementSnippet, frameSnippet, ownSiteSnippet, PLAYER_FOLDER } from "./snippets.js";
 
 /** @import { Embedding } from "./snippets.js" */
 
@@ -33,6 +33,7 @@ const styles = css`
   }
   textarea {
     height: 92px;
+    margin-bottom: 6px;
   }
 `;
 
@@ -82,6 +83,10 @@ export class EmbedBox extends BaseElement {
         <button @click=${() => this.downloadPlayer(embedding)}>Download the player</button>
       </p>
       ${this.renderSnippet("snippet", "2. Paste this into your page.", ownSiteSnippet(embedding), true)}
+      <p class="dim">
+        If your site is in a subfolder such as <code>/blog</code>, change the script's path to
+        <code>/blog/${PLAYER_FOLDER}/embed.js</code>.
+      </p>
       <details>
         <summary>Snippets that only work on this computer</summary>
         ${this.renderSnippets(embedding)}
@@ -126,8 +131,8 @@ export class EmbedBox extends BaseElement {
   async downloadPlayer({ root, link }) {
     this.status = "Packing the player…";
     try {
-      const { playerZip } = await track(import("./player-zip.js"));
-      download(await track(playerZip(root, isProgramLink(link))), "consensus player", "zip");
+      const { fetchPlayerZip } = await track(import("./player-zip.js"));
+      download(await track(fetchPlayerZip(root, isProgramLink(link))), "consensus player", "zip");
       this.status = "";
     } catch (error) {
       this.status = errorMessage(error);

@@ -16,26 +16,35 @@ const ENTRY = "embed.js";
 const DOWNLOADED = '\ncustomElements.get("consensus-playground").isDownloaded = true;\n';
 
 /**
- * @param {string} root the URL of the playground's folder
+ * @param {(name: string) => Promise<Blob>} read returns one of the site's files
  * @param {boolean} playsPrograms
- * @returns {Promise<Blob>}
  */
-export async function playerZip(root, playsPrograms) {
-  if (import.meta.env.DEV)
-    throw new Error("The development server has no bundled player. Use npm start instead.");
-
+export async function playerZip(read, playsPrograms) {
   /** @type {PlayerFiles} */
-  const { files, forPrograms } = await (await fetchFile(root, LIST)).json();
+  const { files, forPrograms } = JSON.parse(await (await read(LIST)).text());
   const names = playsPrograms ? [...files, ...forPrograms] : files;
 
   const entries = await Promise.all(
     names.map(async (name) => {
-      const file = await (await fetchFile(root, name)).blob();
+      const file = await read(name);
       const bytes = await (name === ENTRY ? new Blob([file, DOWNLOADED]) : file).arrayBuffer();
       return [`${PLAYER_FOLDER}/${name}`, new Uint8Array(bytes)];
     }),
   );
-  return new Blob([new Uint8Array(zipSync(Object.fromEntries(entries)))], { type: "application/zip" });
+  return new Uint8Array(zipSync(Object.fromEntries(entries)));
+}
+
+/**
+ * Packs the player from a running site.
+ * @param {string} root the URL of the playground's folder
+ * @param {boolean} playsPrograms
+ */
+export async function fetchPlayerZip(root, playsPrograms) {
+  if (import.meta.env.DEV)
+    throw new Error("The development server has no bundled player. Use npm start instead.");
+
+  const zip = await playerZip((name) => fetchFile(root, name), playsPrograms);
+  return new Blob([zip], { type: "application/zip" });
 }
 
 /**
@@ -46,5 +55,5 @@ async function fetchFile(root, name) {
   const response = await fetch(new URL(name, root));
   if (!response.ok)
     throw new Error(`The player's file ${name} couldn't be fetched (status ${response.status}).`);
-  return response;
+  return response.blob();
 }
