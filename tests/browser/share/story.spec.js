@@ -53,7 +53,11 @@ async function save(page, name) {
   return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
 }
 
-test("a run becomes a captioned figure on a static site that hosts the player itself", async ({ page }) => {
+test("a run becomes a captioned figure on a static site that hosts the player itself", async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const dialog = await sharePartition(page);
   await reword(dialog, 4, "Now there are two leaders.");
   await settled(page);
@@ -63,7 +67,9 @@ test("a run becomes a captioned figure on a static site that hosts the player it
   expect(await violations(page)).toEqual([]);
 
   await dialog.getByRole("button", { name: "Copy embed code" }).click();
-  const snippet = await dialog.getByLabel("Paste this into your page").inputValue();
+  await expect(dialog).toContainText("Copied.");
+  const snippet = await page.evaluate(() => navigator.clipboard.readText());
+  await expect(dialog.getByLabel("Paste this into your page")).toHaveValue(snippet);
   const { bytes } = await save(page, "Download the player");
   console.log(`the player is ${Math.round(bytes.length / 1000)} kB`);
 
@@ -90,6 +96,17 @@ test("a run becomes a captioned figure on a static site that hosts the player it
   expect(requests.filter((url) => !url.startsWith(site.origin))).toEqual([]);
   await page.goto("about:blank");
   await site.close();
+});
+
+test("an untouched cluster is shared as a live figure, unless it gets a caption", async ({ page }) => {
+  await open(page, "?play=sandbox");
+  const dialog = await share(page, "Show the embed code");
+  const submit = dialog.locator("consensus-playground").getByRole("button", { name: "Submit x=1" });
+  await expect(submit).toBeAttached();
+  await expect(dialog.getByLabel("Paste this into your page")).toHaveValue(/caption transport actions"/);
+
+  await dialog.getByLabel("Caption").fill("Nobody leads yet.");
+  await expect(dialog.locator("consensus-playground")).toContainText("Nobody leads yet.");
 });
 
 test("edits survive a reload and a fresh proposal, and a shared story can be edited again", async ({

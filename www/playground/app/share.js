@@ -89,6 +89,7 @@ async function shareableOf(page) {
     servers: info.servers,
     naming,
     story,
+    isUntouched: info.story.length === 0 && frame.scriptDone && window?.actions.length === 0,
     prefersSteps,
     locate: (fragment) => ({ here: page.address.withLink(fragment), phone: linkTo(page, fragment, SAME) }),
   };

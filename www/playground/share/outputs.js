@@ -12,7 +12,7 @@ import { appearanceOf } from "./figure-options.js";
 import { linkNote, renderLinkField } from "./link-field.js";
 import { renderCode } from "./qr-code.js";
 import { hasSite, isLocal } from "./site-address.js";
-import { frameSnippet } from "./snippets.js";
+import { frameSnippet, ownSiteSnippet } from "./snippets.js";
 import { renderUses } from "./uses.js";
 
 /** @import { ShareDialog } from "./dialog.js" */
@@ -190,15 +190,16 @@ export class Outputs {
     await dialog.copy(sharing.scope === "steps" ? "story" : "here");
   }
 
-  /** Copies the iframe snippet if it would work for other people, and otherwise shows the alternatives. */
+  /** Copies a snippet that works for other people. If they can't reach this site, it also shows how to host the figure. */
   async copyEmbed() {
     const { dialog, sharing } = this;
     const embedding = (await sharing.latest()) && sharing.embedding;
     if (!embedding) return;
 
-    const isCopied = !isLocal() && (await copyText(frameSnippet(embedding)));
+    const isCopied = await copyText(isLocal() ? ownSiteSnippet(embedding) : frameSnippet(embedding));
+    if (isLocal() || !isCopied) await this.open("embed");
     if (isCopied) dialog.showStatus("Copied. Paste it into your page's HTML.");
-    else await this.open("embed");
+    else dialog.showStatus("Your browser didn't allow copying. Copy the code from its field.");
   }
 
   async saveAnimation() {

@@ -49,6 +49,7 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {number} servers
  * @property {{ typed: string, names: string[] }} naming the servers' names
  * @property {import("./story/shared-story.js").StorySource | null} story
+ * @property {boolean} isUntouched true if the run has no story and no actions
  * @property {boolean} prefersSteps true if the dialog opens on the story
  * @property {(fragment: string) => Pick<SharedRun, "here" | "phone">} locate turns a link into a URL
  */
@@ -127,8 +128,15 @@ export class Sharing {
       root,
       link: run.fragment,
       title: this.title || "Consensus Playground",
-      ...attributesOf(this.options),
+      ...this.attributes,
     };
+  }
+
+  /** The figure's attributes, apart from its run. */
+  get attributes() {
+    // A live figure would show its headline in place of the author's caption.
+    const isUntouched = this.shareable.isUntouched && this.scope === "moment" && !this.words.sentence;
+    return { ...attributesOf(this.options), isUntouched };
   }
 
   /** Returns `run` once it includes everything that the author has typed. */

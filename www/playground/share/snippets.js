@@ -12,8 +12,6 @@ export const PLAYER_FOLDER = "consensus";
  */
 const PERMISSIONS = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox";
 
-/** The parts of a figure other than its picture and its link to the sandbox. */
-const CONTROLS = "caption transport story actions";
 /** The height of an element that doesn't name one, in pixels. */
 const USUAL_HEIGHT = 420;
 /** The height to which that element grows on a phone. */
@@ -29,6 +27,7 @@ const NARROW_HEIGHT = 480;
  * @property {"auto" | "light" | "dark"} theme
  * @property {boolean} autoplay
  * @property {boolean} [sandbox] true to show the sandbox instead of a figure
+ * @property {boolean} [isUntouched] true for a cluster without a story or any actions
  * @property {string} [picture] the values of `show` that make up the picture. Without them, the figure chooses
  */
 
@@ -89,7 +88,16 @@ export function ownSiteSnippet(embedding) {
  * @param {Omit<Embedding, "root" | "link" | "title">} embedding
  */
 export function standaloneOptionsOf(embedding) {
-  return { ...elementOptionsOf(embedding), show: `${embedding.picture ?? "stage"} ${CONTROLS}` };
+  return { ...elementOptionsOf(embedding), show: partsOf(embedding) };
+}
+
+/**
+ * Returns a figure's parts, other than its link to the sandbox. Naming `story` would keep an untouched cluster from
+ * being live.
+ * @param {Pick<Embedding, "picture" | "isUntouched">} embedding
+ */
+function partsOf({ picture = "stage", isUntouched }) {
+  return `${picture} caption transport ${isUntouched ? "" : "story "}actions`;
 }
 
 /**
@@ -107,12 +115,13 @@ function withScript(src, options, fallback) {
  * @param {Omit<Embedding, "root" | "link" | "title">} embedding
  * @returns {Record<string, string>}
  */
-function optionsOf({ theme, autoplay, sandbox, picture }) {
+function optionsOf(embedding) {
+  const { theme, autoplay, sandbox, picture } = embedding;
   return {
     ...(theme !== "auto" && { theme }),
     ...(autoplay && { autoplay: "" }),
     ...(sandbox && { sandbox: "" }),
-    ...(picture && { show: `${picture} ${CONTROLS} link` }),
+    ...(picture && { show: `${partsOf(embedding)} link` }),
   };
 }
 

@@ -34,3 +34,11 @@ test("an iframe of the usual size is as high as the element becomes on a phone",
   expect(frameSnippet({ ...embedding, height: 420 })).toContain('height="480"');
   expect(frameSnippet({ ...embedding, height: 400 })).toContain('height="400"');
 });
+
+test("a snippet only asks for the dots if its run has steps, so that an untouched cluster is live", () => {
+  const embedding = { root: "https://a.example/", link: "1", title: "", theme: "auto", picture: "servers" };
+  for (const snippet of [frameSnippet, elementSnippet, ownSiteSnippet]) {
+    expect(snippet(embedding)).toContain("story");
+    expect(snippet({ ...embedding, isUntouched: true })).not.toContain("story");
+  }
+});
