@@ -139,7 +139,7 @@ pub enum HeadlineKind {
     Truncated,
     /// A leader has stepped down since the last action.
     SteppedDown,
-    /// Several servers think they're the leader.
+    /// Several servers think they're the leader. The title may be about a write that one of them has taken.
     TwoLeaders,
     /// The leader, or every server, can't reach a majority, or a connected majority is stuck.
     NoQuorum,

@@ -1,7 +1,7 @@
 //! The headline for single-decree Paxos, which has no leader and only one value to choose.
 
 use super::Draft;
-use crate::explain::feed::sentence::{Value, op_label};
+use crate::explain::feed::sentence::op_label;
 use crate::explain::feed::views::HeadlineKind;
 use crate::play::journal::{Count, Entry, Happening, KeyEvent};
 use protocol::RoleKind;
@@ -64,10 +64,8 @@ impl Draft<'_> {
     }
 
     fn choice(&mut self, entry: &Entry, quorum: &Count, is_safe: bool) {
-        let narrator = self.narrator;
-        self.title(HeadlineKind::Request, "{0} is chosen.", &[&narrator.chip(entry)]);
-        let values: [&dyn Value; 3] = [quorum, &narrator.chip(entry), &narrator.term(entry.term)];
-        self.state("{0} servers accepted {1} in {2}.", &values);
+        self.committed(HeadlineKind::Request, entry);
+        self.add_quorum("{0} {1} enough to choose it in {2}.", *quorum, self.narrator.term(entry.term));
 
         if is_safe {
             self.detail_in_general("No other value may be chosen.", &[]);

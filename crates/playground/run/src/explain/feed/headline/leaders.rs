@@ -1,6 +1,6 @@
 //! The headline's sentences about who leads: one leader, several at once, or one that has stepped down.
 
-use super::{Draft, is_write};
+use super::{Draft, is_leader_change, is_write};
 use crate::explain::feed::views::HeadlineKind;
 use crate::play::journal::{Happening, KeyEvent, ServerState, StepDown, Style};
 use protocol::{NodeId, NodeSet, RoleKind};
@@ -99,7 +99,30 @@ impl Draft<'_> {
         }
     }
 
+    /// Describes several leaders. Once that is no longer news, the title is what has become of the latest write.
     pub(super) fn two_leaders(&mut self, newest: &ServerState, stale: &ServerState, count: usize) {
+        let is_news = |what: &Happening| match what {
+            Happening::Committed { entry, .. } | Happening::CannotCommit { entry, .. } => {
+                entry.write().is_some()
+            }
+            _ => is_leader_change(what),
+        };
+        match self.newest(is_news).map(|event| &event.what) {
+            Some(Happening::Committed { entry, .. }) => self.committed(HeadlineKind::TwoLeaders, entry),
+            Some(Happening::CannotCommit { node, entry, .. })
+                if *node == stale.id && self.lacks_quorum(stale) =>
+            {
+                self.no_quorum_for(HeadlineKind::TwoLeaders, *node, self.narrator.chip(entry));
+            }
+            _ => self.rivalry(newest, count),
+        }
+
+        self.add_stale_leader(stale);
+        self.add_leader(newest);
+    }
+
+    /// Sets a title that says which of several leaders can commit.
+    fn rivalry(&mut self, newest: &ServerState, count: usize) {
         let narrator = self.narrator;
         let leaders = self.with_role(RoleKind::Leading);
         let able = NodeSet::of(leaders.iter().filter(|one| !self.lacks_quorum(one)).map(|one| one.id));
@@ -119,15 +142,6 @@ impl Draft<'_> {
             template,
             &[&count, &newest.id, &narrator.commit(), &narrator.quorum()],
         );
-
-        // The side that has just committed a write comes first, so that a view with little room still shows it.
-        if self.newest(is_write).is_some() {
-            self.add_leader(newest);
-            self.add_stale_leader(stale);
-        } else {
-            self.add_stale_leader(stale);
-            self.add_leader(newest);
-        }
     }
 
     pub(super) fn add_stale_leader(&mut self, leader: &ServerState) {

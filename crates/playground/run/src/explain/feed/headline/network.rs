@@ -7,7 +7,7 @@ use crate::explain::feed::rows::names;
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{Happening, KeyEvent, UserAction};
-use protocol::{Content, NodeSet, Quorums};
+use protocol::{Content, NodeId, NodeSet, Quorums};
 use sim::Outcome;
 
 impl<'a> Draft<'a> {
@@ -63,9 +63,14 @@ impl<'a> Draft<'a> {
         }
 
         let chip = Chip(&Content::Command(write.clone()), EntryState::Uncommitted);
-        self.title(HeadlineKind::Request, "{0} can't get a {1} for {2}.", &[to, &narrator.quorum(), &chip]);
+        self.no_quorum_for(HeadlineKind::Request, *to, chip);
         self.state("It {0} only {1}.", &[&server.contact().verb(), &server.reached().share()]);
         self.state("{0} gave up, and doesn't know the outcome.", &[client]);
         true
+    }
+
+    /// Sets the title for a write that a server has proposed, but can't get to a quorum.
+    pub(super) fn no_quorum_for(&mut self, kind: HeadlineKind, proposer: NodeId, write: Chip<'_>) {
+        self.title(kind, "{0} can't get a {1} for {2}.", &[&proposer, &self.narrator.quorum(), &write]);
     }
 }

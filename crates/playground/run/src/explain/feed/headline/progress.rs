@@ -3,7 +3,7 @@
 use super::{Draft, is_leader_change, is_write};
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{CommitStatus, Entry, Happening, KeyEvent, ServerState, UserAction};
+use crate::play::journal::{CommitStatus, Count, Entry, Happening, KeyEvent, ServerState, UserAction};
 use protocol::{Command, Content, Span};
 use sim::{Operation, Outcome};
 
@@ -75,21 +75,17 @@ impl<'a> Draft<'a> {
         let narrator = self.narrator;
         match &event.what {
             Happening::Committed { entry, quorum, on_disk, is_retry, .. } => {
-                let template = if narrator.spec.slots { "{0} is chosen." } else { "{0} is committed." };
-                self.title(HeadlineKind::Request, template, &[&narrator.chip(entry)]);
+                self.committed(HeadlineKind::Request, entry);
 
                 let template = if narrator.spec.slots {
-                    Some("{0} accepted {1} for {2}.")
+                    Some("{0} {1} enough to choose it for {2}.")
                 } else {
-                    narrator.in_general("{0} acknowledged {1} at {2}.")
+                    narrator.in_general("{0} {1} enough to commit it at {2}.")
                 };
                 if let Some(template) =
                     template.filter(|_| !is_retry && quorum.servers.less(*on_disk).is_empty())
                 {
-                    self.state(
-                        template,
-                        &[&quorum.share(), &narrator.chip(entry), &narrator.index(entry.index)],
-                    );
+                    self.add_quorum(template, *quorum, narrator.index(entry.index));
                     self.reported.push(event.id);
                 }
                 self.report(event, true);
@@ -128,6 +124,18 @@ impl<'a> Draft<'a> {
             _ => return false,
         }
         true
+    }
+
+    /// Sets the title for an entry that has been committed or chosen.
+    pub(super) fn committed(&mut self, kind: HeadlineKind, entry: &Entry) {
+        self.title(kind, "{0} is {1}.", &[&self.narrator.chip(entry), &self.narrator.decided()]);
+    }
+
+    /// Adds the count that decided an entry, and the index or ballot that it was for. The template has to call the count
+    /// enough, because the headline stays on screen while the other servers get their copies.
+    pub(super) fn add_quorum(&mut self, template: &'static str, quorum: Count, subject: String) {
+        let verb = if quorum.servers.len() == 1 { "was" } else { "were" };
+        self.state(template, &[&quorum.share(), &verb, &subject]);
     }
 
     fn cannot_win(&mut self, server: &ServerState, leader: &ServerState) {

@@ -7,7 +7,7 @@
 use super::Draft;
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{CommitStatus, Count, Discard, Entry, Happening, KeyEvent, StepDown, UserAction};
+use crate::play::journal::{CommitStatus, Discard, Entry, Happening, KeyEvent, StepDown, UserAction};
 use protocol::{ClientId, Command, Content, NodeId, Op};
 use sim::Outcome;
 
@@ -17,13 +17,12 @@ struct Commit<'a> {
     event: &'a KeyEvent,
     entry: &'a Entry,
     op: &'a Op,
-    quorum: Count,
 }
 
 impl<'a> Commit<'a> {
     fn of(event: &'a KeyEvent) -> Option<Commit<'a>> {
-        let Happening::Committed { entry, quorum, .. } = &event.what else { return None };
-        Some(Commit { event, entry, op: entry.write()?.op(), quorum: *quorum })
+        let Happening::Committed { entry, .. } = &event.what else { return None };
+        Some(Commit { event, entry, op: entry.write()?.op() })
     }
 }
 
@@ -185,15 +184,12 @@ impl<'a> Draft<'a> {
         self.title(kind, template, &[&narrator.chip(winner.entry), &whose, &chip]);
     }
 
-    /// Gives the winner's copies as a fact and not as the reason, because a majority alone doesn't commit an entry.
+    /// Gives the winner's quorum as a fact and not as the reason, because a majority alone doesn't commit an entry. It
+    /// has no count, because the loser's servers have their copies by now.
     fn add_winner(&mut self, winner: Commit<'_>) {
         let narrator = self.narrator;
-        let template = if narrator.spec.slots {
-            "{1} was chosen, accepted by {0}."
-        } else {
-            narrator.in_general("{1} was committed, with copies on {0}.").unwrap_or("{1} was committed.")
-        };
-        self.state(template, &[&winner.quorum.share(), &narrator.chip(winner.entry)]);
+        let template = narrator.in_general("{0} reached a {2} and was {1}.").unwrap_or("{0} was {1}.");
+        self.state(template, &[&narrator.chip(winner.entry), &narrator.decided(), &narrator.quorum()]);
     }
 
     /// Says what the loser's client knows.
