@@ -8,7 +8,7 @@ const linesOf = (items) => items.map(({ line, label }) => line ?? label);
 
 test("a server's menu lists common actions first and puts the rest under More", async () => {
   const items = await menuOf("n1");
-  expect(linesOf(items)).toEqual(["crash n1", "partition n1", "fire n1 election", "snapshot n1", "More"]);
+  expect(linesOf(items)).toEqual(["crash n1", "partition n1", "fire n1 election", "More"]);
   expect(linesOf(items.at(-1).more)).toEqual(expect.arrayContaining(["pause n1", "wipe n1"]));
 });
 

@@ -61,8 +61,8 @@ fn rank(action: &sim::Action) -> Option<u8> {
         Resume(_) => Some(2),
         Partition(_) => Some(3),
         Fire { .. } => Some(4),
-        Snapshot(_) => Some(5),
-        Pause(_)
+        Snapshot(_)
+        | Pause(_)
         | PauseFor(..)
         | Transfer { .. }
         | Change { .. }
