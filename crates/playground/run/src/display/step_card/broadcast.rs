@@ -4,11 +4,12 @@ use super::views::{EarlierEvent, StepCard};
 use crate::play::action_text::timer_name;
 use crate::play::session::RunSession;
 use crate::text::listed;
+use protocol::NodeSet;
 use sim::What;
 
 /// Returns one card for all of `cards`, which are ordered oldest first. It has the details of the last, and says so
-/// if the others' details differ.
-pub(super) fn combined(session: &RunSession, mut cards: Vec<StepCard>) -> Option<StepCard> {
+/// if the others' details differ. `changed` are the servers that the last event changed.
+pub(super) fn combined(session: &RunSession, mut cards: Vec<StepCard>, changed: NodeSet) -> Option<StepCard> {
     if cards.len() < 2 {
         return cards.pop();
     }
@@ -22,6 +23,8 @@ pub(super) fn combined(session: &RunSession, mut cards: Vec<StepCard>) -> Option
     card.note = match (&card.message, &card.actor) {
         _ if cards.iter().all(is_alike) => None,
         (Some(last), Some(_)) if is_one_actor => Some(format!("Checks shown for {}'s message", last.from)),
+        // A channel's actor is just one of its ends, which may have crashed.
+        _ if !changed.is_empty() => Some(format!("Details shown for {}", changed.listed())),
         (_, Some(actor)) => Some(format!("Details shown for {actor}")),
         (Some(last), None) => Some(format!("Details shown for {}'s message", last.from)),
         (None, None) => None,

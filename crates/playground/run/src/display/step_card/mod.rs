@@ -24,7 +24,7 @@ use crate::play::observers::Recording;
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
 use entries::Aftermath;
-use protocol::{ProtocolSpec, Time, TimerId};
+use protocol::{NodeSet, ProtocolSpec, Time, TimerId};
 use recorder::{Departure, StepRecorder, add_sent};
 use sim::{Addr, Fate, What};
 
@@ -38,12 +38,18 @@ pub(crate) fn step_card(session: &mut RunSession, position: u32, combines: bool)
 
     let events = if combines { session.broadcast_up_to(event) } else { vec![event] };
     let mut replay = session.replay_to(events[0]);
-    let cards = events.into_iter().map(|event| card_of(session, &mut replay, event)).collect();
-    broadcast::combined(session, cards)
+    let mut cards = Vec::new();
+    let mut last_changed = NodeSet::default();
+    for event in events {
+        let (card, changed) = card_of(session, &mut replay, event);
+        cards.push(card);
+        last_changed = changed;
+    }
+    broadcast::combined(session, cards, last_changed)
 }
 
-/// Plays on to the end of an event, and returns its card.
-fn card_of(session: &RunSession, replay: &mut ScriptRunner, event: u32) -> StepCard {
+/// Plays on to the end of an event, and returns its card and the servers whose variables it changed.
+fn card_of(session: &RunSession, replay: &mut ScriptRunner, event: u32) -> (StepCard, NodeSet) {
     for _ in replay.cluster.position()..event {
         replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::None);
     }
@@ -90,7 +96,7 @@ fn card_of(session: &RunSession, replay: &mut ScriptRunner, event: u32) -> StepC
         note: None,
     };
 
-    add_changes(&mut card, &mut recorder.sent, &*before, aftermath, (recorder.place, fired));
+    let changed = add_changes(&mut card, &mut recorder.sent, &*before, aftermath, (recorder.place, fired));
 
     let describe = |Departure { kind, to, fields, is_waiting }| SentMessages {
         kind,
@@ -99,18 +105,20 @@ fn card_of(session: &RunSession, replay: &mut ScriptRunner, event: u32) -> StepC
         is_waiting,
     };
     card.sent = recorder.sent.into_iter().map(describe).collect();
-    card
+    (card, changed)
 }
 
-/// Adds what changed on each running server. `actor` handled the event, and `fired` is its timer that expired.
+/// Adds what changed on each running server, and returns the servers whose variables did. `actor` handled the event, and
+/// `fired` is its timer that expired.
 fn add_changes(
     card: &mut StepCard,
     sent: &mut Vec<Departure>,
     before: &dyn Cluster,
     aftermath: Aftermath<'_>,
     (actor, fired): (Option<Addr>, Option<TimerId>),
-) {
+) -> NodeSet {
     let spec = before.spec();
+    let mut changed = NodeSet::default();
     for (old, new) in before.servers().zip(aftermath.cluster.servers()) {
         if !old.is_up() || !new.is_up() {
             continue;
@@ -124,11 +132,13 @@ fn add_changes(
         if !spec.is_program() {
             // Closing a channel can change the servers at both of its ends.
             let owner = if is_actor { String::new() } else { format!("{}.", new.id()) };
-            let found = changes::variables(aftermath, old, new).into_iter();
-            card.changes
-                .extend(found.map(|one| VariableChange { name: format!("{owner}{}", one.name), ..one }));
+            for one in changes::variables(aftermath, old, new) {
+                card.changes.push(VariableChange { name: format!("{owner}{}", one.name), ..one });
+                changed = changed.with(new.id());
+            }
         }
     }
+    changed
 }
 
 /// Returns the description of the scenario's action in an event, if the event is one.

@@ -29,7 +29,7 @@ pub(super) struct Pattern {
     pub(super) sent: Vec<(Kind, bool)>,
 }
 
-/// What set an event off, without the names of its servers.
+/// What set an event off, without its sender and recipient. A message's fields keep rival candidates apart.
 #[derive(PartialEq)]
 pub(super) enum Trigger {
     Message { kind: Kind, term: Term, fate: Fate, fields: Vec<(&'static str, String)> },
@@ -41,11 +41,10 @@ pub(super) enum Trigger {
 impl Trigger {
     /// Returns `None` for a message to or from a client, which is never part of a broadcast.
     pub(super) fn of(message: &Message<'_>, fate: Fate) -> Option<Trigger> {
-        let (Addr::Server(sender), Addr::Server(_)) = (message.from, message.to) else { return None };
+        let (Addr::Server(_), Addr::Server(_)) = (message.from, message.to) else { return None };
 
         // Formatting every heartbeat would slow the scan down, and its effects tell it apart anyway.
-        let mut fields = if message.body.is_routine() { Vec::new() } else { message.body.fields() };
-        fields.retain(|(_, value)| *value != sender.to_string());
+        let fields = if message.body.is_routine() { Vec::new() } else { message.body.fields() };
         Some(Trigger::Message { kind: message.kind, term: message.body.term(), fate, fields })
     }
 }

@@ -48,6 +48,7 @@ impl Novelty {
         let event = runner.cluster.position();
         let record = session.trace.records[event as usize];
         let violations = runner.checker.violations().len();
+        let chosen = runner.checker.chosen().len();
         let mut seen = Seen::default();
         runner.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut seen));
 
@@ -85,6 +86,11 @@ impl Novelty {
             self.broadcast.clear();
         }
         self.broadcast.extend(stop);
+
+        // A value is chosen before any server has counted it, so no server's state shows that the stop must end here.
+        if runner.checker.chosen().len() > chosen {
+            self.broadcast.clear();
+        }
         if is_echo { Shows::Echo } else { Shows::News }
     }
 
