@@ -142,8 +142,8 @@ impl<'a> Why<'a> {
                 self.election_of(*node, *term);
                 self.usual_rule();
             }
-            Happening::Committed { node, entry, quorum, on_disk, is_retry, .. } => {
-                self.commit(*node, entry, *quorum, *on_disk);
+            Happening::Committed { node, entry, quorum, on_disk, is_retry, is_inherited, .. } => {
+                self.commit(*node, entry, *quorum, *on_disk, *is_inherited);
                 self.created(entry);
                 if *is_retry {
                     self.retry_of(entry);

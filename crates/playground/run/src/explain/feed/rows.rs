@@ -166,8 +166,8 @@ impl Narrator<'_> {
                 "{0} *can't commit* {1} yet: it's from an earlier {2}.",
                 &[node, &self.chip(entry), &self.spec.term],
             ),
-            Happening::Committed { node, entry, quorum, on_disk, is_retry, .. } => {
-                self.committed(*node, entry, *quorum, *on_disk, *is_retry)
+            Happening::Committed { node, entry, quorum, on_disk, is_retry, is_inherited, .. } => {
+                self.committed(*node, entry, *quorum, *on_disk, *is_retry, *is_inherited)
             }
             Happening::Discarded(discard) => self.discarded(discard),
             Happening::Retried { command, from, to, attempt, reason, .. } => {
@@ -354,6 +354,7 @@ impl Narrator<'_> {
         quorum: Count,
         on_disk: NodeSet,
         is_retry: bool,
+        is_inherited: bool,
     ) -> Sentence {
         let client = entry.content.command().map(|command| command.client().to_string()).unwrap_or_default();
         let template = match (self.style, is_retry) {
@@ -365,6 +366,9 @@ impl Narrator<'_> {
             (Style::Promises, _) => "{1} [was|is] *chosen* for {2} in {5}, accepted by {3}.",
             (_, true) => "{0} *[committed|commits]* {4}'s retry of {1} at {2}.",
             _ if entry.content == Content::Noop => "{0} *[committed|commits]* a {1} (an empty entry) at {2}.",
+            _ if is_inherited => {
+                "{0} *[committed|commits]* {1} at {2}, along with an entry from its own term."
+            }
             (Style::Program, _) if quorum.have == 0 => "{0} *[committed|commits]* {1} at {2}.",
             (Style::Program, _) => "{0} *[committed|commits]* {1} at {2}, with copies in {3} logs.",
             _ => self

@@ -118,7 +118,8 @@ pub(crate) enum Happening {
     /// An entry was committed by `node`, or chosen when `node` accepted it. `quorum` is what the decision
     /// rested on: the servers that the leader had counted, or those that had accepted the value. What a program
     /// counts is unknown, so there it is the servers whose logs had the entry. `on_disk` are the servers that
-    /// had it on disk. `replaces_answer` is set if the retry's answer doesn't get a row of its own.
+    /// had it on disk. `replaces_answer` is set if the retry's answer doesn't get a row of its own. `is_inherited` is set
+    /// if the entry is from an earlier term, and `quorum` was counted for a later entry from the leader's own.
     Committed {
         node: NodeId,
         entry: Entry,
@@ -126,6 +127,7 @@ pub(crate) enum Happening {
         on_disk: NodeSet,
         is_retry: bool,
         replaces_answer: bool,
+        is_inherited: bool,
     },
     /// A server removed or replaced entries.
     Discarded(Discard),

@@ -312,6 +312,10 @@ impl Journal {
                 _ => counted.unwrap_or(chosen.by),
             };
             let quorum = self.server(node).acknowledgements(servers);
+            let own_term = self.server(node).term();
+            let is_inherited = self.style() == Style::Votes
+                && chosen.term < own_term
+                && cx.checker.chosen().last().is_some_and(|last| last.term == own_term);
 
             // Figures number their steps by the feed's rows, so the rows don't depend on the ballot.
             let replaces_answer = self.is_from_retry(&entry);
@@ -324,6 +328,7 @@ impl Journal {
                 on_disk: chosen.by,
                 is_retry,
                 replaces_answer,
+                is_inherited,
             });
         }
     }

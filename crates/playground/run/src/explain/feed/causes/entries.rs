@@ -20,13 +20,15 @@ impl<'a> Why<'a> {
         self.add(entry.created, say(template, &[&entry.author, &narrator.chip(entry), &index, &term]));
     }
 
-    pub(super) fn commit(&mut self, node: NodeId, entry: &Entry, quorum: Count, on_disk: NodeSet) {
+    pub(super) fn commit(
+        &mut self,
+        node: NodeId,
+        entry: &Entry,
+        quorum: Count,
+        on_disk: NodeSet,
+        is_inherited: bool,
+    ) {
         let narrator = self.narrator;
-        let later = (self.event.id..).map_while(|id| narrator.journal.events.get(id));
-        let is_indirect = narrator.style == Style::Votes
-            && later.take_while(|event| event.moment == self.event.moment).any(
-                |event| matches!(&event.what, Happening::Committed { entry: newer, .. } if newer.term > entry.term),
-            );
         let missing = quorum.voters().less(on_disk);
 
         let template = match narrator.spec.slots {
@@ -35,7 +37,7 @@ impl<'a> Why<'a> {
             true => "Only {1} had accepted it, and {2} isn't a {3}.",
             false if !missing.is_empty() => "{0} counted {1}, but {4} didn't have it on disk.",
             false if !quorum.is_quorum() => "{0} only counted {1}, and {2} isn't a {3}.",
-            false if is_indirect => {
+            false if is_inherited => {
                 self.rule = narrator.spec.rule_about(Topic::EarlierTerm);
                 "{0} counted the copies of a later term's entry on {1}, which commits this one too."
             }
@@ -48,7 +50,7 @@ impl<'a> Why<'a> {
         let values: [&dyn Value; 5] =
             [&node, &quorum.voters().listed(), &quorum, &narrator.quorum(), &missing.listed()];
         let mut sentence = say(template, &values);
-        if narrator.style == Style::Votes && !is_indirect && quorum.is_quorum() && missing.is_empty() {
+        if narrator.style == Style::Votes && !is_inherited && quorum.is_quorum() && missing.is_empty() {
             self.term_condition(node, entry).into_iter().for_each(|part| append(&mut sentence, part));
         }
         self.add(self.event.moment, sentence);

@@ -74,7 +74,7 @@ impl<'a> Draft<'a> {
     fn title_from_event(&mut self, leader: &ServerState, event: &KeyEvent) -> bool {
         let narrator = self.narrator;
         match &event.what {
-            Happening::Committed { entry, quorum, on_disk, is_retry, .. } => {
+            Happening::Committed { entry, quorum, on_disk, is_retry, is_inherited, .. } => {
                 self.committed(HeadlineKind::Request, entry);
 
                 let template = if narrator.spec.slots {
@@ -82,8 +82,8 @@ impl<'a> Draft<'a> {
                 } else {
                     narrator.in_general("{0} {1} enough to commit it at {2}.")
                 };
-                if let Some(template) =
-                    template.filter(|_| !is_retry && quorum.servers.less(*on_disk).is_empty())
+                if let Some(template) = template
+                    .filter(|_| !is_retry && !is_inherited && quorum.servers.less(*on_disk).is_empty())
                 {
                     self.add_quorum(template, *quorum, narrator.index(entry.index));
                     self.reported.push(event.id);

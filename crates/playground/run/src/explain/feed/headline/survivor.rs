@@ -17,12 +17,13 @@ struct Commit<'a> {
     event: &'a KeyEvent,
     entry: &'a Entry,
     op: &'a Op,
+    is_inherited: bool,
 }
 
 impl<'a> Commit<'a> {
     fn of(event: &'a KeyEvent) -> Option<Commit<'a>> {
-        let Happening::Committed { entry, .. } = &event.what else { return None };
-        Some(Commit { event, entry, op: entry.write()?.op() })
+        let Happening::Committed { entry, is_inherited, .. } = &event.what else { return None };
+        Some(Commit { event, entry, op: entry.write()?.op(), is_inherited: *is_inherited })
     }
 }
 
@@ -188,7 +189,11 @@ impl<'a> Draft<'a> {
     /// has no count, because the loser's servers have their copies by now.
     fn add_winner(&mut self, winner: Commit<'_>) {
         let narrator = self.narrator;
-        let template = narrator.in_general("{0} reached a {2} and was {1}.").unwrap_or("{0} was {1}.");
+        let template = if winner.is_inherited {
+            "{0} was {1} along with an entry from a later term."
+        } else {
+            narrator.in_general("{0} reached a {2} and was {1}.").unwrap_or("{0} was {1}.")
+        };
         self.state(template, &[&narrator.chip(winner.entry), &narrator.decided(), &narrator.quorum()]);
     }
 
