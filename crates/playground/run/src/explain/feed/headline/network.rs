@@ -6,9 +6,16 @@ use super::quorum::is_or_are;
 use crate::explain::feed::rows::names;
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{Happening, KeyEvent, UserAction};
-use protocol::{Content, NodeId, NodeSet, Quorums};
-use sim::Outcome;
+use crate::play::journal::{Happening, KeyEvent, Retry, Start, UserAction};
+use protocol::{Command, Content, NodeId, NodeSet, Quorums};
+use sim::{Addr, Outcome};
+
+/// What a server without a quorum did with a client's write.
+#[derive(Clone, Copy)]
+pub(super) enum Handling {
+    Proposed,
+    TurnedAway,
+}
 
 impl<'a> Draft<'a> {
     /// Returns the last action, and the key event that records it.
@@ -46,8 +53,33 @@ impl<'a> Draft<'a> {
         is_heal
     }
 
-    /// Makes the last action the title if it sent a write to a server that can't reach a quorum, and the client has
-    /// given up on it. Returns false otherwise.
+    /// Returns what a server did with a write while its client waited. It's `None` if the server only passed the client
+    /// on, or if the run doesn't show that the write arrived.
+    pub(super) fn handling(&self, server: NodeId, write: &Command) -> Option<Handling> {
+        let operation = self.operation_of(write)?;
+        let waited = operation.invoked_in..=operation.ended_in.unwrap_or(u32::MAX);
+
+        let mut events = self.latest.iter().filter(|event| waited.contains(&(event.moment.position - 1)));
+        events.find_map(|event| match &event.what {
+            Happening::CannotCommit { node, entry, .. } if *node == server && entry.is_for(write) => {
+                Some(Handling::Proposed)
+            }
+            Happening::Campaigned { node, start: Start::Asked(Addr::Client(client)), .. }
+                if (*node, *client) == (server, write.client()) =>
+            {
+                Some(Handling::Proposed)
+            }
+            Happening::Retried { command, from, reason: Retry::Refused, .. }
+                if (*from, command.client()) == (server, write.client()) =>
+            {
+                Some(Handling::TurnedAway)
+            }
+            _ => None,
+        })
+    }
+
+    /// Makes the last action the title if it sent a write to a server that can't reach a quorum, which has proposed it or
+    /// turned it away, and the client has given up. Returns false otherwise.
     pub(super) fn stranded_write(&mut self) -> bool {
         let narrator = self.narrator;
         let Some((UserAction::Submit { client, to: Some(to), .. }, action)) = self.last_action() else {
@@ -63,7 +95,13 @@ impl<'a> Draft<'a> {
         }
 
         let chip = Chip(&Content::Command(write.clone()), EntryState::Uncommitted);
-        self.no_quorum_for(HeadlineKind::Request, *to, chip);
+        match self.handling(*to, write) {
+            Some(Handling::Proposed) => self.no_quorum_for(HeadlineKind::Request, *to, chip),
+            Some(Handling::TurnedAway) => {
+                self.title(HeadlineKind::Request, "{0} turned {1} away.", &[to, &chip])
+            }
+            None => return false,
+        }
         self.state("It {0} only {1}.", &[&server.contact().verb(), &server.reached().share()]);
         self.state("{0} gave up, and doesn't know the outcome.", &[client]);
         true

@@ -5,6 +5,7 @@
 //! then the headline says that too.
 
 use super::Draft;
+use super::network::Handling;
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{CommitStatus, Discard, Entry, Happening, KeyEvent, StepDown, UserAction};
@@ -130,9 +131,17 @@ impl<'a> Draft<'a> {
         }
         self.add_winner(winner);
 
-        let template = "{0} couldn't get a {2} for {1}.";
-        let state = if retry.is_some() { EntryState::Committed } else { EntryState::Uncommitted };
-        self.state(template, &[&server, &Chip(&Content::Command(loser.clone()), state), &narrator.quorum()]);
+        if let Some(handling) = self.handling(server, loser) {
+            let template = match handling {
+                Handling::Proposed => "{0} couldn't get a {2} for {1}.",
+                Handling::TurnedAway => "{0} turned {1} away.",
+            };
+            let state = if retry.is_some() { EntryState::Committed } else { EntryState::Uncommitted };
+            self.state(
+                template,
+                &[&server, &Chip(&Content::Command(loser.clone()), state), &narrator.quorum()],
+            );
+        }
 
         self.add_client(loser);
         true
