@@ -17,6 +17,7 @@ mod network;
 mod progress;
 mod quorum;
 mod survivor;
+mod undecided;
 mod violation;
 
 use super::Narrator;
@@ -175,7 +176,8 @@ impl<'a> Draft<'a> {
     fn cluster(&mut self) {
         let leaders = self.with_role(RoleKind::Leading);
 
-        // What has just changed comes first: a discarded entry, and then a step-down.
+        // What has just changed comes first: a discarded entry, a write that a heal has left undecided, and then a
+        // step-down.
         if let Some(event) = self.newest(is_discard)
             && let Happening::Discarded(discard) = &event.what
         {
@@ -186,6 +188,10 @@ impl<'a> Draft<'a> {
             if self.narrator.journal.is_stalled {
                 self.add_stall();
             }
+            return self.add_undecided(&leaders);
+        }
+
+        if self.undecided(&leaders) {
             return;
         }
 

@@ -148,7 +148,7 @@ impl<'a> Draft<'a> {
     }
 
     /// If the last action ended a partition, returns the key events during it, newest first, and that action.
-    fn healed_partition(&self) -> Option<(&'a [&'a KeyEvent], &'a KeyEvent)> {
+    pub(super) fn healed_partition(&self) -> Option<(&'a [&'a KeyEvent], &'a KeyEvent)> {
         let is_heal = |event: &KeyEvent| {
             matches!(event.what, Happening::Acted(UserAction::Heal | UserAction::Restore(..)))
         };
