@@ -341,6 +341,9 @@ impl Narrator<'_> {
             StepDown::Removed => {
                 self.say("{0} *[stepped|steps] down* after committing its own removal.", &[&node])
             }
+            StepDown::Learned => {
+                self.say("{0} *[learned|learns]* the chosen value and [stopped|stops] proposing.", &[&node])
+            }
             StepDown::Other => {
                 self.say("{0} *[stepped|steps] down* as the leader of {1}.", &[&node, &self.term(term)])
             }

@@ -72,7 +72,7 @@ pub enum KeyEventKind {
     Recovered,
     /// A leader stepped down.
     SteppedDown,
-    /// A server gave up its attempt to lead because it saw a higher term.
+    /// A server that had seen a higher term stopped trying to lead. In Paxos, its own ballot may still have succeeded.
     Outbid,
     /// A leader can't commit an entry.
     CannotCommit,

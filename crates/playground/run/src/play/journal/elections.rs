@@ -123,6 +123,12 @@ impl Journal {
             && before.role != RoleKind::Idle
             && server.role == Some(RoleKind::Idle)
             && matches!(reason, StepDown::NewerTerm(..));
+
+        // A ballot can succeed although its proposer has seen a higher one. Figures count that row, so it stays.
+        let has_learned =
+            !self.spec.has_leader && cx.facts_of(node).any(|fact| matches!(fact, Fact::Committed { .. }));
+        let reason = if has_learned { StepDown::Learned } else { reason };
+
         if reason == StepDown::Removed {
             self.note_commits(cx);
         }

@@ -238,6 +238,8 @@ pub(crate) enum StepDown {
     NoQuorum,
     /// It committed its own removal.
     Removed,
+    /// It learned the one chosen value, possibly from its own ballot, so it has nothing left to propose.
+    Learned,
     Other,
 }
 

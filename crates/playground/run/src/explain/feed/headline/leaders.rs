@@ -179,7 +179,7 @@ impl Draft<'_> {
             }
             StepDown::NoQuorum => self.state("It lost contact with a majority.", &[]),
             StepDown::Removed => self.state("It had committed its own removal.", &[]),
-            StepDown::Other => {}
+            StepDown::Learned | StepDown::Other => {}
         }
     }
 }
