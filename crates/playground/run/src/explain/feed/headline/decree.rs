@@ -45,7 +45,7 @@ impl Draft<'_> {
         } else if self.stranded_write() {
             self.detail("Nothing has been chosen yet.", &[]);
         } else if let Some(server) = preparing.first() {
-            self.cut_off(server);
+            self.cut_off(HeadlineKind::Election, server);
             self.state("It {0} only {1}.", &[&server.contact().verb(), &server.reached().share()]);
         } else if self.split() || self.healed() {
             self.state("Nothing has been chosen yet.", &[]);

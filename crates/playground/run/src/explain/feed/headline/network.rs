@@ -40,7 +40,9 @@ impl<'a> Draft<'a> {
             Quorums::Majorities => "{0} {1} cut off from the majority.",
             Quorums::Flexible { .. } => "{0} can't reach a quorum.",
         };
-        self.title(HeadlineKind::NoQuorum, template, &[&names(stranded), &is_or_are(stranded)]);
+        let has_quorum = journal.servers.iter().any(|server| !self.lacks_quorum(server));
+        let kind = if has_quorum { HeadlineKind::Steady } else { HeadlineKind::NoQuorum };
+        self.title(kind, template, &[&names(stranded), &is_or_are(stranded)]);
         true
     }
 

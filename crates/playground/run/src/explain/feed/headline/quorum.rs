@@ -10,12 +10,12 @@ use check::{Group, LONG};
 use protocol::{Channel, NodeSet, Quorums};
 
 impl Draft<'_> {
-    pub(super) fn cut_off(&mut self, server: &ServerState) {
+    pub(super) fn cut_off(&mut self, kind: HeadlineKind, server: &ServerState) {
         let template = match self.narrator.journal.quorums {
             Quorums::Majorities => "{0} is cut off from the majority.",
             Quorums::Flexible { .. } => "{0} can't reach a quorum.",
         };
-        self.title(HeadlineKind::NoQuorum, template, &[&server.id]);
+        self.title(kind, template, &[&server.id]);
     }
 
     pub(super) fn stranded(&mut self, leader: &ServerState) {
@@ -25,7 +25,7 @@ impl Draft<'_> {
             return self.unanswered(leader);
         }
 
-        self.cut_off(leader);
+        self.cut_off(HeadlineKind::NoQuorum, leader);
         self.add_stale_leader(leader);
         self.add_candidate();
     }
