@@ -1,7 +1,6 @@
 // Proposes a step's caption: its event's own sentence, with at most one more that adds something.
 
 import { sentencesOf } from "../../../ui/format.js";
-import { plainText } from "../../../views/player/commands.js";
 import { keywordOf } from "../../../views/player/story/key-steps.js";
 import { isFault } from "./step-tables.js";
 
@@ -33,7 +32,7 @@ export function captionOf(step, remark = "") {
   // A command that shares a step with its result is over by the time of the picture.
   const [first, ...later] = step;
   if (first.kind === "action" && first.op && later.some(({ position }) => position > first.position))
-    return captionOf(later, plainText(first.sentence ?? ""));
+    return captionOf(later, earlierRequest(first));
 
   const faults = step.filter(isFault);
   const servers = new Intl.ListFormat("en-GB").format(new Set(faults.flatMap(({ servers }) => servers)));
@@ -46,6 +45,14 @@ export function captionOf(step, remark = "") {
   const captions = new Set(news.map((event) => (isFault(event) && together) || event.caption));
   if (captions.size > 1) return Array.from(captions, (caption) => sentencesOf(caption)[0]).join(" ");
   return [...captions, remark].flatMap(sentencesOf).slice(0, MAX_SENTENCES).join(" ");
+}
+
+/**
+ * Words a request that is told after its result. In the feed's tense, it would seem to be the client's next move.
+ * @param {StoryEvent} request
+ */
+function earlierRequest({ op, info, servers: [server] }) {
+  return `${op?.client} had submitted ${info?.label}${server ? ` to ${server}` : ""}.`;
 }
 
 /**
