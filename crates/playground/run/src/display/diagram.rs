@@ -185,8 +185,7 @@ fn next_event(session: &RunSession, runner: &mut ScriptRunner, servers: &mut [Be
     event.servers = changed_servers(cluster, servers);
     event.network = (cluster.cuts() != cuts).then(|| network(cluster));
 
-    let action = session.past_actions.binary_search_by_key(&index, |action| action.position).ok();
-    let action = action.map(|found| &session.past_actions[found]).filter(|action| action.refused.is_empty());
+    let action = session.action_in(index).filter(|action| action.refused.is_empty());
     event.action = action.map(|action| action.text.clone());
     event.action_info = action.map(|past| ActionInfo::of(&past.action));
     event.step = pass_story_lines(session, runner);

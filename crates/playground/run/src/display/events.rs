@@ -88,7 +88,6 @@ pub(crate) fn events(session: &RunSession, from: u32, limit: u32) -> Vec<RunEven
 /// Describes an event as far as its own record does.
 fn event(session: &RunSession, position: u32) -> RunEventView {
     let record = &session.trace.records[position as usize];
-    let action = session.past_actions.binary_search_by_key(&position, |action| action.position).ok();
     let place = record.lane.and_then(|lane| session.head.cluster.places().get(usize::from(lane)));
 
     RunEventView {
@@ -102,7 +101,7 @@ fn event(session: &RunSession, position: u32) -> RunEventView {
             What::Timer(..) => RunEventKind::Timer,
             _ => RunEventKind::Other,
         },
-        action: action.map(|index| session.past_actions[index].text.clone()),
+        action: session.action_in(position).map(|past| past.text.clone()),
         changes_server: false,
         ended: Vec::new(),
     }

@@ -46,9 +46,8 @@ pub(super) struct RoleChange {
 impl<'a> EventSummary<'a> {
     pub(crate) fn of(session: &'a RunSession, position: u32) -> EventSummary<'a> {
         let record = session.trace.records[position as usize];
-        let found = session.past_actions.binary_search_by_key(&position, |past| past.position);
         // The deliveries of a `deliver all` have no lines of their own, but are described in the same way.
-        let action = found.map_or(&ActionText::Message, |index| &session.past_actions[index].description);
+        let action = session.action_in(position).map_or(&ActionText::Message, |past| &past.description);
 
         let messages = &session.trace.messages;
         let message_id = match (record.what, action) {

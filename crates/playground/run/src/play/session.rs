@@ -167,6 +167,12 @@ impl RunSession {
         true
     }
 
+    /// Returns the action that an event performed or refused, if any.
+    pub(crate) fn action_in(&self, event: u32) -> Option<&PastAction> {
+        let index = self.past_actions.binary_search_by_key(&event, |past| past.position).ok()?;
+        Some(&self.past_actions[index])
+    }
+
     /// Adds the action that the head has just performed or refused to `past_actions`.
     fn note_action(&mut self, position: u32) {
         let line = self.head.line.checked_sub(1).map(|line| &self.scenario.lines[line]);
@@ -563,8 +569,7 @@ impl RunSession {
         let mut writer = TraceLineWriter::default();
         let mut lines = Vec::new();
         for position in from..to {
-            let done = self.past_actions.binary_search_by_key(&position, |done| done.position).ok();
-            writer.action = done.map_or_else(String::new, |done| self.past_actions[done].trace_text());
+            writer.action = self.action_in(position).map_or_else(String::new, PastAction::trace_text);
             writer.record_statuses(&*replay.cluster);
             replay.advance(&self.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut writer));
             lines.push(std::mem::take(&mut writer.line));

@@ -59,7 +59,7 @@ fn card_of(session: &RunSession, replay: &mut ScriptRunner, event: u32) -> (Step
     let mut recorder = StepRecorder::default();
     replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut recorder));
 
-    let action = action_in(session, event);
+    let action = session.action_in(event).map(|past| &past.description);
     let fired = match (session.trace.records[event as usize].what, action) {
         (What::Timer(_, timer), _) | (_, Some(&ActionText::Timer(timer))) => Some(timer),
         _ => None,
@@ -139,12 +139,6 @@ fn add_changes(
         }
     }
     changed
-}
-
-/// Returns the description of the scenario's action in an event, if the event is one.
-fn action_in(session: &RunSession, event: u32) -> Option<&ActionText> {
-    let index = session.past_actions.binary_search_by_key(&event, |action| action.position).ok()?;
-    Some(&session.past_actions[index].description)
 }
 
 fn title(session: &RunSession, event: u32, recorder: &StepRecorder, fired: Option<TimerId>) -> String {

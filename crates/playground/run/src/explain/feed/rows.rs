@@ -19,7 +19,7 @@ use sim::Outcome;
 /// How many events are searched for the vote that decided an election.
 const VOTE_LOOK_BACK: u32 = 200;
 
-impl Narrator<'_> {
+impl<'a> Narrator<'a> {
     pub(super) fn row(&self, event: &KeyEvent) -> KeyEventView {
         let (kind, servers) = self.subject(&event.what);
         let entry = entry_of(&event.what);
@@ -43,7 +43,7 @@ impl Narrator<'_> {
     }
 
     /// Returns the client's command that an event is about, if any.
-    fn command_of<'e>(&'e self, event: &'e KeyEvent) -> Option<&'e Command> {
+    pub(super) fn command_of(&self, event: &'a KeyEvent) -> Option<&'a Command> {
         match &event.what {
             Happening::Acted(UserAction::Submit { client, .. }) => {
                 let mut operations =
@@ -205,13 +205,12 @@ impl Narrator<'_> {
                 say("{0} were partitioned from the rest.", &[&side.listed()])
             }
             _ => {
-                let actions = &self.session.past_actions;
-                let found = actions.binary_search_by_key(&event.moment.position, |past| past.position + 1);
+                let past = self.session.action_in(event.moment.position - 1);
                 // A summary wouldn't list the sides of a partition.
                 let is_brief = !matches!(action, UserAction::Partition(_));
-                match found.map(|index| (&actions[index].summary, &actions[index].description)) {
-                    Ok((Some(summary), _)) if is_brief => say("{0}.", &[&capitalise(summary)]),
-                    Ok((_, ActionText::Sentence(text))) => say("{0}", &[text]),
+                match past.map(|past| (&past.summary, &past.description)) {
+                    Some((Some(summary), _)) if is_brief => say("{0}.", &[&capitalise(summary)]),
+                    Some((_, ActionText::Sentence(text))) => say("{0}", &[text]),
                     _ => say("The cluster changed.", &[]),
                 }
             }

@@ -101,11 +101,8 @@ impl Why<'_> {
 
     /// Whether a partition put two servers on different sides.
     fn separates(&self, partition: &KeyEvent, servers: [NodeId; 2]) -> bool {
-        let actions = &self.narrator.session.past_actions;
-        let found = actions.binary_search_by_key(&partition.moment.position, |past| past.position + 1);
+        let action = self.narrator.session.action_in(partition.moment.position - 1);
         let [one, other] = servers.map(|server| server.to_string());
-        found.is_ok_and(|index| {
-            actions[index].groups.iter().any(|side| side.contains(&one) != side.contains(&other))
-        })
+        action.is_some_and(|past| past.groups.iter().any(|side| side.contains(&one) != side.contains(&other)))
     }
 }

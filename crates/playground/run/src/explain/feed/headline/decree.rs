@@ -4,7 +4,7 @@ use super::Draft;
 use crate::explain::feed::sentence::op_label;
 use crate::explain::feed::views::HeadlineKind;
 use crate::play::journal::{Count, Entry, Happening, KeyEvent};
-use protocol::RoleKind;
+use protocol::{NodeSet, RoleKind};
 use sim::Outcome;
 
 impl Draft<'_> {
@@ -45,8 +45,8 @@ impl Draft<'_> {
         } else if self.stranded_write() {
             self.detail("Nothing has been chosen yet.", &[]);
         } else if let Some(server) = preparing.first() {
-            self.cut_off(HeadlineKind::Election, server);
-            self.state("It {0} only {1}.", &[&server.contact().verb(), &server.reached().share()]);
+            self.cut_off(HeadlineKind::Election, NodeSet::of([server.id]));
+            self.add_reach(server);
         } else if self.split() || self.healed() {
             self.state("Nothing has been chosen yet.", &[]);
         } else if !self.request() {

@@ -29,8 +29,7 @@ impl Draft<'_> {
             return;
         }
 
-        let is_news =
-            self.latest.get(self.news.len()).is_none_or(|action| action.moment.position <= position);
+        let is_news = self.last_action().is_none_or(|action| action.moment.position <= position);
         let has_returned = self
             .news
             .iter()

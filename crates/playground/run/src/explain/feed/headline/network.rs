@@ -2,12 +2,10 @@
 //! minority, and its healing.
 
 use super::Draft;
-use super::quorum::is_or_are;
-use crate::explain::feed::rows::names;
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{Happening, KeyEvent, Retry, Start, UserAction};
-use protocol::{Command, Content, NodeId, NodeSet, Quorums};
+use protocol::{Command, Content, NodeId, NodeSet};
 use sim::{Addr, Outcome};
 
 /// What a server without a quorum did with a client's write.
@@ -18,37 +16,31 @@ pub(super) enum Handling {
 }
 
 impl<'a> Draft<'a> {
-    /// Returns the last action, and the key event that records it.
-    fn last_action(&self) -> Option<(&'a UserAction, &'a KeyEvent)> {
-        let event = *self.latest.get(self.news.len())?;
-        let Happening::Acted(action) = &event.what else { return None };
-        Some((action, event))
+    /// Returns the key event of the last action.
+    pub(super) fn last_action(&self) -> Option<&'a KeyEvent> {
+        self.latest.get(self.news.len()).copied()
     }
 
     /// Makes the servers that the last action has cut off the title. Returns false if there are none.
     pub(super) fn split(&mut self) -> bool {
         let journal = self.narrator.journal;
-        let is_cut =
-            matches!(self.last_action(), Some((UserAction::Partition(_) | UserAction::Cut { .. }, _)));
+        let has_cut = self.last_action().is_some_and(is_cut);
         let stranded = journal.servers.iter().filter(|server| server.is_running && self.lacks_quorum(server));
         let stranded = NodeSet::of(stranded.map(|server| server.id));
-        if !is_cut || stranded.is_empty() || journal.is_stalled {
+        if !has_cut || stranded.is_empty() || journal.is_stalled {
             return false;
         }
 
-        let template = match journal.quorums {
-            Quorums::Majorities => "{0} {1} cut off from the majority.",
-            Quorums::Flexible { .. } => "{0} can't reach a quorum.",
-        };
         let has_quorum = journal.servers.iter().any(|server| !self.lacks_quorum(server));
         let kind = if has_quorum { HeadlineKind::Steady } else { HeadlineKind::NoQuorum };
-        self.title(kind, template, &[&names(stranded), &is_or_are(stranded)]);
+        self.cut_off(kind, stranded);
         true
     }
 
     /// Makes the healed network the title. Returns false unless that was the last action.
     pub(super) fn healed(&mut self) -> bool {
-        let is_heal = matches!(self.last_action(), Some((UserAction::Heal, _)));
+        let is_heal =
+            self.last_action().is_some_and(|event| matches!(event.what, Happening::Acted(UserAction::Heal)));
         if is_heal {
             self.title(HeadlineKind::Steady, "The network has healed.", &[]);
         }
@@ -84,28 +76,27 @@ impl<'a> Draft<'a> {
     /// turned it away, and the client has given up. Returns false otherwise.
     pub(super) fn stranded_write(&mut self) -> bool {
         let narrator = self.narrator;
-        let Some((UserAction::Submit { client, to: Some(to), .. }, action)) = self.last_action() else {
+        let Some((write, to)) = self.last_action().and_then(|action| self.submitted_in(action)) else {
             return false;
         };
-        let Some(write) = self.submitted_in(*client, action) else { return false };
 
         // A client that reaches the other side may have got its write through there.
-        let server = narrator.journal.server(*to);
+        let server = narrator.journal.server(to);
         let is_stranded = server.is_running && self.lacks_quorum(server) && !self.is_committed(write);
         if !is_stranded || !matches!(self.outcome_of(write), Some(Outcome::Unknown)) {
             return false;
         }
 
         let chip = Chip(&Content::Command(write.clone()), EntryState::Uncommitted);
-        match self.handling(*to, write) {
-            Some(Handling::Proposed) => self.no_quorum_for(HeadlineKind::Request, *to, chip),
+        match self.handling(to, write) {
+            Some(Handling::Proposed) => self.no_quorum_for(HeadlineKind::Request, to, chip),
             Some(Handling::TurnedAway) => {
-                self.title(HeadlineKind::Request, "{0} turned {1} away.", &[to, &chip])
+                self.title(HeadlineKind::Request, "{0} turned {1} away.", &[&to, &chip])
             }
             None => return false,
         }
-        self.state("It {0} only {1}.", &[&server.contact().verb(), &server.reached().share()]);
-        self.state("{0} gave up, and doesn't know the outcome.", &[client]);
+        self.add_reach(server);
+        self.state("{0} gave up, and doesn't know the outcome.", &[&write.client()]);
         true
     }
 
@@ -113,4 +104,8 @@ impl<'a> Draft<'a> {
     pub(super) fn no_quorum_for(&mut self, kind: HeadlineKind, proposer: NodeId, write: Chip<'_>) {
         self.title(kind, "{0} can't get a {1} for {2}.", &[&proposer, &self.narrator.quorum(), &write]);
     }
+}
+
+pub(super) fn is_cut(event: &KeyEvent) -> bool {
+    matches!(event.what, Happening::Acted(UserAction::Partition(_) | UserAction::Cut { .. }))
 }

@@ -190,7 +190,7 @@ impl<'a> Draft<'a> {
 
     /// Makes the request that was just submitted the title. Returns false if there is none in progress.
     pub(super) fn request(&mut self) -> bool {
-        let action = self.latest.get(self.news.len()).map(|event| &event.what);
+        let action = self.last_action().map(|event| &event.what);
         let Some(Happening::Acted(UserAction::Submit { client, to, .. })) = action else { return false };
         let operation = self.narrator.runner.cluster.clients()[client.slot()].busy_with();
         let Some(operation) = operation.filter(|_| self.newest(is_leader_change).is_none()) else {

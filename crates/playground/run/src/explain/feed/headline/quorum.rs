@@ -10,12 +10,17 @@ use check::{Group, LONG};
 use protocol::{Channel, NodeSet, Quorums};
 
 impl Draft<'_> {
-    pub(super) fn cut_off(&mut self, kind: HeadlineKind, server: &ServerState) {
+    pub(super) fn cut_off(&mut self, kind: HeadlineKind, servers: NodeSet) {
         let template = match self.narrator.journal.quorums {
-            Quorums::Majorities => "{0} is cut off from the majority.",
+            Quorums::Majorities => "{0} {1} cut off from the majority.",
             Quorums::Flexible { .. } => "{0} can't reach a quorum.",
         };
-        self.title(kind, template, &[&server.id]);
+        self.title(kind, template, &[&names(servers), &is_or_are(servers)]);
+    }
+
+    /// Says how few servers the subject of the title reaches.
+    pub(super) fn add_reach(&mut self, server: &ServerState) {
+        self.state("It {0} only {1}.", &[&server.contact().verb(), &server.reached().share()]);
     }
 
     pub(super) fn stranded(&mut self, leader: &ServerState) {
@@ -25,7 +30,7 @@ impl Draft<'_> {
             return self.unanswered(leader);
         }
 
-        self.cut_off(HeadlineKind::NoQuorum, leader);
+        self.cut_off(HeadlineKind::NoQuorum, NodeSet::of([leader.id]));
         self.add_stale_leader(leader);
         self.add_candidate();
     }
@@ -127,6 +132,6 @@ impl Draft<'_> {
     }
 }
 
-pub(super) fn is_or_are(servers: NodeSet) -> &'static str {
+fn is_or_are(servers: NodeSet) -> &'static str {
     if servers.len() == 1 { "is" } else { "are" }
 }

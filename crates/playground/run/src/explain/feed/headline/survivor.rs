@@ -5,11 +5,11 @@
 //! then the headline says that too.
 
 use super::Draft;
-use super::network::Handling;
+use super::network::{Handling, is_cut};
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{CommitStatus, Discard, Entry, Happening, KeyEvent, StepDown, UserAction};
-use protocol::{ClientId, Command, Content, NodeId, Op};
+use protocol::{Command, Content, NodeId, Op};
 use sim::Outcome;
 
 /// A committed write.
@@ -43,7 +43,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Returns the newest matching commit of another write, preferably one to the same key.
-    fn rival(&self, loser: &Command, is_wanted: impl Fn(&Commit<'a>) -> bool) -> Option<Commit<'a>> {
+    fn rival(&self, loser: &Command, is_wanted: &dyn Fn(&Commit<'a>) -> bool) -> Option<Commit<'a>> {
         let rivals = || self.commits().filter(|commit| !commit.entry.is_for(loser) && is_wanted(commit));
         rivals().find(|rival| rival.op.key() == loser.op().key()).or_else(|| rivals().next())
     }
@@ -58,7 +58,7 @@ impl<'a> Draft<'a> {
         };
 
         let lost = Chip(&entry.content, EntryState::Discarded);
-        let winner = self.rival(loser, |commit| commit.entry.index >= entry.index);
+        let winner = self.rival(loser, &|commit| commit.entry.index >= entry.index);
         let is_gone = narrator.journal.holders(entry).is_empty();
 
         match (winner, self.commit_of(loser)) {
@@ -100,12 +100,7 @@ impl<'a> Draft<'a> {
         let narrator = self.narrator;
         let Some((partition, heal)) = self.healed_partition() else { return false };
 
-        let mut submitted = partition.iter().filter_map(|event| match event.what {
-            Happening::Acted(UserAction::Submit { client, to: Some(to), .. }) => {
-                Some((self.submitted_in(client, event)?, to))
-            }
-            _ => None,
-        });
+        let mut submitted = partition.iter().filter_map(|event| self.submitted_in(event));
         let is_left_behind = |(write, to): &(&Command, NodeId)| {
             self.commit_of(write).is_none_or(|commit| commit.event.id > heal.id)
                 && partition.iter().any(|event| is_stranded(&event.what, *to))
@@ -113,7 +108,7 @@ impl<'a> Draft<'a> {
         let Some((loser, server)) = submitted.find(is_left_behind) else { return false };
 
         let during = |commit: &Commit<'_>| partition.iter().any(|event| event.id == commit.event.id);
-        let Some(winner) = self.rival(loser, during) else { return false };
+        let Some(winner) = self.rival(loser, &during) else { return false };
 
         // A write that is still in a log is either about to be committed or about to be discarded.
         let retry = self.commit_of(loser);
@@ -152,21 +147,17 @@ impl<'a> Draft<'a> {
         let is_heal = |event: &KeyEvent| {
             matches!(event.what, Happening::Acted(UserAction::Heal | UserAction::Restore(..)))
         };
-        let is_cut = |event: &&KeyEvent| {
-            matches!(event.what, Happening::Acted(UserAction::Partition(_) | UserAction::Cut { .. }))
-        };
 
         let (heal, earlier) =
             self.latest[self.news.len()..].split_first().filter(|(last, _)| is_heal(last))?;
-        let start = earlier.iter().position(is_cut)?;
+        let start = earlier.iter().position(|event| is_cut(event))?;
         Some((&earlier[..start], heal))
     }
 
-    /// Returns the write that a client was given in an event.
-    pub(super) fn submitted_in(&self, client: ClientId, event: &KeyEvent) -> Option<&'a Command> {
-        let mut operations = self.narrator.runner.cluster.clients()[client.slot()].operations.iter().rev();
-        let operation = operations.find(|operation| operation.invoked_in + 1 == event.moment.position)?;
-        Some(&operation.command).filter(|command| command.op().writes())
+    /// Returns the write that an event has submitted, and the server that it was sent to.
+    pub(super) fn submitted_in(&self, event: &'a KeyEvent) -> Option<(&'a Command, NodeId)> {
+        let Happening::Acted(UserAction::Submit { to: Some(to), .. }) = event.what else { return None };
+        Some((self.narrator.command_of(event).filter(|command| command.op().writes())?, to))
     }
 
     /// Sets the title for a loser whose client has since got it committed.
