@@ -191,7 +191,7 @@ impl<'a> Draft<'a> {
     /// Makes the request that was just submitted the title. Returns false if there is none in progress.
     pub(super) fn request(&mut self) -> bool {
         let action = self.last_action().map(|event| &event.what);
-        let Some(Happening::Acted(UserAction::Submit { client, to, .. })) = action else { return false };
+        let Some(Happening::Acted(UserAction::Submit { client, .. })) = action else { return false };
         let operation = self.narrator.runner.cluster.clients()[client.slot()].busy_with();
         let Some(operation) = operation.filter(|_| self.newest(is_leader_change).is_none()) else {
             return false;
@@ -201,15 +201,7 @@ impl<'a> Draft<'a> {
         let chip = Chip(&Content::Command(operation.command.clone()), EntryState::Uncommitted);
         self.title(HeadlineKind::Request, "{0} has sent {1} and is waiting.", &[client, &chip]);
 
-        let server = to.map(|to| self.narrator.journal.server(to));
-        if let Some(server) =
-            server.filter(|server| op.writes() && server.is_running && self.lacks_quorum(server))
-        {
-            self.detail_in_general(
-                "{0} can't complete a write without a {1}.",
-                &[&server.id, &self.narrator.quorum()],
-            );
-        } else if op.writes() {
+        if op.writes() {
             let quorum = self.narrator.quorum();
             self.detail_in_general(
                 "A write only succeeds once a {0} of the servers has stored it.",
