@@ -1,4 +1,4 @@
-// What the headline, *Why?* and *Share* say about runs that are easy to explain wrongly.
+// What the headline, the feed, *Why?*, the cards and *Share* say about runs that are easy to explain wrongly.
 
 import { expect, test } from "vitest";
 import { DirectEngine } from "../../www/engine/direct.js";
@@ -16,6 +16,17 @@ function played(name) {
 
 const rowsOf = (run) => run.feed(0, 200).events.toReversed();
 
+/** Presses Step from the start of a run to its cursor, and returns the cards. */
+function cardsOf(run) {
+  const end = run.frame().position;
+  run.seek(1);
+
+  const cards = [];
+  while (run.frame().position < end && run.skipBroadcast(true))
+    cards.push(run.broadcastCard(run.frame().position));
+  return cards;
+}
+
 test.each(ALL)("$path meets its expectations", ({ text }) => {
   const run = Run.fromText(text);
   run.seek(toScriptEnd(run));
@@ -23,16 +34,16 @@ test.each(ALL)("$path meets its expectations", ({ text }) => {
 });
 
 test.each([
-  [
-    "stored-so-committed",
-    /x=5 was committed, with copies on 3 of 5 servers\. x=2 reached 3 of 5, but was never/,
-  ],
+  ["stored-so-committed", /x=5 reached a majority and was committed\. x=2 reached 3 of 5, but was never/],
   ["stranded-and-retried", /its x=1 is on only 1 of 3/],
   ["stranded-and-retried", /has committed c1's retry of x=1/],
   ["rule-notice", /^n5 stepped down\. It saw term 2 .* retries a command\.$/],
   ["members-is-on-0-of-4", /reaches only 0 of 4 servers\. It can't commit its own removal\./],
   ["add-is-abandoned", /^n4 has caught up\..* n2 gave up on adding n4, which stays a learner\./],
   ["ra-251", /n2 gave up on handing over to n3\./],
+  ["zab-never-proposed", /^x=2 survived the partition\..* n5 turned x=1 away\./],
+  ["follower-never-proposed", /^c1 doesn't know the outcome\.(?!.*majority)/],
+  ["inherited-write", /^x=1 is committed\. n2 committed x=1 at index 2, along with(?!.* of 5)/],
 ])("the headline of %s matches %s", (name, expected) => {
   const { title, body } = played(name).feed(0, 0).headline;
   expect(`${title} ${plainText(body)}`).toMatch(expected);
@@ -50,6 +61,8 @@ test.each([
   ["omnipaxos-118", "x=2 was chosen", "n3 accepted x=2", /n2 accepted/],
   ["counted-nobody", "n5 committed x=1", "n5 counted 0 of 5", / ,/],
   ["nebula-4472", "n2 was elected", "n1 crashed.", /term 1/],
+  ["tikv-5640", "x=1 at index 2, along with an entry from its own term", "a later term's entry", /majority/],
+  ["winner-gave-up", "n1 learned the chosen value", "the value in ballot 1.1 is chosen", /2\.2/],
 ])("in %s, “%s” is explained by “%s”", (name, row, cause, neighbour) => {
   const run = played(name);
   const { id } = rowsOf(run).find(({ sentence }) => plainText(sentence).includes(row));
@@ -68,10 +81,29 @@ test("a leader commits its removal before it steps down", () => {
   ]);
 });
 
-test("a long story keeps the removal that causes its elections", async () => {
-  const run = played("share-drops-the-removal");
+test.each([
+  ["share-drops-the-removal", "n2 is asked to remove n3."],
+  ["inherited-write", "n2 commits x=1 at index 2, along with an entry from its own term."],
+  ["redirected-write", "c1 is redirected from n2 to n5. c1 had submitted x=1 to n2."],
+])("the story of %s has the caption “%s”", async (name, expected) => {
+  const run = played(name);
   const { steps } = await Draft.propose(new DirectEngine(Run), run.text(), run.frame());
-  expect(steps.map(({ caption }) => caption)).toContain("n2 is asked to remove n3.");
+  expect(steps.map(({ caption }) => caption)).toContain(expected);
+});
+
+test("rival candidates' requests don't share a card", () => {
+  const combined = cardsOf(played("duva-367")).filter(
+    ({ earlier, message }) => earlier && message?.kind === "RequestVote",
+  );
+
+  expect(combined.length).toBeGreaterThan(0);
+  for (const { title, message } of combined) expect(title).toContain(`from ${message.from}.`);
+});
+
+test("a card about a crashed server's channels names the server whose details it shows", () => {
+  const cards = cardsOf(played("channels-of-a-crashed-leader"));
+  const { note, changes } = cards.findLast(({ title }) => title.startsWith("The channels n1–n3"));
+  expect([note, changes[0].name]).toEqual(["Details shown for n4", "n4.role"]);
 });
 
 test.each([

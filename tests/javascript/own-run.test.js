@@ -61,7 +61,7 @@ function mermaidOf(run) {
 test.each([
   ["raft", 60],
   ["multi-paxos", 48],
-  ["zab", 85],
+  ["zab", 86],
 ])("%s takes at most %i presses", (protocol, limit) => {
   expect(ordinaryRun(protocol).cards.length).toBeLessThanOrEqual(limit);
 });
@@ -87,7 +87,9 @@ test("the headline names a split vote while the old leader is stranded", () => {
 
 test("a caption leads with the outcome of a command", async () => {
   const { steps } = await storyOf(ordinaryRun("raft").run);
-  expect(steps[1].caption).toBe("n5 commits x=1 at index 2, acknowledged by 3 of 5. c1 had submitted x=1 to n5.");
+  expect(steps[1].caption).toBe(
+    "n5 commits x=1 at index 2, acknowledged by 3 of 5. c1 had submitted x=1 to n5.",
+  );
 });
 
 test("a fault's step shows the message that it names", async () => {

@@ -1,7 +1,7 @@
 //! Tests where *Step* and *Back* stop.
 
 use crate::feed::played;
-use playground::{Run, StepCard};
+use playground::{KeyEventKind, Run, StepCard};
 
 const PROTOCOLS: [&str; 4] = ["raft", "multi-paxos", "zab", "paxos"];
 const BOTH_SIDES: &str = "run 1s\nsubmit c1 set x=1\nrun 600ms\npartition n4 n5 c1 | n1 n2 n3 c2\nrun 170ms\n\
@@ -156,6 +156,19 @@ fn the_reply_that_completes_a_majority_has_its_own_card() {
     );
     let votes = &cards[2].changes[0];
     assert_eq!([votes.before.as_deref(), votes.after.as_deref()], [Some("1 of 7"), Some("3 of 7")]);
+}
+
+#[test]
+fn a_press_ends_at_the_acceptance_that_chooses_a_value() {
+    for protocol in ["paxos", "multi-paxos"] {
+        let mut run = sandbox(protocol, "run 1s\nsubmit c1 -> n5 set x=1\nrun 500ms");
+        let events = run.feed(0, 10).events;
+        let choice =
+            events.iter().find(|event| event.kind == KeyEventKind::Committed).expect("x=1 is chosen");
+
+        let last = presses(&mut *run, choice.position).pop().expect("a card");
+        assert_eq!((last.position, last.earlier.len()), (choice.position, 1), "{protocol}");
+    }
 }
 
 #[test]

@@ -94,6 +94,9 @@ const ELECTIONS: &[(&str, Check)] = &[
         c.earlier(0).kind == "leading" && c.saw_term(0, 1, 2)
     }),
     ("{} gave up term {} after seeing term {} from {}.", |c| c.saw_term(0, 2, 3)),
+    ("{} learned the chosen value and stopped proposing.", |c| {
+        c.earlier(0).commit == 0 && c.node(0).commit == 1 && c.node(0).kind == "idle"
+    }),
     ("{} stepped down after losing contact with a majority.", |c| c.has_stepped_down(0)),
     ("{} stepped down as the leader of term {}.", |c| c.has_stepped_down(0) && c.has_term(c.earlier(0), 1)),
 ];
@@ -146,7 +149,17 @@ const ENTRIES: &[(&str, Check)] = &[
     ("{} stored {} at index {}, from term {}.", |c| c.has_entry(0, 1, 2)),
     ("{} accepted {} for index {}.", |c| c.has_entry(0, 1, 2)),
     ("{} accepted {} first.", |c| c.cell(0, 1).is_some()),
-    ("{} committed {} at index {}, acknowledged by {}.", |c| c.has_committed(0, 1, 2) && c.is_counted(3)),
+    ("{} committed {} at index {}, acknowledged by {}.", |c| {
+        // A ZAB leader also counts for the entries that it inherits, when its followers acknowledge its history.
+        let is_countable = c.is_from_own_term(0, 2) || c.earlier(0).kind != "leading";
+        c.has_committed(0, 1, 2) && c.is_counted(3) && is_countable
+    }),
+    ("{} committed {} at index {}, along with an entry from its own term.", |c| {
+        let last = c.node(0).cells.iter().find(|cell| cell.index == c.node(0).commit);
+        c.has_committed(0, 1, 2)
+            && !c.is_from_own_term(0, 2)
+            && last.is_some_and(|cell| cell.term == c.node(0).term)
+    }),
     ("{} committed {} at index {} after counting {}.", |c| c.has_committed(0, 1, 2) && c.is_counted(3)),
     ("{} committed {}'s retry of {} at index {}.", |c| c.has_committed(0, 2, 3) && c.was_retried(1, 2)),
     ("{} committed a {} (an empty entry) at index {}.", |c| c.has_committed(0, 1, 2)),
@@ -457,6 +470,11 @@ impl<'a> Claim<'a> {
     fn has_committed(&self, server: usize, entry: usize, index: usize) -> bool {
         let newly = self.earlier(server).commit + 1..=self.node(server).commit;
         self.has_entry(server, entry, index) && newly.contains(&self.number(index))
+    }
+
+    fn is_from_own_term(&self, server: usize, index: usize) -> bool {
+        let node = self.node(server);
+        node.cells.iter().any(|cell| cell.index == self.number(index) && cell.term == node.term)
     }
 
     fn is_chosen(&self, entry: usize, term: usize) -> bool {

@@ -35,13 +35,13 @@ fn after_a_heal_the_headline_says_which_write_survived() {
     assert_eq!(
         said,
         [
-            "x=2 survived. x=1 was discarded. x=2 was committed, with copies on 3 of 5 servers. x=1 reached \
+            "x=2 survived. x=1 was discarded. x=2 reached a majority and was committed. x=1 reached \
              only 2 of 5. c1 doesn't know the outcome. n5 stepped down.",
-            "x=2 survived. x=1 was discarded. x=2 was chosen, accepted by 3 of 5 servers. x=1 reached \
+            "x=2 survived. x=1 was discarded. x=2 reached a majority and was chosen. x=1 reached \
              only 2 of 5. c1 doesn't know the outcome. n5 stepped down.",
-            "x=2 survived the partition. x=2 was committed, with copies on 3 of 5 servers. n5 couldn't get a \
-             majority for x=1. c1 doesn't know the outcome.",
-            "x=2 survived the partition. x=2 was chosen, accepted by 3 of 5 servers. n5 couldn't get a \
+            "x=2 survived the partition. x=2 reached a majority and was committed. n5 turned x=1 away. \
+             c1 doesn't know the outcome.",
+            "x=2 survived the partition. x=2 reached a majority and was chosen. n5 couldn't get a \
              majority for x=1. c1 doesn't know the outcome.",
         ]
     );
@@ -54,13 +54,13 @@ fn the_headline_says_when_a_retry_has_overwritten_the_survivor() {
     assert_eq!(
         said,
         [
-            "x=2 survived, but c1's retry of x=1 overwrote it. x=2 was committed, with copies on 3 of 5 \
-             servers. The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
-            "x=2 survived, but c1's retry of x=1 overwrote it. x=2 was chosen, accepted by 3 of 5 \
-             servers. The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
-            "x=2 survived, but c1's retry of x=1 overwrote it. x=2 was committed, with copies on 3 of 5 \
-             servers. n5 couldn't get a majority for x=1.",
-            "x=2 survived the partition. x=2 was chosen, accepted by 3 of 5 servers. n5 couldn't get a \
+            "x=2 survived, but c1's retry of x=1 overwrote it. x=2 reached a majority and was committed. \
+             The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
+            "x=2 survived, but c1's retry of x=1 overwrote it. x=2 reached a majority and was chosen. \
+             The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
+            "x=2 survived, but c1's retry of x=1 overwrote it. x=2 reached a majority and was committed. \
+             n5 turned x=1 away.",
+            "x=2 survived the partition. x=2 reached a majority and was chosen. n5 couldn't get a \
              majority for x=1. c1's request failed.",
         ]
     );

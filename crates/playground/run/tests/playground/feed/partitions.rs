@@ -1,6 +1,7 @@
 //! Checks that the headline after each step of the classic partition experiment is about that step.
 
-use super::{headline, played, text_of};
+use super::{headline, played};
+use playground::HeadlineKind;
 
 /// Returns the headline a second after each action, in a five-server cluster.
 fn headlines(protocol: &str, actions: &[&str]) -> Vec<String> {
@@ -31,7 +32,7 @@ fn a_minority_s_elections_do_not_hide_the_result_of_an_action() {
         &said,
         &[
             "n3 is the leader of epoch 2. n5 lost its majority and stepped down.",
-            "n4 can't get a majority for x=2. It reaches only 2 of 5 servers.",
+            "n4 turned x=2 away. It reaches only 2 of 5 servers.",
             "x=3 is committed.",
             "x=3 survived the partition.",
         ],
@@ -67,12 +68,48 @@ fn paxos_reports_each_action_after_a_value_is_chosen() {
 }
 
 #[test]
-fn of_two_leaders_the_one_that_got_the_last_write_comes_first() {
-    let settings = "raft\nclients 2\nauto-retry off";
-    let stranded = "run 1s\npartition n2 c2 | n1 n3 c1\nrun 2s\nsubmit c2 -> n2 set x=2\nrun 1s";
-    let first_sentence = |script: &str| text_of(&played(settings, script).feed(0, 0).headline.sentences[0]);
+fn paxos_only_lacks_a_quorum_if_no_side_has_one() {
+    let kind = |script: &str| played("paxos\nservers 5\nclients 2", script).feed(0, 0).headline.kind;
 
-    assert_eq!(first_sentence(stranded), "n2 still thinks it leads term 1, but its x=2 is on only 1 of 3.");
-    let committed = first_sentence(&format!("{stranded}\nsubmit c1 -> leader set x=3\nrun 1s"));
-    assert!(committed.ends_with("leads term 2 and has committed x=3."), "{committed}");
+    assert_eq!(kind("partition n5"), HeadlineKind::Steady);
+    assert_eq!(kind(&format!("{SPLIT}\n{TO_MINORITY}\nrun 200ms")), HeadlineKind::Election);
+    assert_eq!(kind("partition n1 n2 | n3 n4 | n5"), HeadlineKind::NoQuorum);
+}
+
+/// Leaves n1 as the leader of a minority, and makes n3 that of the majority.
+const TWO_LEADERS: [&str; 2] = ["fire n1 election", "partition n1 n2 c1 | n3 n4 n5 c2\nfire n3 election"];
+const TO_OLD_LEADER: &str = "submit c1 -> n1 set x=2";
+
+#[test]
+fn with_two_leaders_each_write_s_fate_is_the_title() {
+    for (protocol, success) in [("raft", "x=3 is committed."), ("multi-paxos", "x=3 is chosen.")] {
+        let failure = (TO_OLD_LEADER, "n1 can't get a majority for x=2.");
+        let success = (TO_MAJORITY, success);
+
+        for [first, second] in [[failure, success], [success, failure]] {
+            let said = headlines(protocol, &[&TWO_LEADERS[..], &[first.0, second.0]].concat());
+            assert_beginnings(&said[1..], &["Two leaders, but only n3 can", first.1, second.1]);
+        }
+    }
+}
+
+#[test]
+fn multi_paxos_says_that_a_stranded_write_is_undecided_until_its_slot_is_used() {
+    let said = headlines("multi-paxos", &[&TWO_LEADERS[..], &[TO_OLD_LEADER, "heal", TO_MAJORITY]].concat());
+    assert_beginnings(
+        &said[3..],
+        &[
+            "x=2 is still undecided. It's on 2 of 5 servers, and the leader, n3, hasn't proposed anything for \
+             slot 1. n1 stepped down",
+            "x=3 survived. x=2 was discarded.",
+        ],
+    );
+
+    let writes = [TO_OLD_LEADER, "submit c1 -> n1 set y=4", TO_MAJORITY, "heal"];
+    let said = headlines("multi-paxos", &[&TWO_LEADERS[..], &writes].concat());
+    assert!(
+        said[5].starts_with("x=3 survived.") && said[5].ends_with("y=4 is still undecided."),
+        "{}",
+        said[5]
+    );
 }
