@@ -145,7 +145,7 @@ fn clients(session: &RunSession) -> Vec<(String, u8)> {
     let lanes = (session.trace.servers..).zip(session.head.cluster.clients());
     let asked = lanes.filter_map(|(lane, client)| {
         let invoked_in = client.operations.get(0)?.invoked_in;
-        let later = &messages[messages.partition_point(|row| row.sent_in < invoked_in)..];
+        let later = &messages[session.sent_before(invoked_in).len()..];
         Some((client.id.to_string(), later.iter().find(|row| row.from == lane)?.to + 1))
     });
     asked.collect()
@@ -178,7 +178,7 @@ fn next_event(session: &RunSession, runner: &mut ScriptRunner, servers: &mut [Be
     runner.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut event));
 
     let cluster = &*runner.cluster;
-    let first_id = session.trace.messages.partition_point(|row| row.sent_in < index);
+    let first_id = session.sent_before(index).len();
     let sent = cluster.messages().into_iter().filter(|one| one.message.id as usize >= first_id);
     event.at = cluster.now().0;
     event.sent = sent.map(|one| context(session, runner).past(&one.message)).collect();

@@ -53,9 +53,8 @@ impl<'a> EventSummary<'a> {
         let message_id = match (record.what, action) {
             (What::Delivered(id) | What::Lost(id), _) => Some(id as usize),
             (What::Action(_), ActionText::Message) => {
-                let sent = messages.partition_point(|row| row.sent_in < position);
                 let ends_here = |row: &MessageRow| row.end.is_some_and(|(_, event, _)| event == position);
-                messages[..sent].iter().rposition(ends_here)
+                session.sent_before(position).iter().rposition(ends_here)
             }
             _ => None,
         };
@@ -364,7 +363,7 @@ impl<'a> EventSummary<'a> {
 
     /// Returns the number of messages sent in the given number of events.
     fn count_sent(&self, events: u32) -> usize {
-        self.session.trace.messages.partition_point(|row| row.sent_in < events)
+        self.session.sent_before(events).len()
     }
 
     /// Returns the messages sent in this event.

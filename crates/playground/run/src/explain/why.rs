@@ -282,9 +282,8 @@ fn arrived(session: &RunSession, event: u32) -> Option<&MessageRow> {
     match session.trace.records[event as usize].what {
         What::Delivered(id) | What::Lost(id) => messages.get(id as usize),
         What::Action(_) => {
-            let sent = messages.partition_point(|row| row.sent_in < event);
             let here = |row: &&MessageRow| row.end.is_some_and(|(_, ended_in, _)| ended_in == event);
-            messages[..sent].iter().rev().find(here)
+            session.sent_before(event).iter().rev().find(here)
         }
         _ => None,
     }
@@ -317,8 +316,7 @@ fn cause(session: &RunSession, event: u32) -> Option<(u32, String)> {
         }
         What::Waited(client) => {
             let lane = session.trace.servers + client.0 - 1;
-            let sent = session.trace.messages.partition_point(|row| row.sent_in < event);
-            let asked = session.trace.messages[..sent].iter().rev().find(|row| row.from == lane)?;
+            let asked = session.sent_before(event).iter().rev().find(|row| row.from == lane)?;
             let to = lane_name(session, asked.to);
             Some((asked.sent_in, format!("{client} asked {to} and didn't get a result")))
         }

@@ -173,6 +173,12 @@ impl RunSession {
         Some(&self.past_actions[index])
     }
 
+    /// Returns the messages that were sent before an event, oldest first.
+    pub(crate) fn sent_before(&self, event: u32) -> &[sim::MessageRow] {
+        let messages = &self.trace.messages;
+        &messages[..messages.partition_point(|row| row.sent_in < event)]
+    }
+
     /// Adds the action that the head has just performed or refused to `past_actions`.
     fn note_action(&mut self, position: u32) {
         let line = self.head.line.checked_sub(1).map(|line| &self.scenario.lines[line]);

@@ -267,8 +267,7 @@ impl<'a> Why<'a> {
 
     /// Returns the messages that were sent before the event, newest first.
     fn messages(&self) -> impl Iterator<Item = &'a MessageRow> + use<'a> {
-        let messages = &self.narrator.session.trace.messages;
-        messages[..messages.partition_point(|row| row.sent_in + 1 < self.event.moment.position)].iter().rev()
+        self.narrator.session.sent_before(self.event.moment.position - 1).iter().rev()
     }
 
     /// Returns when and how a message ended, if it had by the time of the event.
