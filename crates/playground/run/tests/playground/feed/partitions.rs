@@ -68,6 +68,13 @@ fn paxos_reports_each_action_after_a_value_is_chosen() {
 }
 
 #[test]
+fn a_paxos_proposer_only_seeks_a_majority_for_the_writes_that_reach_it() {
+    let said =
+        headlines("paxos", &[SPLIT, TO_MINORITY, "submit c1 -> n4 set x=4", "submit c2 -> n4 set x=5"]);
+    assert_beginnings(&said[2..], &["n4 can't get a majority for x=4.", "n4 is cut off from the majority."]);
+}
+
+#[test]
 fn paxos_only_lacks_a_quorum_if_no_side_has_one() {
     let kind = |script: &str| played("paxos\nservers 5\nclients 2", script).feed(0, 0).headline.kind;
 

@@ -4,9 +4,9 @@
 use super::Draft;
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{Happening, KeyEvent, Retry, Start, UserAction};
+use crate::play::journal::{Happening, KeyEvent, Retry, Style, UserAction};
 use protocol::{Command, Content, NodeId, NodeSet};
-use sim::{Addr, Outcome};
+use sim::{Fate, Operation, Outcome};
 
 /// What a server without a quorum did with a client's write.
 #[derive(Clone, Copy)]
@@ -58,8 +58,9 @@ impl<'a> Draft<'a> {
             Happening::CannotCommit { node, entry, .. } if *node == server && entry.is_for(write) => {
                 Some(Handling::Proposed)
             }
-            Happening::Campaigned { node, start: Start::Asked(Addr::Client(client)), .. }
-                if (*node, *client) == (server, write.client()) =>
+            // A proposer starts ballots for as long as any write that it has received is waiting.
+            Happening::Campaigned { node, .. } | Happening::CannotWin { node, .. }
+                if *node == server && self.narrator.style == Style::Decree && self.has_arrived(operation) =>
             {
                 Some(Handling::Proposed)
             }
@@ -69,6 +70,16 @@ impl<'a> Draft<'a> {
                 Some(Handling::TurnedAway)
             }
             _ => None,
+        })
+    }
+
+    /// Whether an operation's first request has been delivered.
+    fn has_arrived(&self, operation: &Operation) -> bool {
+        let session = self.narrator.session;
+        let request = session.trace.messages.get(session.sent_before(operation.invoked_in).len());
+        request.is_some_and(|row| {
+            row.sent_in == operation.invoked_in
+                && matches!(row.end, Some((_, event, Fate::Delivered)) if event < self.narrator.position)
         })
     }
 
