@@ -120,3 +120,14 @@ fn multi_paxos_says_that_a_stranded_write_is_undecided_until_its_slot_is_used() 
         said[5]
     );
 }
+
+#[test]
+fn a_surviving_write_that_a_later_leader_inherited_is_not_credited_to_its_copies() {
+    let inherited =
+        format!("hold messages AppendEntriesReply *->n3\n{TO_MAJORITY}\nrun 100ms\nfire n4 election");
+    let said = headlines("raft", &[&TWO_LEADERS[..], &[TO_OLD_LEADER, &inherited, "heal"]].concat());
+    assert_beginnings(
+        &said[4..],
+        &["x=3 survived. x=2 was discarded. x=3 was committed along with an entry from a later term."],
+    );
+}

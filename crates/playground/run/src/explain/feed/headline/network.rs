@@ -112,8 +112,8 @@ impl<'a> Draft<'a> {
     }
 
     /// Sets the title for a write that a server has proposed, but can't get to a quorum.
-    pub(super) fn no_quorum_for(&mut self, kind: HeadlineKind, proposer: NodeId, write: Chip<'_>) {
-        self.title(kind, "{0} can't get a {1} for {2}.", &[&proposer, &self.narrator.quorum(), &write]);
+    pub(super) fn no_quorum_for(&mut self, kind: HeadlineKind, server: NodeId, write: Chip<'_>) {
+        self.title(kind, "{0} can't get a {1} for {2}.", &[&server, &self.narrator.quorum(), &write]);
     }
 }
 
