@@ -7,8 +7,9 @@ use crate::explain::words::saved;
 use protocol::{Content, Op};
 use std::fmt;
 
-/// The longest command that is shown in full, in characters.
-const MAX_LABEL: usize = 20;
+/// How many characters a long command keeps at its start and at its end, where its value is.
+const KEPT_AT_START: usize = 8;
+const KEPT_AT_END: usize = 12;
 
 pub(super) type Sentence = Vec<SentencePart>;
 
@@ -109,10 +110,12 @@ pub(super) fn op_label(op: &Op) -> String {
     shortened(saved(op).unwrap_or_else(|| op.to_string()))
 }
 
+/// Leaves out the middle of a long command, because commands mostly differ at their ends.
 pub(super) fn shortened(text: String) -> String {
-    match text.char_indices().nth(MAX_LABEL) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text,
+    let mut offsets = text.char_indices().map(|(offset, _)| offset);
+    match (offsets.nth(KEPT_AT_START), offsets.nth_back(KEPT_AT_END - 1), offsets.next()) {
+        (Some(from), Some(to), Some(_)) => format!("{}…{}", &text[..from], &text[to..]),
+        _ => text,
     }
 }
 

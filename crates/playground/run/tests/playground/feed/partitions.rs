@@ -131,3 +131,12 @@ fn a_surviving_write_that_a_later_leader_inherited_is_not_credited_to_its_copies
         &["x=3 survived. x=2 was discarded. x=3 was committed along with an entry from a later term."],
     );
 }
+
+#[test]
+fn long_commands_keep_their_values_apart() {
+    let stranded = "submit c1 -> n4 set config/cluster/leader=node-b";
+    let committed = "submit c2 -> n3 set config/cluster/leader=node-c";
+    let said = headlines("zab", &[SPLIT, stranded, committed]);
+    assert!(said[1].contains("config/c…eader=node-b"), "{}", said[1]);
+    assert!(said[2].contains("config/c…eader=node-c"), "{}", said[2]);
+}
