@@ -1,5 +1,5 @@
 // The elements' styles are template literals, which the minifier treats as text. This removes their comments and
-// indentation, so that explaining a style costs a reader nothing to download.
+// indentation, so that explaining a style adds nothing to the download.
 
 /** Matches a template with Lit's `css` tag, or its part up to the first template that is nested in it. */
 const STYLES = /(?<=\bcss`)[^`]*/g;
