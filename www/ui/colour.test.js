@@ -31,3 +31,72 @@ test.each(["light", "dark"])(
       expect(contrast(colours[name], colours.ground), name).toBeGreaterThanOrEqual(3);
   },
 );
+
+/** How each kind of vision changes linear RGB (Machado, Oliveira and Fernandes 2009, at full severity). */
+const VISION = {
+  "normal vision": [
+    [1, 0, 0],
+    [0, 1, 0],
+    [0, 0, 1],
+  ],
+  deuteranopia: [
+    [0.367, 0.861, -0.228],
+    [0.28, 0.673, 0.047],
+    [-0.012, 0.043, 0.969],
+  ],
+  protanopia: [
+    [0.152, 1.053, -0.205],
+    [0.115, 0.786, 0.099],
+    [-0.004, -0.048, 1.052],
+  ],
+  tritanopia: [
+    [1.256, -0.077, -0.179],
+    [-0.078, 0.931, 0.148],
+    [0.005, 0.691, 0.304],
+  ],
+};
+const RGB_TO_CONES = [
+  [0.4122, 0.5363, 0.0514],
+  [0.2119, 0.6807, 0.1074],
+  [0.0883, 0.2817, 0.63],
+];
+const CONES_TO_OKLAB = [
+  [0.2105, 0.7936, -0.0041],
+  [1.978, -2.4286, 0.4506],
+  [0.0259, 0.7828, -0.8087],
+];
+
+const times = (matrix, vector) => matrix.map((row) => row.reduce((sum, one, n) => sum + one * vector[n], 0));
+const channelsOf = (colour) => colour.match(/\w\w/g).map((hex) => Number.parseInt(hex, 16) / 255);
+
+/** Returns how far apart two colours look in Oklab, where 0.02 is just noticeable. */
+function distance(colours, vision) {
+  const [a, b] = colours.map((colour) => {
+    const linear = channelsOf(colour).map((part) => ((part + 0.055) / 1.055) ** 2.4);
+    return times(CONES_TO_OKLAB, times(RGB_TO_CONES, times(vision, linear)).map(Math.cbrt));
+  });
+  return Math.hypot(...a.map((part, n) => part - b[n]));
+}
+
+/** The fills of uncommitted entries from five terms in a row. The sixth starts again. */
+const TERM_FILLS = ["raised", "tint-1", "tint-2", "tint-3", "tint-4"];
+
+test.each(["light", "dark"])("in the %s theme, no uncommitted entry is green", (theme) => {
+  for (const name of TERM_FILLS) {
+    const [red, green] = channelsOf(PALETTE[theme][name]);
+    expect(green - red, name).toBeLessThan(0.02);
+  }
+});
+
+test.each(Object.keys(VISION))("with %s, the terms' tints differ from each other and from gold", (name) => {
+  for (const [theme, colours] of Object.entries(PALETTE))
+    for (const [n, fill] of TERM_FILLS.entries()) {
+      const from = (other) => distance([colours[fill], colours[other]], VISION[name]);
+      const [next, afterNext] = [1, 2].map((step) => TERM_FILLS[(n + step) % TERM_FILLS.length]);
+
+      // Tritanopia is rare, and leaves little of a violet but its lightness.
+      expect(from(next), `${theme} ${fill}`).toBeGreaterThan(name === "tritanopia" ? 0.08 : 0.11);
+      expect(from(afterNext), `${theme} ${fill}`).toBeGreaterThan(0.055);
+      expect(from("data"), `${theme} ${fill}`).toBeGreaterThan(0.08);
+    }
+});

@@ -20,7 +20,10 @@ export const legendLines = (width) => 1 + BREAKS.filter((limit) => width < limit
  *   the leader whose markers are shown, and a remark for the end
  */
 export function renderLegend(grid, { barName, leader, note }) {
-  const states = grid.legend.map(({ state, words }) => html`<li><i class="entry ${state}"></i>${words}</li>`);
+  const states = grid.legend.map(
+    ({ swatches, words }) =>
+      html`<li>${swatches.map((swatch) => html`<i class=${swatch}></i>`)}${words}</li>`,
+  );
   const bar = barName && grid.hasBar ? html`<li class="commit">${barName}</li>` : nothing;
   const markers = grid.markers.map(
     (key) => html`<li><u class=${pointerKind(key) ?? ""}></u>${leader}’s ${variableName(key)}</li>`,
