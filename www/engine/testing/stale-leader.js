@@ -14,6 +14,13 @@ at 3200ms heal
 run 1s
 `;
 
+/** The same experiment with other commands in place of x=1, x=2 and x=3, and without the client's retry. */
+export const staleLeaderWith = (/** @type {string[]} */ commands) =>
+  STALE_LEADER.replace(/x=(\d)/g, (_, number) => commands[number - 1]).replace(
+    "seed 16",
+    "$&\nauto-retry off",
+  );
+
 /** The times, in microseconds, at which there are two leaders and at which n4 has just truncated its log. */
 export const TWO_LEADERS = 2_843_000;
 export const TRUNCATED = 3_324_000;

@@ -25,16 +25,15 @@ const OTHER_KEY = String.raw`(?<!${IN_SPACED_WORD})(?=[\p{Ll}\p{Lo}])(?:(?!\p{sc
 /** Matches a write, as authors and the engine name it. A capital starts a formula instead, such as `N=3`. */
 const WRITE = `(?:${LATIN_KEY}|${OTHER_KEY})=${IN_SPACED_WORD}+`;
 const COMMAND = new RegExp(`(${WRITE})`, "u");
-const NON_ASCII = /\P{ASCII}/u;
 
 /**
- * Returns the pattern for the commands in a sentence. Without spaces, only the run can say where one starts and ends.
+ * Returns the pattern for the commands in a sentence. Only the run can say where one starts and ends if it contains
+ * punctuation, as `user:42=alice` does, or if its script has no spaces.
  * @param {string} text
  * @param {CommandStates} stateOf
  */
 function patternFor(text, { commands }) {
-  const all = NON_ASCII.test(text) ? new Set(commands?.()) : [];
-  const own = [...all].filter((one) => one.includes("=") && NON_ASCII.test(one) && text.includes(one));
+  const own = [...new Set(commands?.())].filter((one) => one.includes("=") && text.includes(one));
   if (own.length === 0) return COMMAND;
 
   const longestFirst = own.sort((a, b) => b.length - a.length).map(wholeWord);
@@ -101,7 +100,7 @@ export function commandStates(frame, history = []) {
  * Returns the commands that a frame's clients have sent or its logs hold.
  * @param {Frame} frame
  */
-function commandsIn({ clients, nodes }) {
+export function commandsIn({ clients, nodes }) {
   return [...clients.flatMap(({ ops }) => ops), ...nodes.flatMap(({ cells }) => cells)].map(
     ({ chip }) => chip,
   );

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { playTo, Run, scenarios, toScriptEnd } from "../../../tests/javascript/engines.js";
-import { STALE_LEADER, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
+import { STALE_LEADER, staleLeaderWith, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
 import { stateOfEntry } from "../draw/entry.js";
-import { commandStates } from "./commands.js";
+import { commandStates, partsOf } from "./commands.js";
 import { Losses } from "./losses.js";
 
 const WRITES = 6;
@@ -127,4 +127,13 @@ test("a command that isn't in any log takes its state from the feed, unless the 
 
   expect(commandStates(frame, [discarded, discarded])("x=1").state).toBe("discarded");
   expect(commandStates(frame, [discarded, committed])("x=1")).toBeNull();
+});
+
+test("a command with punctuation is one chip", () => {
+  const commands = ["user:42=alice", "config/leader=node-b", "config/leader=node-c"];
+  const run = Run.fromText(staleLeaderWith(commands));
+  run.seekTime(TWO_LEADERS);
+
+  const parts = partsOf(`n2 has ${commands.join(", ")}.`, commandStates(run.frame()));
+  expect(parts.filter(({ state }) => state).map(({ text }) => text)).toEqual(commands);
 });
