@@ -1,7 +1,8 @@
 // The horizontal layout of a sequence diagram: where its columns are, and where a label fits between them.
 
 import { withNames } from "../../ui/names.js";
-import { shortened, textWidth } from "../draw/labels.js";
+import { textWidth } from "../draw/labels.js";
+import { shortened } from "../draw/shorten.js";
 import { entryWidth } from "../stage/entry-shape.js";
 import { isClient, spaced } from "./labels.js";
 
@@ -61,16 +62,16 @@ export function columnsOf(history, width) {
 /**
  * Fits a label into the diagram's width.
  * @param {Label} label
- * @param {Info} info
- * @param {Columns} columns
+ * @param {{ info: Info, columns: Columns, commands: string[] }} diagram with the commands on all its messages
  * @param {(width: number) => number} leftOf returns the preferred left edge for a label of that width
  * @returns {LabelBox}
  */
-export function boxOf(label, info, columns, leftOf) {
+export function boxOf(label, diagram, leftOf) {
+  const { info, columns, commands } = diagram;
   const room = columns.width - 2 * LABEL_MARGIN;
   const chips = (label.chips ?? []).map((chip, _, { length }) => ({
     ...chip,
-    text: shortened(withNames(chip.text, info), (0.4 * room) / length, SIZE),
+    text: shortened(withNames(chip.text, info), (0.4 * room) / length, SIZE, commands),
   }));
   const chipsWidth = chips.reduce((sum, chip) => sum + CHIP_GAP + entryWidth(chip, SMALL), 0);
 
@@ -83,7 +84,7 @@ export function boxOf(label, info, columns, leftOf) {
   // The indexes in the text matter more than a second chip.
   if (chips.length > 1 && text !== whole) {
     const more = label.aside?.includes("…") ? label.aside : spaced(label.aside, "…");
-    return boxOf({ ...label, aside: more, chips: label.chips?.slice(-1) }, info, columns, leftOf);
+    return boxOf({ ...label, aside: more, chips: label.chips?.slice(-1) }, diagram, leftOf);
   }
 
   const width = textWidth(text, SIZE) * BOLD + asideWidth + chipsWidth;

@@ -51,11 +51,12 @@ const laneOf = (place) => (isClient(place) ? "clients" : place);
 export function layoutOf(history, info, width, focus) {
   const columns = columnsOf(history, width);
   const happenings = happeningsOf(history, info, focus);
-  const arranger = new Arranger(columns, info);
+  const arrows = happenings.flatMap(({ sent }) => sent);
+  const commands = new Set(arrows.flatMap(({ message }) => message.entries.map(({ chip }) => chip)));
+  const arranger = new Arranger(columns, info, [...commands]);
   arranger.arrange(happenings);
 
   const { rows, lifelines, partitions, bottom } = arranger;
-  const arrows = happenings.flatMap(({ sent }) => sent);
   return { ...columns, rows, arrows, lifelines, partitions, height: bottom + 12 };
 }
 
@@ -86,10 +87,12 @@ class Arranger {
   /**
    * @param {Columns} columns
    * @param {Info} info
+   * @param {string[]} commands those on the messages, which must stay distinct if they are shortened
    */
-  constructor(columns, info) {
+  constructor(columns, info, commands) {
     this.columns = columns;
     this.info = info;
+    this.commands = commands;
     for (const place in columns.x) this.lanes[laneOf(place)] = { queue: [], lowest: 0, bends: [] };
   }
 
@@ -351,7 +354,7 @@ class Arranger {
   labelBesideColumn(label, place, towards, minInset) {
     const { x } = this.columns;
     const distance = x[towards] - x[place];
-    return boxOf(label, this.info, this.columns, (width) => {
+    return boxOf(label, this, (width) => {
       const inset = Math.max(minInset, Math.min(INSET.max, (Math.abs(distance) - width) / 2));
       return distance >= 0 ? x[place] + inset : x[place] - inset - width;
     });
@@ -380,12 +383,7 @@ class Arranger {
 
     const { x, width } = this.columns;
     const { text, position } = this.mergeCandidacies(note, at);
-    const box = boxOf(
-      { ...note, text },
-      this.info,
-      this.columns,
-      (own) => (place ? x[place] : width / 2) - own / 2,
-    );
+    const box = boxOf({ ...note, text }, this, (own) => (place ? x[place] : width / 2) - own / 2);
     const room = place ? ROOM.note : style === "fold" ? ROOM.fold : ROOM.band;
     const key = `${position} ${place} ${style === "fold" ? style : note.text}`;
     const row = this.addRow({ key, position, note, box }, place ? [place] : [], room);

@@ -3,7 +3,8 @@
 import { termsOf } from "../../engine/terms.js";
 import { nameOf } from "../../ui/names.js";
 import { round } from "../draw/geometry.js";
-import { shortened, textWidth } from "../draw/labels.js";
+import { textWidth } from "../draw/labels.js";
+import { shortened } from "../draw/shorten.js";
 import { entryHeight, entryShape, entryWidth } from "../stage/entry-shape.js";
 import { group, pressable, textShape } from "../stage/scene.js";
 import { CHIP_GAP, SIZE, SMALL } from "./columns.js";

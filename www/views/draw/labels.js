@@ -59,20 +59,3 @@ export function isFree(box, others, { width, height }) {
 export function boxAt({ w, h }, { x, y }) {
   return { x: x - w / 2, y: y - h / 2, w, h };
 }
-
-/**
- * Shortens a label in the middle, because names and commands mostly differ at their ends.
- * @param {string} text
- * @param {number} room in pixels
- * @param {number} size the font size
- */
-export function shortened(text, room, size) {
-  if (textWidth(text, size) <= room || text.length <= 3) return text;
-
-  const letters = [...text];
-  for (let kept = Math.min(letters.length - 1, Math.floor(room / 4)); kept > 1; kept -= 1) {
-    const short = [...letters.slice(0, kept / 2), "…", ...letters.slice(-Math.ceil(kept / 2))].join("");
-    if (textWidth(short, size) <= room) return short;
-  }
-  return `…${letters.at(-1)}`;
-}

@@ -4,6 +4,8 @@
 import { entryClasses, hatchPath } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
+import { shortened } from "../draw/shorten.js";
+import { commandsIn } from "../player/commands.js";
 import { group, movedTo, part, textShape } from "./scene.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
@@ -36,6 +38,16 @@ export const entryHeight = (size) => Math.round(size * 1.6);
  * @param {number} size the font size
  */
 export const entryWidth = ({ text }, size) => round(textWidth(text, size) * BOLD + 2 * PADDING * size);
+
+/**
+ * Returns the text of an entry that may only take a certain width. It differs from the frame's other commands.
+ * @param {string} command
+ * @param {number} width
+ * @param {number} size the font size
+ * @param {import("../../engine/types").Frame} frame
+ */
+export const entryText = (command, width, size, frame) =>
+  shortened(command, (width - 2 * PADDING * size) / BOLD, size, commandsIn(frame));
 
 /**
  * @param {string} key

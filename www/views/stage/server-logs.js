@@ -2,7 +2,7 @@
 
 import { stateOfCopy, stateOfEntry } from "../draw/entry.js";
 import { overlap, padded, round } from "../draw/geometry.js";
-import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
+import { entryHeight, entryShape, entryText, entryWidth } from "./entry-shape.js";
 import { boxOf, positionOf } from "./layout.js";
 import { entryOnRing, isRead, lastOf } from "./log-end.js";
 import { decorative, group, isFull, movedTo, part, textShape } from "./scene.js";
@@ -96,7 +96,7 @@ function entryParts(node, size, scene) {
   const parts = [];
   let x = 0;
   for (const cell of [held, lost].flatMap((one) => one ?? [])) {
-    const text = commandOf(cell, room, size);
+    const text = commandOf(cell, room, size, scene);
     const w = entryWidth({ text }, size);
     if (x > 0 && x + w > room) break;
 
@@ -138,12 +138,11 @@ function roomFor(name, size, { layout, frame }) {
  * @param {Cell} cell
  * @param {number} room
  * @param {number} size the font size
+ * @param {Scene} scene
  */
-function commandOf({ chip, brief = chip, snapshotFrom, index }, room, size) {
-  const fits = (/** @type {string} */ text) => entryWidth({ text }, size) <= room;
-  let text = [snapshotFrom ? `${chip} of ${index}` : chip, brief].find(fits) ?? brief;
-  while (text.length > 2 && !fits(text)) text = `${text.slice(0, -2).trimEnd()}…`;
-  return text;
+function commandOf({ chip, brief = chip, snapshotFrom, index }, room, size, { frame }) {
+  const text = snapshotFrom ? `${chip} of ${index}` : chip;
+  return entryWidth({ text }, size) <= room ? text : entryText(brief, room, size, frame);
 }
 
 /**

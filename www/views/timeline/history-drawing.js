@@ -2,13 +2,16 @@
 // order that explains their results. A history without values has no row for them.
 
 import { css, html, nothing, svg } from "../../ui/element.js";
+import { textWidth } from "../draw/labels.js";
+import { shortened } from "../draw/shorten.js";
 import { BAR, layOut, ROW } from "./history-layout.js";
 
 /** @import { HistoryPicture } from "../../engine/types" */
 /** @import { Bar, Stretch } from "./history-layout.js" */
 
-/** The approximate width of a character, in pixels. */
-const CHARACTER_WIDTH = 7;
+/** The font size of the labels, and the least width that is worth one. In pixels. */
+const SIZE = 13;
+const MIN_LABEL = 14;
 
 export const historyStyles = css`
   .picture {
@@ -138,6 +141,7 @@ export function draw(picture, room, step) {
   const isOver = step === null || step > dots.length;
   const waits = (/** @type {Bar} */ bar) => !isOver && !done.some((dot) => dot.bar === bar);
 
+  const texts = [...stretches.map(({ value }) => value), ...bars.map(({ text }) => withoutVerb(text))];
   const names = stretches.length > 0 ? ["value", ...clients] : clients;
   const height = ROW * names.length;
   const top = ROW * (clients.length + 1) - height;
@@ -157,9 +161,9 @@ export function draw(picture, room, step) {
         <svg width=${width} height=${height} viewBox="0 ${top} ${width} ${height}">
           ${rowLines}
           ${bars.map((bar) => (bar.to === null ? drawPendingTail(bar, width) : nothing))}
-          ${stretches.map((stretch) => (isOver || stretch.x <= now ? drawStretch(stretch) : nothing))}
+          ${stretches.map((stretch) => (isOver || stretch.x <= now ? drawStretch(stretch, texts) : nothing))}
           <polyline points=${done.map(({ x, bar }) => `${x},${barBottom(bar.row)}`).join(" ")} />
-          ${bars.map((bar) => drawBar(bar, waits(bar)))}
+          ${bars.map((bar) => drawBar(bar, waits(bar), texts))}
           ${drawDeadline(bars)}
           ${done.map(({ x, bar }) => svg`<circle cx=${x} cy=${barBottom(bar.row)} r="4.5" />`)}
         </svg>
@@ -209,12 +213,13 @@ function barBottom(row) {
 /**
  * Draws a value for as long as the key holds it.
  * @param {Stretch} stretch
+ * @param {string[]} texts all the picture's labels
  */
-function drawStretch({ x, width, value, hue }) {
+function drawStretch({ x, width, value, hue }, texts) {
   return svg`
     <g class="value h${hue}">
       <rect x=${x} y="8" width=${width} height=${ROW - 16} />
-      ${label([value], x, width, ROW / 2)}
+      ${label([value], x, width, ROW / 2, texts)}
     </g>`;
 }
 
@@ -244,27 +249,33 @@ function drawDeadline(bars) {
  * Draws an operation.
  * @param {Bar} bar
  * @param {boolean} waits true if it hasn't taken effect yet
+ * @param {string[]} texts all the picture's labels
  */
-function drawBar({ x, width, row, hue, role, text, told, writes }, waits) {
+function drawBar({ x, width, row, hue, role, text, told, writes }, waits, texts) {
   const kind = `${role} ${writes ? "writes" : "reads"} ${waits ? "waits" : ""}`;
   return svg`
     <g class="bar ${kind} h${hue}" data-x=${x}>
       <title>${told}</title>
       <rect x=${x + 1} y=${middle(row) - BAR / 2} width=${Math.max(4, width - 2)} height=${BAR} rx="6" />
-      ${label([text, text.replace(/^\w+ /, "")], x, width, middle(row) - 1)}
+      ${label([text, withoutVerb(text)], x, width, middle(row) - 1, texts)}
     </g>`;
 }
 
+/** @param {string} operation */
+const withoutVerb = (operation) => operation.replace(/^\w+ /, "");
+
 /**
- * Draws the first label that fits, or a truncated version of the last one.
+ * Draws the first label that fits, or else shortens the last one.
  * @param {string[]} labels
  * @param {number} x
  * @param {number} width
  * @param {number} y
+ * @param {string[]} others what the label mustn't be mistaken for
  */
-function label(labels, x, width, y) {
-  const maxLength = Math.floor((width - 12) / CHARACTER_WIDTH);
-  const text =
-    labels.find(({ length }) => length <= maxLength) ?? `${labels.at(-1)?.slice(0, maxLength - 1)}…`;
-  return maxLength < 2 ? nothing : svg`<text x=${x + 7} y=${y}>${text}</text>`;
+function label(labels, x, width, y, others) {
+  const room = width - 12;
+  const text = labels.find((one) => textWidth(one, SIZE) <= room) ?? labels[labels.length - 1];
+  return room < MIN_LABEL
+    ? nothing
+    : svg`<text x=${x + 7} y=${y}>${shortened(text, room, SIZE, others)}</text>`;
 }

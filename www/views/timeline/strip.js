@@ -5,6 +5,7 @@ import { guard } from "lit/directives/guard.js";
 import { css, html, nothing, svg } from "../../ui/element.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
+import { shortened } from "../draw/shorten.js";
 import { markStyles, renderLeadership } from "./marks.js";
 import { Scrubber, scrubberStyles } from "./scrubber.js";
 import { labelPositionOn, placeLabels } from "./track-model.js";
@@ -135,15 +136,21 @@ export function renderLeader({ end, row: pitch, x, y }, { from, to, row, isNewes
 /**
  * Renders ticks, with the labels that have room.
  * @param {Geometry} geometry
- * @param {{ x: number, label: string, className: string }[]} ticks in order of priority
+ * @param {{ x: number, label: string, className: string, room?: number }[]} ticks in order of priority. A label that is
+ *   wider than `room` is shortened
  * @param {number} [bottom] how far down their lines go
  */
 export function renderTicks({ width }, ticks, bottom = LABELS + 1) {
-  return placeLabels(ticks, width, (text) => textWidth(text, FONT)).map(
-    ({ x, label, className, left }) => svg`
+  const placed = placeLabels(ticks, width, ({ label, room = width }) =>
+    Math.min(room, textWidth(label, FONT)),
+  );
+  const labels = placed.flatMap(({ label, left }) => (left === null ? [] : label));
+
+  return placed.map(
+    ({ x, label, className, left, room = width }) => svg`
       <g class="tick ${className}">
         <line x1=${x} x2=${x} y1=${left === null ? LABELS - 3 : 1} y2=${bottom}></line>
-        ${left === null ? nothing : svg`<text x=${left} y=${LABELS / 2 - 1}>${label}</text>`}
+        ${left === null ? nothing : svg`<text x=${left} y=${LABELS / 2 - 1}>${shortened(label, room, FONT, labels)}</text>`}
       </g>`,
   );
 }

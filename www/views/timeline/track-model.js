@@ -33,8 +33,6 @@ const GROWTH = 1.5;
 const MARK_ROOM = 9;
 /** Commits that are closer than this many pixels share a mark. */
 const COMMIT_GAP = 6;
-/** The longest label of an action, in characters. */
-const MAX_LABEL = 14;
 
 /**
  * Returns the extent of the axis for a run that has reached `end`.
@@ -128,7 +126,7 @@ export function leadershipsOf(window, end) {
  * @template {{ x: number, label: string }} Tick
  * @param {Tick[]} ticks in order of priority
  * @param {number} width the track's width
- * @param {(text: string) => number} widthOf
+ * @param {(tick: Tick) => number} widthOf returns the width of a tick's label
  * @returns {(Tick & { left: number | null })[]} `left` is null for a label without room
  */
 export function placeLabels(ticks, width, widthOf) {
@@ -138,7 +136,7 @@ export function placeLabels(ticks, width, widthOf) {
   const isFree = ([from, to]) => from >= 0 && to <= width && taken.every(([a, b]) => to <= a || from >= b);
 
   return ticks.map((tick) => {
-    const room = widthOf(tick.label) + LABEL_GAP;
+    const room = widthOf(tick) + LABEL_GAP;
     /** @type {[number, number][]} */
     const sides = [
       [tick.x, tick.x + room],
@@ -148,17 +146,6 @@ export function placeLabels(ticks, width, widthOf) {
     if (span) taken.push(span);
     return { ...tick, left: span ? span[0] + LABEL_GAP / 2 : null };
   });
-}
-
-/**
- * Returns the label for an action, and whether it is a fault.
- * @param {PastActionView} action
- */
-export function pinOf({ text, info }) {
-  const letters = [...(info.label || text)];
-  const label =
-    letters.length > MAX_LABEL ? `${letters.slice(0, MAX_LABEL - 1).join("")}…` : letters.join("");
-  return { label, isFault: info.effect === "fault" };
 }
 
 /**

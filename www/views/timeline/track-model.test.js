@@ -4,7 +4,6 @@ import {
   labelPositionOn,
   leadershipsOf,
   partitionsOf,
-  pinOf,
   placeLabels,
   steppedAxis,
 } from "./track-model.js";
@@ -43,11 +42,6 @@ test("an experiment's steps are evenly spaced, and simultaneous steps share a po
 test("a label goes to the right of its tick, to the left at the end, or nowhere if an earlier one is in the way", () => {
   const ticks = [10, 20, 195].map((x) => ({ x, label: "Heal" }));
   expect(placeLabels(ticks, 200, () => 30).map(({ left }) => left)).toEqual([13, null, 162]);
-});
-
-test("a long label is shortened on its pin", () => {
-  const info = { label: "append log a-very-long-value", effect: "request" };
-  expect(pinOf({ info })).toEqual({ label: "append log a-…", isFault: false });
 });
 
 test("a leader's bar is labelled in the first gap between its marks, if there is one", () => {

@@ -13,7 +13,6 @@ import {
   LEADER_ROWS,
   leadershipsOf,
   partitionsOf,
-  pinOf,
   steppedAxis,
 } from "./track-model.js";
 import { termText } from "./window.js";
@@ -23,6 +22,9 @@ import { termText } from "./window.js";
 /** @import { Scale } from "../player/open-run.js" */
 /** @import { Geometry } from "./strip.js" */
 /** @import { Flag } from "./track-model.js" */
+
+/** The width beyond which an action's label is shortened, to leave room for the next ones. In pixels. */
+const MAX_PIN_LABEL = 105;
 
 export class Track extends Strip {
   static properties = {
@@ -94,9 +96,9 @@ export class Track extends Strip {
     // Of several actions on the same pixel, only the first is drawn.
     const pins = new Map();
     for (const action of window?.actions.filter(({ refused }) => !refused) ?? []) {
-      const { label, isFault } = pinOf(action);
-      const pin = tickOf({ ...action, label: named.length > 0 ? "" : label }, isFault ? "pin fault" : "pin");
-      if (!pins.has(pin.x)) pins.set(pin.x, pin);
+      const label = named.length > 0 ? "" : action.info.label || action.text;
+      const pin = tickOf({ ...action, label }, action.info.effect === "fault" ? "pin fault" : "pin");
+      if (!pins.has(pin.x)) pins.set(pin.x, { ...pin, room: MAX_PIN_LABEL });
     }
 
     return [...named, ...pins.values()];

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { textWidth } from "./labels.js";
+import { shortened } from "./shorten.js";
+
+const SIZE = 13;
+const all = (texts, room) => texts.map((text) => shortened(text, room, SIZE, texts));
+
+test.each([
+  [["balance=100", "balance=250", "balance=1000"]],
+  [["user:42=alice", "user:42=bob", "user:43=alice"]],
+  [["config/leader=node-b", "config/leader=node-c"]],
+  [["user:42/profile=alice", "user:42/profile=bob", "user:43/profile=alice"]],
+  [["x=1 y=2 z=3", "x=1 y=5 z=3", "x=1 y=2"]],
+])("%j fit their room and stay distinct", (texts) => {
+  for (let room = 44; room < 140; room += 8) {
+    const labels = all(texts, room);
+    expect(new Set(labels).size, labels.join()).toBe(texts.length);
+    expect(labels.filter((label) => textWidth(label, SIZE) > room)).toEqual([]);
+  }
+});
+
+test("a command keeps its value, and as much of its key as sets it apart", () => {
+  expect(all(["balance=100", "balance=250"], 44)).toEqual(["b…100", "b…250"]);
+  expect(all(["user:42=alice", "user:42=bob"], 70)).toEqual(["use…alice", "use…=bob"]);
+  expect(all(["user:42=alice", "user:43=alice"], 70)).toEqual(["…42=alice", "…43=alice"]);
+});
+
+test("a list of pairs never joins one key to another's value", () => {
+  expect(shortened("x=green y=1", 50, SIZE)).toBe("x=gre…");
+});
