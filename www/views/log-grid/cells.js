@@ -5,6 +5,7 @@ import { termsOf } from "../../engine/terms.js";
 import { stateWords } from "../draw/entry.js";
 import { answerOfEntry, openAnswers } from "../player/story/picture-answers.js";
 import { isHighlighted } from "../stage/highlights.js";
+import { briefOf } from "./commands.js";
 import { slotsOf } from "./rows.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
@@ -19,6 +20,7 @@ import { slotsOf } from "./rows.js";
  * @typedef {object} GridCell
  * @property {"entry" | "fold" | "snapshot" | "promise" | "empty" | "unknown"} kind
  * @property {string} text
+ * @property {string} [brief] the least of a command that its column must have room for
  * @property {string} label the description for screen readers and the tooltip
  * @property {number} [index] the first index that it covers, which identifies it when the columns shift
  * @property {EntryState} [state]
@@ -38,7 +40,7 @@ import { slotsOf } from "./rows.js";
  */
 
 /**
- * @typedef {Input & { isTerse: boolean, pins: Pins, pointers: Pointer[] }} Context
+ * @typedef {Input & { isTerse: boolean, pins: Pins, pointers: Pointer[], commands: string[] }} Context
  * In a terse grid, an entry without a command shows its term instead of its text.
  */
 
@@ -72,6 +74,7 @@ export function cellsOf(row, columns, context, keepsTab) {
 
     cell.isPinned = pins.has(slot.cell);
     if (isTerse && isBlank(slot.cell)) cell.text = "";
+    if (!slot.cell.plain) cell.brief = briefOf(cell.text, context.commands);
 
     const left = slots[n - 1]?.slot;
     if (left?.kind !== "entry" || left.cell.term !== slot.cell.term) continue;

@@ -3,6 +3,7 @@
 
 import { textWidth } from "../draw/labels.js";
 import { isBlank, termLabelOf } from "./cells.js";
+import { briefOf } from "./commands.js";
 import { CELL_GAP, paddedWidth } from "./widths.js";
 
 /** @import { Cell } from "../../engine/types" */
@@ -15,8 +16,8 @@ import { CELL_GAP, paddedWidth } from "./widths.js";
  */
 
 /**
- * A note before its wording is chosen.
- * @typedef {{ full: Wording, short: Wording, label: string, isPinned: boolean }} Removal
+ * A note before its wording is chosen. The short one has no indexes, and the brief one also shortens long commands.
+ * @typedef {{ full: Wording, short: Wording, brief: Wording, label: string, isPinned: boolean }} Removal
  */
 
 /**
@@ -35,25 +36,29 @@ const MAX_LISTED = 2;
 /**
  * Returns the note about the entries that a row's server has just lost, or null if there are none.
  * @param {Row} row
- * @param {Pick<Context, "info" | "losses" | "size" | "isTerse" | "mentions">} context
+ * @param {Pick<Context, "info" | "losses" | "size" | "isTerse" | "mentions" | "commands">} context
  * @returns {Removal | null}
  */
-export function removalOf({ node, isSeen }, { info, losses, size, isTerse, mentions }) {
+export function removalOf({ node, isSeen }, { info, losses, size, isTerse, mentions, commands }) {
   const { by: removedBy, cells = [] } = (isSeen && losses.get(node.name)) || {};
   if (cells.length === 0) return null;
 
   // A long list keeps the entries that the caption names, and counts the rest: "x=2 +3".
   const named = cells.filter(({ chip }) => mentions?.commands.includes(chip));
   const listed = cells.length <= MAX_LISTED ? cells : named;
+  const rest = cells.length - listed.length;
   const nameOf = (/** @type {Cell} */ cell) =>
     isTerse && isBlank(cell) ? termLabelOf(cell, info) : cell.chip;
-  const rest = cells.length - listed.length;
-  const list = [...listed.map(nameOf), ...(rest > 0 ? [`+${rest}`] : [])].join(" ");
+  const briefNameOf = (/** @type {Cell} */ cell) =>
+    cell.plain ? nameOf(cell) : briefOf(cell.chip, commands);
+  /** @param {typeof nameOf} name */
+  const listOf = (name) => [...listed.map(name), ...(rest > 0 ? [`+${rest}`] : [])].join(" ");
+  /** @param {typeof nameOf} name */
+  const summaryOf = (name) => (named.length > 0 || cells.length === 1 ? listOf(name) : `${name(cells[0])}…`);
 
   const [from, to] = [cells[0].index, cells[cells.length - 1].index];
   const range = from === to ? `${from}` : `${from}–${to}`;
-  const text = listed.length > 0 ? list : `${cells.length} entries`;
-  const brief = named.length > 0 || cells.length === 1 ? list : `${nameOf(cells[0])}…`;
+  const text = listed.length > 0 ? listOf(nameOf) : `${cells.length} entries`;
   const removal = info.protocol.slots ? "overwritten" : "truncated";
   const how = removedBy ? removal : "lost";
 
@@ -67,7 +72,8 @@ export function removalOf({ node, isSeen }, { info, losses, size, isTerse, menti
   };
   return {
     full: wording(text, `at ${range}`),
-    short: wording(brief, ""),
+    short: wording(summaryOf(nameOf), ""),
+    brief: wording(summaryOf(briefNameOf), ""),
     label: `${how}: ${text} at ${range}`,
     isPinned: named.length > 0,
   };
@@ -79,7 +85,7 @@ export function removalOf({ node, isSeen }, { info, losses, size, isTerse, menti
  * @param {number} room
  * @returns {Removed}
  */
-export function fitRemoval({ full, short, label, isPinned }, room) {
-  const { text = "", where = "" } = [full, short].find(({ width }) => width <= room) ?? {};
+export function fitRemoval({ full, short, brief, label, isPinned }, room) {
+  const { text = "", where = "" } = [full, short, brief].find(({ width }) => width <= room) ?? {};
   return { text, where, label, isPinned };
 }

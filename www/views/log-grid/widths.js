@@ -19,10 +19,8 @@ export const STRIPE = 4;
 const PADDING = { text: 8, mark: 6, loneMark: 2, value: 10 };
 /** The width that a column has if there is room: a multiple of the font size, or a share of the grid's width. */
 const USUAL_WIDTH = { ems: 2.5, share: 0.069 };
-/** Longer commands are truncated rather than widening their column. In characters. */
-const MAX_TEXT = 9;
-/** The largest share of the grid's width that a column of values may take. */
-const MAX_VALUE_SHARE = 0.2;
+/** The largest share of the grid's width that a column of values takes from other columns. */
+const MAX_VALUE_SHARE = 0.17;
 
 /**
  * Returns the width of the column of names, which grows for names such as `node1`.
@@ -63,14 +61,15 @@ export const usualWidth = ({ width, size }) =>
  * @param {string[]} titles
  * @param {GridCell[][]} rows
  * @param {number} size the font size
+ * @param {number} [maxText] the width to which long commands are shortened, if their brief forms allow it
  */
-export function columnWidths(titles, rows, size) {
+export function columnWidths(titles, rows, size, maxText) {
   const widths = titles.map((title) => textWidth(title, size) + CELL_GAP);
   for (const cells of rows) {
     let column = 0;
     for (const cell of cells) {
       const { span = 1 } = cell;
-      const share = cellWidth(cell, size) / span;
+      const share = cellWidth(cell, size, maxText) / span;
       for (const end = column + span; column < end; column += 1)
         widths[column] = Math.max(widths[column], share);
     }
@@ -81,13 +80,29 @@ export function columnWidths(titles, rows, size) {
 /**
  * @param {GridCell} cell
  * @param {number} size
+ * @param {number} [maxText] see `columnWidths`
  */
-export function cellWidth({ kind, text, mark = "", tab, joinsLeft, flags }, size) {
+export function cellWidth({ text, brief = text, mark = "", tab, joinsLeft }, size, maxText = Infinity) {
   const gap = joinsLeft ? 0 : CELL_GAP;
   if (mark && !text) return Math.ceil(textWidth(mark, size)) + PADDING.loneMark + (tab ? STRIPE : 0) + gap;
 
-  const isCommand = kind === "entry" && !flags?.includes("plain");
-  return markWidth(mark, size) + paddedWidth(isCommand ? text.slice(0, MAX_TEXT) : text, size) + gap;
+  const least = Math.max(maxText, paddedWidth(brief, size));
+  return markWidth(mark, size) + Math.min(least, paddedWidth(text, size)) + gap;
+}
+
+/**
+ * Shares the free width among the columns that want more, starting with the narrowest.
+ * @param {number[]} widths
+ * @param {number[]} wanted
+ * @param {number} room the width for all of them
+ */
+export function widened(widths, wanted, room) {
+  const upTo = (/** @type {number} */ limit) =>
+    widths.map((width, n) => Math.max(width, Math.min(wanted[n], limit)));
+
+  let limit = Math.min(Math.floor(room), Math.max(...wanted));
+  while (limit > 0 && sum(upTo(limit)) > room) limit -= 1;
+  return upTo(limit);
 }
 
 /**
@@ -117,9 +132,9 @@ export function fitInto(widths, room) {
 /**
  * Returns the width of a column of values.
  * @param {string[]} texts its title, followed by its values
- * @param {{ width: number, size: number }} grid
+ * @param {{ width?: number, size: number }} grid without a width, no value is shortened
  */
-export function valueWidth(texts, { width, size }) {
-  const widths = texts.map((text) => textWidth(text, size) + PADDING.value);
-  return Math.ceil(Math.max(widths[0], Math.min(Math.max(...widths), width * MAX_VALUE_SHARE)));
+export function valueWidth([title, ...texts], { width = Infinity, size }) {
+  const widest = Math.max(...texts.map((text) => textWidth(text, size) + PADDING.value));
+  return Math.ceil(Math.max(textWidth(title, size) + CELL_GAP, Math.min(widest, width * MAX_VALUE_SHARE)));
 }

@@ -10,7 +10,7 @@ import { pictureFile } from "./markup.js";
 import { momentPicture } from "./moment.js";
 import { colourOf, painted } from "./paint.js";
 import { asOnStage } from "./stage.js";
-import { paragraph, wrapped } from "./text-layout.js";
+import { paragraph } from "./text-layout.js";
 
 function moment(ms) {
   const run = sampleRun();
@@ -136,6 +136,8 @@ test("an unset variable uses its fallback", () => {
   const fills = styled(shapes, rules).map(({ attrs }) => attrs.fill);
   expect(fills).toEqual(["color-mix(in srgb,var(--red) 9%,transparent)", "var(--ink)"]);
 });
+
+const wrapped = (text, face) => paragraph(text, 0, 0, face).shapes.map((line) => line.text);
 
 test("text never exceeds its width and is truncated if too long", () => {
   const face = { size: 10, width: 100, colour: "ink" };

@@ -132,15 +132,6 @@ function fragmentsOf(word, isTooWide) {
 }
 
 /**
- * Returns the lines of plain text, wrapped as in a paragraph.
- * @param {string} text
- * @param {Face} face
- */
-export function wrapped(text, face) {
-  return linesOf(text, face).map(textOf);
-}
-
-/**
  * Replaces the end of a line with an ellipsis, if the line is too wide.
  * @param {Piece[]} line
  * @param {(line: Piece[]) => boolean} isWide
