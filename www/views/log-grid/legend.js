@@ -14,16 +14,17 @@ const BREAKS = [820, 440, 290];
  */
 export const legendLines = (width) => 1 + BREAKS.filter((limit) => width < limit).length;
 
+/** @param {Grid["legend"][number]} item */
+export const renderState = ({ swatches, words }) =>
+  html`<li>${swatches.map((swatch) => html`<i class=${swatch}></i>`)}${words}</li>`;
+
 /**
  * @param {Grid} grid
  * @param {{ barName: string, leader: string, note?: string }} labels the name of the commit bar if it needs explaining,
  *   the leader whose markers are shown, and a remark for the end
  */
 export function renderLegend(grid, { barName, leader, note }) {
-  const states = grid.legend.map(
-    ({ swatches, words }) =>
-      html`<li>${swatches.map((swatch) => html`<i class=${swatch}></i>`)}${words}</li>`,
-  );
+  const states = grid.legend.map(renderState);
   const bar = barName && grid.hasBar ? html`<li class="commit">${barName}</li>` : nothing;
   const markers = grid.markers.map(
     (key) => html`<li><u class=${pointerKind(key) ?? ""}></u>${leader}’s ${variableName(key)}</li>`,
