@@ -141,7 +141,7 @@ export function draw(picture, room, step) {
   const isOver = step === null || step > dots.length;
   const waits = (/** @type {Bar} */ bar) => !isOver && !done.some((dot) => dot.bar === bar);
 
-  const texts = [...stretches.map(({ value }) => value), ...bars.map(({ text }) => withoutVerb(text))];
+  const others = [...stretches.map(({ value }) => value), ...bars.map(({ text }) => withoutVerb(text))];
   const names = stretches.length > 0 ? ["value", ...clients] : clients;
   const height = ROW * names.length;
   const top = ROW * (clients.length + 1) - height;
@@ -161,9 +161,9 @@ export function draw(picture, room, step) {
         <svg width=${width} height=${height} viewBox="0 ${top} ${width} ${height}">
           ${rowLines}
           ${bars.map((bar) => (bar.to === null ? drawPendingTail(bar, width) : nothing))}
-          ${stretches.map((stretch) => (isOver || stretch.x <= now ? drawStretch(stretch, texts) : nothing))}
+          ${stretches.map((stretch) => (isOver || stretch.x <= now ? drawStretch(stretch, others) : nothing))}
           <polyline points=${done.map(({ x, bar }) => `${x},${barBottom(bar.row)}`).join(" ")} />
-          ${bars.map((bar) => drawBar(bar, waits(bar), texts))}
+          ${bars.map((bar) => drawBar(bar, waits(bar), others))}
           ${drawDeadline(bars)}
           ${done.map(({ x, bar }) => svg`<circle cx=${x} cy=${barBottom(bar.row)} r="4.5" />`)}
         </svg>
@@ -213,13 +213,13 @@ function barBottom(row) {
 /**
  * Draws a value for as long as the key holds it.
  * @param {Stretch} stretch
- * @param {string[]} texts all the picture's labels
+ * @param {string[]} others all the picture's labels
  */
-function drawStretch({ x, width, value, hue }, texts) {
+function drawStretch({ x, width, value, hue }, others) {
   return svg`
     <g class="value h${hue}">
       <rect x=${x} y="8" width=${width} height=${ROW - 16} />
-      ${label([value], x, width, ROW / 2, texts)}
+      ${label([value], x, width, ROW / 2, others)}
     </g>`;
 }
 
@@ -249,15 +249,15 @@ function drawDeadline(bars) {
  * Draws an operation.
  * @param {Bar} bar
  * @param {boolean} waits true if it hasn't taken effect yet
- * @param {string[]} texts all the picture's labels
+ * @param {string[]} others all the picture's labels
  */
-function drawBar({ x, width, row, hue, role, text, told, writes }, waits, texts) {
+function drawBar({ x, width, row, hue, role, text, told, writes }, waits, others) {
   const kind = `${role} ${writes ? "writes" : "reads"} ${waits ? "waits" : ""}`;
   return svg`
     <g class="bar ${kind} h${hue}" data-x=${x}>
       <title>${told}</title>
       <rect x=${x + 1} y=${middle(row) - BAR / 2} width=${Math.max(4, width - 2)} height=${BAR} rx="6" />
-      ${label([text, withoutVerb(text)], x, width, middle(row) - 1, texts)}
+      ${label([text, withoutVerb(text)], x, width, middle(row) - 1, others)}
     </g>`;
 }
 
