@@ -120,9 +120,11 @@ export function sidesToWriteTo(frame, info) {
       };
     });
 
-  // A client that reaches both sides takes its write to the majority, unless a leader accepts it and it isn't retried.
+  // A client that reaches both sides takes its write to the majority, unless a stale leader keeps it and it isn't
+  // retried. Until the majority has a leader, the old one may still step down and send the client away.
+  const hasStaleLeader = minority.hasLeader && majority.hasLeader;
   const isStranded = minority.writers.every(
-    (client) => !majority.writers.includes(client) || (minority.hasLeader && client.retriesManually),
+    (client) => !majority.writers.includes(client) || (hasStaleLeader && client.retriesManually),
   );
   const hasWriters = minority.writers.length > 0 && majority.writers.length > 0;
   const isStuck = isStranded && !minority.hasQuorum && !minority.hasDecided;

@@ -60,9 +60,9 @@ test("a minority that is next to neither client gets the nearer one", () => {
   expect(sides[0]).toEqual(["n2", "c2"]);
 });
 
-/** Returns the Submit buttons one second after a script, in a cluster that n2 leads unless it runs Paxos. */
+/** Returns the Submit buttons at 1.5 seconds, after a script. In Raft, n2 is the first leader. */
 function buttonsAfter(settings, script) {
-  const start = settings.includes("protocol paxos") ? "" : "fire n2 election\nrun 200ms";
+  const start = settings.includes("protocol raft") ? "fire n2 election\nrun 200ms" : "";
   const run = Run.fromText(`consensus 1\n${settings}\n${start}\n${script}\n`.replaceAll("; ", "\n"));
   run.seekTime(1_500_000);
   return sidesToWriteTo(run.frame(), run.info()).map(({ side }) => side);
@@ -87,6 +87,7 @@ test.each([
   ["the larger side has lost its majority", TWO_CLIENTS, "crash n2; partition n3 c1 | n1 n2 c2"],
   ["a follower would send the client to the majority", "protocol raft; auto-retry off", "partition n3"],
   ["the client would retry on the majority", "protocol raft", "partition n2"],
+  ["the old leader is about to step down", "protocol zab; auto-retry off", "at 1500ms partition leader"],
   ["no client reaches the majority", TWO_CLIENTS, "partition n2 c1 c2 | n1 n3"],
   ["no client reaches the minority", TWO_CLIENTS, "partition n2 | n1 n3 c1 c2"],
   ["both sides know Paxos's value", PAXOS, "submit c1 x=1; run 1s; partition n3 c1 | n1 n2 c2"],
