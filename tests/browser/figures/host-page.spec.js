@@ -153,10 +153,10 @@ test("the README's example page plays and logs the documented output", { tag: "@
   expect((await logged).text()).toBe(promised);
   await expect(page.getByRole("button", { name: /^n\d (stale |.*, )?leader[,.]/ })).toHaveCount(2);
 
-  // The headline names the retry that the new leader committed, and then the old leader's doomed x=1.
+  // The title names the committed retry. The details name the old leader's doomed x=1, and then the new leader's.
   const chips = page.locator("playground-story .chip");
-  await expect(chips).toHaveText(["x=1", "x=1"]);
-  await expect(chips).toContainClass(["committed", "conflicts"]);
+  await expect(chips).toHaveText(["x=1", "x=1", "x=1"]);
+  await expect(chips).toContainClass(["committed", "conflicts", "committed"]);
 });
 
 test("a scenario can be loaded from a file, even behind a login", async ({ page, site, baseURL }) => {

@@ -11,7 +11,7 @@ test("a plan link shows its answer, follows an edit and replays the slowest cras
   await expect(storyButton(page)).toHaveText("Watch the slowest crash");
   await proceed(page);
   await expect(plan).toHaveCount(0);
-  await expect(page.getByRole("navigation", { name: "Breadcrumb" })).toContainText("The slowest of");
+  await expect(page.getByRole("region", { name: "Title" })).toContainText("The slowest of");
 });
 
 test("the verdict and the configuration recommend the same value", async ({ page }) => {

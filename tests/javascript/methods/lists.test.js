@@ -24,7 +24,16 @@ const elementOnly = methodsIn(alone);
 const ALIASES = Object.keys(NEW_NAMES);
 
 test("the docs, the element, the engine in Node and their types have the same methods", async () => {
-  expect(elementOnly).toEqual(["play", "halt", "fromText", "fromLink", "next", "goToStep", "highlight"]);
+  expect(elementOnly).toEqual([
+    "play",
+    "halt",
+    "fromText",
+    "fromLink",
+    "next",
+    "back",
+    "goToStep",
+    "highlight",
+  ]);
   for (const name of [...documented, ...ALIASES]) expect(ConsensusPlayground.prototype).toHaveProperty(name);
   const [{ members }] = manifest("element/embed.js").modules[0].declarations;
   expect(members.map(({ name }) => name).sort()).toEqual(documented);
