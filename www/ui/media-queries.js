@@ -7,8 +7,13 @@
 export const PORTRAIT = "(max-width: 519px), (max-width: 899px) and (orientation: portrait)";
 /** Any other window, where the story bar is next to the picture. */
 export const SIDE_BY_SIDE = "(min-width: 900px), (min-width: 520px) and (orientation: landscape)";
-/** A short window, such as a phone in landscape or a small iframe. */
-export const LOW = "(max-height: 520px) and (orientation: landscape)";
+/** A short window that is wide enough for two columns, such as a phone in landscape. */
+export const LOW = "(min-width: 520px) and (max-height: 520px) and (orientation: landscape)";
+/**
+ * A window that is both narrow and short, such as a laptop's at 400 % zoom. No layout fits it, so the page keeps the
+ * portrait layout at a phone's height and scrolls. Each `page.css` repeats the query.
+ */
+export const CRAMPED = "(max-width: 519px) and (max-height: 479px)";
 /** A window with room for the sheet of rules beside a run. */
 const ROOMY = "(min-width: 1240px) and (min-height: 521px)";
 const roomy = globalThis.matchMedia?.(ROOMY);
@@ -24,6 +29,11 @@ export function prefersReducedMotion() {
 /** True if the device has a pointer that can hover. */
 export function hasMouse() {
   return globalThis.matchMedia?.("(any-hover: hover)").matches ?? false;
+}
+
+/** True if the page scrolls because its window is narrow and short. */
+export function isCramped() {
+  return globalThis.matchMedia?.(CRAMPED).matches ?? false;
 }
 
 export function windowSize() {

@@ -3,12 +3,12 @@
 // space even when it's empty, so the layout never shifts.
 
 import { css, media } from "../../ui/element.js";
-import { LOW, PORTRAIT } from "../../ui/media-queries.js";
+import { CRAMPED, LOW, PORTRAIT } from "../../ui/media-queries.js";
 
 const anySize = css`
   :host {
     display: grid;
-    height: 100dvh;
+    height: var(--page-height);
     container-type: size;
     background: var(--ground);
     grid-template: "bar bar" auto "words stage" minmax(0, 1fr) "words run" auto / auto minmax(0, 1fr);
@@ -89,12 +89,12 @@ const anySize = css`
 const portrait = css`
   /* Long captions and content below the button scroll, so the stage keeps a minimum size. */
   :host {
-    --words: clamp(252px, 41dvh, 292px);
+    --words: clamp(252px, 0.41 * var(--page-height), 292px);
     overflow-y: auto;
     grid-template: "bar" auto "stage" 1fr "run" minmax(auto, max-content) "words" max-content / minmax(0, 1fr);
   }
   main {
-    min-height: min(22dvh, 100dvh - 400px);
+    min-height: min(0.22 * var(--page-height), var(--page-height) - 400px);
   }
   playground-story {
     width: auto;
@@ -132,4 +132,21 @@ const low = css`
   }
 `;
 
-export const appStyles = [anySize, media(PORTRAIT, portrait), media(LOW, low)];
+const cramped = css`
+  /* Focusing the main button scrolls the caption above it into view too. */
+  playground-story::part(go) {
+    scroll-margin: calc(100dvh - 56px) 0 6px;
+  }
+  /* The page already scrolls, so a long caption shows in full and the links wrap. */
+  :host > playground-story::part(said) {
+    max-height: none;
+  }
+  :host > playground-story::part(links) {
+    flex-wrap: wrap;
+    row-gap: 0;
+    overflow: visible;
+    mask: none;
+  }
+`;
+
+export const appStyles = [anySize, media(PORTRAIT, portrait), media(LOW, low), media(CRAMPED, cramped)];

@@ -106,7 +106,7 @@ export const panelStyles = css`
   .body {
     padding: 12px var(--inset) 14px;
     overflow: auto;
-    overscroll-behavior: contain;
+    overscroll-behavior: var(--overscroll, contain);
     scrollbar-width: thin;
   }
   .body:focus-visible {

@@ -7,6 +7,7 @@ import { renderCitation } from "../../content/citations.js";
 import { ignoreSuperseded } from "../../engine/errors.js";
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { counted, formatMoment } from "../../ui/format.js";
+import { isCramped } from "../../ui/media-queries.js";
 import { templateWithNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { chipStyles, withChips } from "../player/chips.js";
@@ -279,7 +280,10 @@ export class WhyBox extends BaseElement {
    * @param {import("lit").PropertyValues} changed
    */
   updated(changed) {
-    if (changed.has("why")) this.scrollTop = 0;
+    if (!changed.has("why")) return;
+
+    this.scrollTop = 0;
+    if (isCramped()) this.scrollIntoView({ block: "nearest" }); // the box opens below the window's edge
   }
 
   /** @param {Why} why */

@@ -1,7 +1,7 @@
 // Layout for everything that opens on demand: menus and the “Why?” box.
 
 import { css, media } from "../../../ui/element.js";
-import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
+import { CRAMPED, LOW, PORTRAIT } from "../../../ui/media-queries.js";
 
 const anySize = css`
   .footnote {
@@ -68,4 +68,17 @@ const small = css`
   }
 `;
 
-export const popupStyles = [anySize, media(`${PORTRAIT}, ${LOW}`, small)];
+/** A bottom sheet would cover the whole window, so the “Why?” box extends the page below the buttons instead. */
+const cramped = css`
+  :host {
+    position: relative;
+  }
+  :host > playground-why {
+    position: absolute;
+    inset: 100% 0 auto;
+    align-self: start;
+    max-height: none;
+  }
+`;
+
+export const popupStyles = [anySize, media(`${PORTRAIT}, ${LOW}`, small), media(CRAMPED, cramped)];

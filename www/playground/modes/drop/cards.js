@@ -1,7 +1,7 @@
 // <playground-cards> shows the rule cards, each with a thumbnail of its story. Pressing one emits `pick` with its index.
 
 import { BaseElement, css, define, html, media, nothing } from "../../../ui/element.js";
-import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
+import { CRAMPED, LOW, PORTRAIT } from "../../../ui/media-queries.js";
 import { base, controls } from "../../../ui/styles.js";
 import { stageShapes } from "../../../views/pictures/stage.js";
 import { explainViolation } from "../../../views/player/violation.js";
@@ -106,10 +106,37 @@ const smallStyles = css`
   }
 `;
 
+/** A zoomed page mustn't scroll in two directions, so the cards form a list, with each picture beside its text. */
+const crampedStyles = css`
+  ol {
+    grid: auto-flow max-content / minmax(0, 1fr);
+    gap: 8px;
+    overflow: hidden auto;
+    scroll-snap-type: none;
+    scrollbar-width: thin;
+  }
+  li {
+    grid-row: auto;
+    grid-template: auto / 96px minmax(0, 1fr);
+    align-items: center;
+    gap: 10px;
+    padding: 8px 10px;
+  }
+  button {
+    font-size: var(--s2);
+  }
+`;
+
 export class Cards extends BaseElement {
   static properties = { cards: { attribute: false } };
 
-  static styles = [base, controls, cardStyles, media(`${PORTRAIT}, ${LOW}`, smallStyles)];
+  static styles = [
+    base,
+    controls,
+    cardStyles,
+    media(`${PORTRAIT}, ${LOW}`, smallStyles),
+    media(CRAMPED, crampedStyles),
+  ];
 
   /**
    * The moment that each thumbnail shows so far.

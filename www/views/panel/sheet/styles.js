@@ -7,7 +7,7 @@ export const sheetStyles = css`
     --on: var(--now);
     container-type: inline-size;
     overflow: hidden auto;
-    overscroll-behavior: contain;
+    overscroll-behavior: var(--overscroll, contain);
     scrollbar-width: thin;
     font-size: var(--sheet-type, var(--s1));
   }
