@@ -2,8 +2,9 @@
 // that copies a field.
 
 import { copyText } from "./copy.js";
-import { BaseElement, css, html, stopKeyPropagation } from "./element.js";
+import { BaseElement, css, html, stopKeyPropagation, unsafeCSS } from "./element.js";
 import { addDialogEntry } from "./history.js";
+import { CRAMPED } from "./media-queries.js";
 import { base, controls } from "./styles.js";
 
 /** Styles for dialog content: text to copy, collapsible sections and status messages. */
@@ -100,6 +101,15 @@ const dialogStyles = css`
   }
   .end {
     justify-content: flex-end;
+  }
+  @media ${unsafeCSS(CRAMPED)} {
+    dialog {
+      max-width: none;
+      padding: 12px;
+    }
+    .close {
+      margin-right: -8px;
+    }
   }
 `;
 

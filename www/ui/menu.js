@@ -1,6 +1,7 @@
 // A keyboard-accessible menu. Disabled items explain why they are disabled.
 
-import { BaseElement, css, define, html, nothing } from "./element.js";
+import { BaseElement, css, define, html, nothing, unsafeCSS } from "./element.js";
+import { CRAMPED } from "./media-queries.js";
 import { templateWithNames } from "./names.js";
 import { base, controls } from "./styles.js";
 
@@ -126,6 +127,11 @@ export class Menu extends BaseElement {
         }
         [role^="menuitem"] {
           min-height: 42px;
+        }
+      }
+      @media ${unsafeCSS(CRAMPED)} {
+        .box {
+          max-height: calc(100dvh - 40px); /* leaves a strip to click on, which closes the menu */
         }
       }
     `,

@@ -1,7 +1,8 @@
 // Styles for the Share dialog: the preview on the left, the words on the right, and the outputs along the
 // bottom.
 
-import { css } from "../../ui/element.js";
+import { css, unsafeCSS } from "../../ui/element.js";
+import { CRAMPED } from "../../ui/media-queries.js";
 
 /** The fields, options and buttons, which a page without a run has too. */
 export const formStyles = css`
@@ -372,6 +373,41 @@ export const layoutStyles = css`
     .top .plain {
       line-height: 1.2;
       text-align: right;
+    }
+  }
+  /* Two fixed bars would leave the form a single line, so the whole dialog scrolls. The outputs move to the top,
+     because the focus starts there. */
+  @media ${unsafeCSS(CRAMPED)} {
+    dialog[open] {
+      grid-template-areas: "title top close" "bottom bottom bottom" "middle middle middle";
+      grid-template-rows: repeat(3, max-content);
+      overflow-y: auto;
+    }
+    .top {
+      height: auto;
+      padding-block: 6px;
+    }
+    .middle {
+      padding-top: 12px;
+      overflow: visible;
+    }
+    .bottom {
+      border-bottom: 1px solid var(--line);
+    }
+    .sheet,
+    .sheet[data-sheet="more"] {
+      position: static;
+      flex: 1 0 100%;
+      min-width: 0;
+      max-height: calc(100dvh - 40px);
+      padding: 12px;
+      box-shadow: none;
+    }
+    .sheet playground-picture {
+      --picture-height: 160px;
+    }
+    .sheet > .switch button {
+      white-space: normal;
     }
   }
 `;
