@@ -66,7 +66,11 @@ export class CommandBox extends BaseElement {
 
   /** @param {Map<string, unknown>} changed */
   updated(changed) {
-    if (this.focusRequest && changed.has("focusRequest")) this.renderRoot.querySelector("input")?.select();
+    if (!this.focusRequest || !changed.has("focusRequest")) return;
+
+    const field = this.renderRoot.querySelector("input");
+    field?.focus(); // selecting the text doesn't scroll the field into view
+    field?.select();
   }
 
   send() {
