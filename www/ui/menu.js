@@ -106,6 +106,8 @@ export class Menu extends BaseElement {
       .row > [aria-checked="true"]:hover:enabled {
         background: var(--ink);
         color: var(--ground);
+        outline-color: var(--ground);
+        outline-offset: -5px;
       }
       [aria-disabled="true"] {
         color: var(--dim);

@@ -376,7 +376,10 @@ const anySize = css`
     text-decoration-color: var(--edge);
     text-underline-offset: 0.28em;
   }
+  /* The padding keeps the summary's focus outline from being clipped. */
   details {
+    margin: -5px;
+    padding: 5px;
     overflow-x: auto;
   }
   table {
