@@ -11,7 +11,7 @@ export const SIDE_BY_SIDE = "(min-width: 900px), (min-width: 520px) and (orienta
 export const LOW = "(min-width: 520px) and (max-height: 520px) and (orientation: landscape)";
 /**
  * A window that is both narrow and short, such as a laptop's at 400 % zoom. No layout fits it, so the page keeps the
- * portrait layout at a phone's height and scrolls. Each `page.css` repeats the query.
+ * portrait layout at a phone's height and scrolls. The pages' style sheets repeat the query.
  */
 export const CRAMPED = "(max-width: 519px) and (max-height: 479px)";
 /** A window with room for the sheet of rules beside a run. */
