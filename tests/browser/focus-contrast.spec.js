@@ -2,7 +2,7 @@
 // with and without the focus, because an indicator can be translucent, clipped or drawn over a similar colour.
 
 import { PNG } from "pngjs";
-import { open, playAndPress, playToOffer, server } from "./support/cluster.js";
+import { menuItem, open, playAndPress, playToOffer, server, stepUntilLeader } from "./support/cluster.js";
 import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -35,6 +35,19 @@ const SCREENS = {
     await open(page, "?play=free");
     await button(page, /\d+ servers$/).click();
     return [page.getByRole("menuitemradio", { name: "5", checked: true })];
+  },
+  "the toolbar's button for the leader": async (page) => {
+    await page.setViewportSize({ width: 1366, height: 650 }); // a narrower toolbar leaves out the servers
+    await open(page, "?play=free");
+    await stepUntilLeader(page);
+    return [page.locator("playground-toolbar .leader")];
+  },
+  "a partition's chosen side": async (page) => {
+    await open(page, "?play=free");
+    await button(page, "Other partitions").click();
+    await menuItem(page, "Choose sides…").click();
+    await button(page, /^n1$/).click();
+    return [button(page, /^n1$/)];
   },
   "the planner": async (page) => {
     await open(page, "#plan");
