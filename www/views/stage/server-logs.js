@@ -1,6 +1,6 @@
 // Draws one entry of each server's log on its lower edge, next to an entry that the server has just lost.
 
-import { stateOfCopy, stateOfEntry } from "../draw/entry.js";
+import { stateOfCopy, stateOfEntry, stateWords } from "../draw/entry.js";
 import { overlap, padded, round } from "../draw/geometry.js";
 import { entryHeight, entryShape, entryText, entryWidth } from "./entry-shape.js";
 import { boxOf, positionOf } from "./layout.js";
@@ -46,6 +46,23 @@ export function serverLogs(scene) {
     shapes: logs.map(({ shape }) => shape),
     boxes: logs.map(({ box }) => padded(box, 3)),
   };
+}
+
+/**
+ * Describes the entries on a server's edge, for its accessible name. Commands are given in full.
+ * @param {NodeFrame} node
+ * @param {Scene} scene
+ */
+export function logPhrases(node, scene) {
+  const { frame, info, layout, pointOfView } = scene;
+  if (!layout.log || (pointOfView && pointOfView.place !== node.name)) return [];
+
+  const held = entryOnRing(node, frame);
+  const lost = lastOf(node.lost?.cells ?? []);
+  return [
+    held ? `has ${held.chip} (${stateWords(info, frame)[stateOf(held, node, scene)]})` : "",
+    lost ? `discarded ${lost.chip}` : "",
+  ];
 }
 
 /**
