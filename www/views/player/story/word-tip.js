@@ -8,10 +8,11 @@ import { html, nothing } from "../../../ui/element.js";
 /** @import { Entry, Glossary } from "../../../content/glossary.js" */
 /** @import { BaseElement } from "../../../ui/element.js" */
 
-/** The tooltip's width, and its distance from the term and from the window's edge, in pixels. */
+/** The tooltip's width, and its distance from the window's edge, in pixels. */
 const WIDTH = 320;
-const GAP = 6;
 const EDGE = 8;
+/** The tooltip overlaps its term by this many pixels, so that the pointer can move from one to the other. */
+const OVERLAP = 1;
 
 export class WordTip {
   /** @param {BaseElement} bar the element that contains the caption */
@@ -81,14 +82,14 @@ export class WordTip {
       if (!entry) return part;
       const show = (/** @type {Event} */ event) => this.show(entry, event);
       return html`<dfn tabindex="0" aria-describedby="tip" @focus=${show} @blur=${this.hide}
-        @pointermove=${show} @pointerleave=${this.onLeave} @keydown=${this.onKey}>${part}</dfn>`;
+        @pointermove=${show} @pointerleave=${this.onLeave}>${part}</dfn>`;
     });
   }
 
   render() {
     const { entry } = this;
     const definition = entry ? html`<b>${entry.word}</b> ${entry.says}` : nothing;
-    return html`<div id="tip" role="tooltip" popover="manual">${definition}</div>`;
+    return html`<div id="tip" role="tooltip" popover="manual" @pointerleave=${this.hide}>${definition}</div>`;
   }
 
   /**
@@ -103,34 +104,40 @@ export class WordTip {
     // This throws before Firefox 125 and Safari 17, so call it before changing any state.
     this.element.showPopover();
     this.entry = entry;
+    addEventListener("keydown", this.onKey, true); // the focus may be anywhere while the pointer is on the term
     this.bar.renderNow();
 
     const { style, currentCSSZoom: zoom = 1 } = this.element; // presentation mode zooms the page
-    const { x, y } = /** @type {HTMLElement} */ (currentTarget).getBoundingClientRect();
+    const { x, top, bottom } = /** @type {HTMLElement} */ (currentTarget).getBoundingClientRect();
     const room = innerWidth / zoom - 2 * EDGE;
     const width = Math.min(WIDTH, room);
 
     style.width = `${width}px`;
     style.left = `${Math.max(EDGE, Math.min(x / zoom, EDGE + room - width))}px`;
-    style.bottom = `${(innerHeight - y) / zoom + GAP}px`;
+
+    // The tooltip goes above its term, unless the window is too short for that.
+    const above = top / zoom - this.element.offsetHeight + OVERLAP;
+    style.top = `${above < 0 ? bottom / zoom - OVERLAP : above}px`;
   }
 
   hide = () => {
+    removeEventListener("keydown", this.onKey, true);
     this.element.hidePopover();
     this.entry = null;
   };
 
   /**
-   * Keeps the tooltip open while its term has the focus.
-   * @param {Event} event
+   * Keeps the tooltip open while its term has the focus, or if the pointer moves onto it.
+   * @param {PointerEvent} event
    */
-  onLeave = ({ currentTarget }) => {
-    if (this.bar.renderRoot.activeElement !== currentTarget) this.hide();
+  onLeave = ({ currentTarget, relatedTarget }) => {
+    const isOnTip = this.element.contains(/** @type {Node | null} */ (relatedTarget));
+    if (!isOnTip && this.bar.renderRoot.activeElement !== currentTarget) this.hide();
   };
 
   /** @param {KeyboardEvent} event */
   onKey = (event) => {
-    if (event.key !== "Escape" || !this.entry) return;
+    if (event.key !== "Escape") return;
     event.stopPropagation(); // the host page may also use Escape to close something
     this.hide();
   };
