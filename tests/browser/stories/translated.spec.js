@@ -1,6 +1,15 @@
 // Reads the site through a translator that is started once, and then left to notice changes as Chrome's does.
 
-import { bar, caption, open, proceed, SMALL_CLUSTER, server, storyButton } from "../support/cluster.js";
+import {
+  bar,
+  caption,
+  open,
+  openSandboxTab,
+  proceed,
+  SMALL_CLUSTER,
+  server,
+  storyButton,
+} from "../support/cluster.js";
 import { playFor, playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 import { crowdedControls, englishOnScreen, startTranslator } from "../support/translator.js";
@@ -73,6 +82,29 @@ test("the sandbox's card, headline, feed, causes and dialogs are translated", as
     await press(page, `[data-press=${dialog}]`);
     await page.keyboard.press("Escape");
   }
+});
+
+test("a list's options have values of their own, which a translator leaves alone", async ({ page }) => {
+  const expectValues = async (choice) => {
+    await expect(page.locator("option", { hasText: choice })).toBeAttached();
+    await expect(page.locator("option:not([value])")).toHaveCount(0);
+  };
+
+  await open(page, "?play=plan");
+  await expectValues("0.3 s");
+  await open(page, SANDBOX);
+  await openSandboxTab(page, "Rules");
+  await expectValues("lease");
+});
+
+test("the sheet isn't translated while a rule's story hides it", async ({ page }) => {
+  await openTranslated(page, "#rules/raft/one-vote-per-term");
+  const requests = await page.evaluate(() => globalThis.translator.requests);
+  expect(requests).not.toContain("Show the exact conditions");
+
+  await page.locator(".ways .previous").click();
+  await expect(page.locator("playground-sheet")).toBeVisible();
+  await expectNoEnglish(page);
 });
 
 test("a live figure is translated", async ({ page }) => {

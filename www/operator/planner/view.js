@@ -126,7 +126,7 @@ export class PlanView extends BaseElement {
       <p class="dim">The simulation covers network latency and leader stalls of
         <select aria-label="Longest leader stall" @change=${setStall}
           title="For example, a slow disk, garbage collection or a VM migration">
-          ${stalls.map((stall) => html`<option .selected=${stall === pause}>${stall}</option>`)}
+          ${stalls.map((stall) => html`<option value=${stall} .selected=${stall === pause}>${stall}</option>`)}
         </select>, but not load, full disks or slow clients. ${validation.text} ${note}</p>
       <details>
         <summary>All numbers and sources</summary>

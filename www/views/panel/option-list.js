@@ -62,7 +62,7 @@ function renderControl({ key, value, choices, values, default: standard }, send)
   if (choices.length > 0)
     return html`
       <select aria-label=${label} @change=${onChange}>
-        ${choices.map((choice) => html`<option .selected=${live(choice === value)}>${choice}</option>`)}
+        ${choices.map((choice) => html`<option value=${choice} .selected=${live(choice === value)}>${choice}</option>`)}
       </select>`;
 
   return html`

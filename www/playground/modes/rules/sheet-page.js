@@ -84,6 +84,7 @@ export class SheetPage {
     const follow = (/** @type {CustomEvent<RuleView>} */ { detail }) => reportErrors(this.follow(detail));
     return html`
       <playground-sheet role="region" aria-label="Rules" columns=${sheet?.columns.length ?? 0}
+        .isCovered=${!page.screen().hasSheet}
         .player=${player} .frame=${player.frame} .renderKey=${player.isPlaying} .current=${keys[0] ?? this.selected}
         .linkOf=${this.linkOf} ?unlit=${!this.followsRun} @press=${follow} @change=${redraw}>
         <p class="printed-title"><b>${player.info?.protocol.name}</b> After ${sheet?.lighting.sheet?.source}</p>

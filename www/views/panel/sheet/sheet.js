@@ -25,6 +25,7 @@ export class Sheet extends BaseElement {
     linkOf: { attribute: false },
     inSandbox: { type: Boolean },
     unlit: { type: Boolean },
+    isCovered: { attribute: false },
     pointed: { state: true },
     tabStop: { state: true },
   };
@@ -56,6 +57,8 @@ export class Sheet extends BaseElement {
     this.inSandbox = false;
     /** True if the run isn't on screen or hasn't moved, so that lit lines would mean nothing. */
     this.unlit = false;
+    /** True while a rule's story takes the sheet's place. */
+    this.isCovered = false;
     /** The line that the user last hovered over or focused. It outlasts the hover, so that its source can be clicked. */
     this.pointed = "";
     /** The line or the folded box that last had the focus. */
@@ -70,6 +73,12 @@ export class Sheet extends BaseElement {
     const isReading = this.inSandbox || (this.player?.isPlaying && this.matches(":hover"));
     if ((hasMoved && !isReading) || changed.has("current")) this.point("");
     if (changed.has("current") && this.current) this.tabStop = this.current;
+
+    // A translator would go through the whole hidden sheet before it got to the story's captions.
+    if (changed.has("isCovered")) {
+      this.translate = !this.isCovered;
+      this.texts.refresh();
+    }
   }
 
   get columns() {
