@@ -83,10 +83,15 @@ function sectionOf({ key, title, about, reading }, items) {
   return `<section id="${key}">${heading}<ol>${items.join("")}</ol></section>`;
 }
 
-/** @param {ReturnType<typeof claims>[number]} claim */
-function claimOf({ verdict, claim, answer, step }) {
-  const link = `<a href="./#${step}" aria-label="See it: ${escaped(claim)}">See it</a>`;
-  return `<li><div>${escaped(claim)}</div><p><b>${VERDICTS[verdict]}.</b> ${escaped(answer)} ${link}</p></li>`;
+/**
+ * The answer describes its link, which takes the focus after a guess, so that a screen reader reads both.
+ * @param {ReturnType<typeof claims>[number]} claim
+ * @param {number} n
+ */
+function claimOf({ verdict, claim, answer, step }, n) {
+  const link = `<a href="./#${step}" aria-label="See it: ${escaped(claim)}" aria-describedby="answer-${n}">See it</a>`;
+  const text = `<span id="answer-${n}"><b>${VERDICTS[verdict]}.</b> ${escaped(answer)}</span>`;
+  return `<li data-verdict="${verdict}"><div>${escaped(claim)}</div><p>${text} ${link}</p></li>`;
 }
 
 /**

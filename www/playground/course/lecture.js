@@ -61,6 +61,7 @@ export function planLectures(chapters) {
 
     begin.href = playgroundUrl(lecture.address);
     present.href = playgroundUrl(presentationUrl(lecture));
+    copy.ariaLive = null;
     copy.textContent = "Copy link";
   };
 
@@ -95,6 +96,7 @@ export function planLectures(chapters) {
   follow();
 
   copy.addEventListener("click", async () => {
+    copy.ariaLive = "polite"; // screen readers don't always notice a button's new label
     copy.textContent = (await copyText(begin.href)) ? "Copied" : "Copy the “Start” link instead";
   });
 }

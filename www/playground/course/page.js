@@ -29,13 +29,12 @@ function show() {
 function hideAnswersUntilGuessed() {
   for (const claim of document.querySelectorAll("#often-said li")) {
     const answer = /** @type {HTMLElement} */ (claim.querySelector("p"));
-    const verdict = answer.querySelector("b")?.textContent?.toLowerCase().replace(".", "") ?? "";
 
-    const guesses = ["True", "False"].map((label) => {
+    const guesses = Object.entries({ right: "True", wrong: "False" }).map(([verdict, label]) => {
       const button = Object.assign(document.createElement("button"), { textContent: label });
       button.addEventListener("click", () => {
-        const isRight = label.toLowerCase() === verdict;
-        answer.prepend(isRight ? "You're right. " : "");
+        const isRight = verdict === claim.getAttribute("data-verdict");
+        answer.querySelector("span")?.prepend(isRight ? "You're right. " : "");
         answer.hidden = false;
         for (const one of guesses) one.remove();
         answer.querySelector("a")?.focus();
