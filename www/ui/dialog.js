@@ -5,7 +5,11 @@ import { copyText } from "./copy.js";
 import { BaseElement, css, html, stopKeyPropagation, unsafeCSS } from "./element.js";
 import { addDialogEntry } from "./history.js";
 import { CRAMPED } from "./media-queries.js";
+import { delay } from "./pending.js";
 import { base, controls } from "./styles.js";
+
+/** How long screen readers get to take in the page again after a dialog has closed, in milliseconds. */
+const REFOCUS_DELAY_MS = 300;
 
 /** Styles for dialog content: text to copy, collapsible sections and status messages. */
 export const fieldStyles = css`
@@ -125,6 +129,10 @@ export class Dialog extends BaseElement {
     this.box.addEventListener("click", (event) => this.onClick(event), { capture: true });
     const removeEntry = addDialogEntry(() => this.box.close());
     this.box.addEventListener("close", removeEntry);
+    this.box.addEventListener("close", () => {
+      const opener = focusedElement();
+      delay(() => renewFocus(opener), REFOCUS_DELAY_MS);
+    });
   }
 
   get box() {
@@ -165,6 +173,26 @@ export class Dialog extends BaseElement {
     if (!this.wasClicked) event.stopPropagation();
     else if (this.wasPressedOutside && event.target === this.box) this.box.close();
   }
+}
+
+function focusedElement() {
+  let focused = document.activeElement;
+  while (focused?.shadowRoot?.activeElement) focused = focused.shadowRoot.activeElement;
+  return focused;
+}
+
+/**
+ * Focuses an element again, unless the user has moved on. Orca misses the focus that a closing dialog hands back.
+ * @param {Element | null} element
+ */
+async function renewFocus(element) {
+  if (!(element instanceof HTMLElement) || element !== focusedElement()) return;
+
+  // The browser has to publish a frame without the focus, or it would report no change.
+  element.blur();
+  await new Promise(requestAnimationFrame);
+  await new Promise(requestAnimationFrame);
+  if (document.activeElement === document.body) element.focus({ preventScroll: true });
 }
 
 /**
