@@ -44,7 +44,7 @@ export function renderBreadcrumb(page) {
   return html`
     <nav class="path" aria-label="Breadcrumb">
       ${chapter ? html`<a class="chapter" href=${href}>${chapter}</a>` : nothing}
-      <span aria-current="page" title=${name}>${name}</span>
+      <span role="heading" aria-level="2" aria-current="page" title=${name}>${name}</span>
     </nav>`;
 }
 
@@ -54,7 +54,17 @@ export function renderBreadcrumb(page) {
  */
 export function renderSharedTitle(page) {
   if (!isShared(page)) return nothing;
-  return html`<section class="shared-title" aria-label="Title" dir="auto">${currentView(page).name}</section>`;
+  return html`<section class="shared-title" aria-label="Title" dir="auto">
+    <span role="heading" aria-level="2">${currentView(page).name}</span>
+  </section>`;
+}
+
+/**
+ * Returns the name of the story on screen, or an empty string for the first story and for a run that has none.
+ * @param {Page} page
+ */
+export function storyName(page) {
+  return page.story.steps.length > 0 && !page.lesson.isFirst ? currentView(page).name : "";
 }
 
 /**

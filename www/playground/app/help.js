@@ -1,5 +1,6 @@
 // The Help dialog: the legend of the picture on screen, and a list of keyboard shortcuts.
 
+import { areCharacterKeysOn, setCharacterKeys } from "../../ui/character-keys.js";
 import { Dialog } from "../../ui/dialog.js";
 import { css, define, html, nothing } from "../../ui/element.js";
 import { legendOf, SIGN } from "../../views/stage/legend.js";
@@ -54,7 +55,7 @@ export class HelpDialog extends Dialog {
       }
       .groups {
         display: grid;
-        grid-template-columns: repeat(auto-fit, minmax(270px, 1fr));
+        grid-template-columns: repeat(auto-fit, minmax(min(270px, 100%), 1fr));
         gap: 4px 28px;
       }
       h3 {
@@ -79,6 +80,14 @@ export class HelpDialog extends Dialog {
         display: grid;
         grid-template-columns: max-content 1fr;
         gap: 4px 18px;
+      }
+      label {
+        display: flex;
+        align-items: center;
+        gap: 8px;
+        width: fit-content;
+        min-height: 32px;
+        margin-bottom: 4px;
       }
       dt {
         font-weight: 600;
@@ -124,6 +133,8 @@ export class HelpDialog extends Dialog {
         Share turns any run into a live figure for your own page, like those in
         <a href=${article} target="_blank">the example article</a>.
       </p>`;
+    /** @param {Event} event */
+    const onSwitch = ({ target }) => setCharacterKeys(/** @type {HTMLInputElement} */ (target).checked);
 
     return html`
       <div class="groups">${this.legend.map(renderGroup)}</div>
@@ -133,6 +144,10 @@ export class HelpDialog extends Dialog {
       </p>
       ${article ? sharing : nothing}
       <h3>Keyboard shortcuts</h3>
+      <label>
+        <input type="checkbox" .checked=${areCharacterKeysOn()} @change=${onSwitch}>
+        Use letters, digits and punctuation as shortcuts
+      </label>
       <dl>${KEYS.map(([keys, description]) => html`<dt>${keys}</dt><dd>${description}</dd>`)}</dl>`;
   }
 }

@@ -6,6 +6,7 @@ import "../../ui/menu.js";
 import { render } from "lit";
 import { iconStyles } from "../../playground/sandbox/icons.js";
 import { setupStyles } from "../../playground/sandbox/setup.js";
+import { isSwitchedOff } from "../../ui/character-keys.js";
 import { copyText } from "../../ui/copy.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
 import { errorMessage, watchLoadFailures } from "../../ui/failure.js";
@@ -333,6 +334,7 @@ export class WritePage extends BaseElement {
       (one) => one instanceof Element && one.matches("header, dialog, .reference, .aside"),
     );
     if (isElsewhere || event.defaultPrevented || isHandledByTarget(event.key, path[0])) return;
+    if (isSwitchedOff(event)) return;
 
     if (isFindKey(event) && path.includes(this.editor)) {
       event.preventDefault();
