@@ -4,6 +4,7 @@ import {
   chooseOption,
   clock,
   follow,
+  frameDigest,
   menuItem,
   open,
   openAtStart,
@@ -31,7 +32,7 @@ test("the keyboard can play, step and crash a server, and moments are announced"
   await expect(clock(page)).toHaveText("0.000 s");
   await page.keyboard.press("Shift+ArrowRight");
   await expect(clock(page)).not.toHaveText("0.000 s");
-  await expect(page.locator("playground-headline").getByRole("status")).toContainText("asking for votes");
+  await expect(page.locator("playground-headline [aria-live]")).toContainText("asking for votes");
   await page.keyboard.press(".");
   await page.keyboard.press(",");
 
@@ -225,4 +226,53 @@ test("motion and colours follow the system settings, and the user can override t
   await page.reload();
   await expect(playhead(page)).toBeVisible();
   expect(await background()).not.toBe(dark);
+});
+
+test("the pointer can move onto a glossary tooltip, and Escape closes it", async ({ page }) => {
+  await open(page, "#the-consensus-problem/3");
+  const tip = page.getByRole("tooltip");
+  const term = page.locator("dfn").first();
+  await term.hover();
+  const { x, y, height } = await tip.boundingBox();
+  await page.mouse.move(x + 20, y + height / 2, { steps: 30 });
+  await expect(tip).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(tip).toBeHidden();
+});
+
+test("a dialog's opener is focused a second time, which is what Orca notices", async ({ page }) => {
+  await open(page, "#two-majorities-always-meet");
+  const help = page.locator("[data-press=help]");
+  await help.press("Enter");
+  await expect(page.getByRole("dialog")).toBeVisible();
+  await help.evaluate((button) => {
+    globalThis.focusCount = 0;
+    button.addEventListener("focus", () => (globalThis.focusCount += 1));
+  });
+
+  await page.keyboard.press("Escape");
+  await expect.poll(() => page.evaluate(() => globalThis.focusCount)).toBe(2);
+  await expect(help).toBeFocused();
+});
+
+test("Help switches off the character shortcuts for good, and leaves the other keys", async ({ page }) => {
+  await open(page, "#two-majorities-always-meet/3");
+  await chooseInHeader(page, "Help");
+  await page.getByRole("checkbox", { name: /as shortcuts/ }).uncheck();
+  await page.keyboard.press("Escape");
+  await settled(page);
+  await page.reload();
+  await settled(page);
+
+  const before = await frameDigest(page);
+  for (const key of "1p.,") await page.keyboard.press(key);
+  expect(await frameDigest(page)).toBe(before);
+  await expect(page.locator("consensus-app")).not.toHaveAttribute("projected");
+  await page.keyboard.press("ArrowLeft");
+  await expect(step(page)).toHaveText(/^Step 2 /);
+
+  await openAtStart(page, SMALL_CLUSTER);
+  const atStart = await frameDigest(page);
+  for (const key of "sx") await page.keyboard.press(key);
+  expect(await frameDigest(page)).toBe(atStart);
 });

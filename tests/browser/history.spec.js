@@ -42,7 +42,7 @@ async function screenState(page) {
   await settled(page);
   return {
     screen: await page.locator("consensus-app").getAttribute("screen"),
-    words: await page.locator("consensus-app p.sr[aria-live]").first().allTextContents(),
+    words: await page.locator("playground-story .text").allTextContents(),
     buttons: await page
       .locator("playground-story button:visible, .ways button, [aria-selected=true]")
       .allInnerTexts(),

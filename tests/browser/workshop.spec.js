@@ -7,7 +7,7 @@ import { expect, test } from "./support/playground.js";
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const headline = (page) => page.getByRole("heading", { level: 1 });
 const code = (page) => page.getByRole("textbox", { name: "Program" });
-const strip = (page) => page.getByRole("status", { name: "What the program did" });
+const strip = (page) => page.getByRole("group", { name: "What the program did" });
 const cluster = (page) => page.getByRole("region", { name: "Cluster" });
 
 test("deleting a line leads to a failing run, which can be stepped through and fixed", async ({ page }) => {

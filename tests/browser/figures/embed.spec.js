@@ -108,7 +108,7 @@ test("a figure shows a story's steps and questions, and can return to the story"
   await page.getByTitle("Step 4").click();
   await expect(caption(page)).toHaveText(/Who will be the leader for term 1\?$/);
   await expect(page.locator("[aria-live=polite]"), "it is read aloud").toHaveText(
-    /Who will be the leader for term 1\? Answer 1: .+; Answer 2: /,
+    /Who will be the leader for term 1\? Answer 1: .+\. Answer 2: /,
   );
   await page.getByRole("button", { name: /^n1 .*An answer$/ }).click();
   await expect(page.getByRole("menu")).toHaveCount(0);

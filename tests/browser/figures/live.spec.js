@@ -128,7 +128,7 @@ test("Step follows a write message by message, during playback or with reduced m
       copies.push(nodes.filter(({ cells }) => cells.some(({ chip }) => chip === "x=1")).length);
     }
     expect(copies, reducedMotion).toEqual([1, 3]);
-    await expect(announcement(page)).toContainText("x=1");
+    await expect(announcement(page)).toContainText("stores n2's entries");
   }
 });
 

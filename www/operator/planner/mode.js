@@ -163,6 +163,10 @@ export class PlanMode {
       heading: html`<select class="system" aria-label="System" @change=${choose}>${systems}</select>`,
       headline: answer.heading || "Simulating crashes…",
       more: this.renderVerdict(answer),
+      spoken: [
+        answer.verdict ?? "",
+        this.copied && `Copied the ${this.copied === this.summary ? "answer" : "settings"}.`,
+      ],
       offer: answer.hasWorst ? worst : base.offer,
       links: answer.verdict ? [copy] : [],
     };
@@ -214,7 +218,7 @@ export class PlanMode {
     // Each word is kept together, so that a flag doesn't wrap at one of its hyphens.
     const words = text.split(/(\s+)/).map((part, index) => (index % 2 ? part : html`<span>${part}</span>`));
     return html`<p>${file}</p>
-      <pre>${words}</pre>
+      <pre translate="no">${words}</pre>
       <button class="plain" @click=${() => this.copy(text)}>${this.copied === text ? "Copied" : "Copy"}</button>`;
   }
 

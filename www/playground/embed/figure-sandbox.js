@@ -2,7 +2,9 @@
 // tab and search tools. This module is only loaded by figures that need it.
 
 import { FIRST } from "../../content/protocols.js";
+import { renderAnnouncement } from "../../ui/announcement.js";
 import { addStyles, css, html, nothing } from "../../ui/element.js";
+import { announcementOf } from "../../views/player/story/announcement.js";
 import { freshCluster } from "../sandbox/fresh-cluster.js";
 import { Sandbox } from "../sandbox/sandbox.js";
 import { figureBar, figureContent } from "./controls.js";
@@ -42,10 +44,20 @@ export class FigureSandbox extends Sandbox {
         figure.program?.freshCluster(servers) ??
         freshCluster(figure.player.info?.protocol.key ?? FIRST, servers),
       isWanted: () => figure.host.hasAttribute("sandbox") && !figure.player.isFixed,
-      renderStory: () => (figure.hasStoryBar ? figureBar(figure, figureContent(figure)) : null),
+      isMuted: () => figure.isMuted,
+      renderStory: () => (figure.hasStoryBar ? this.renderStory() : null),
     });
     this.figure = figure;
     addStyles(figure.renderRoot, frameStyles);
+  }
+
+  renderStory() {
+    const { figure } = this;
+    const content = figureContent(figure);
+    const announcement = this.unlessStepping(announcementOf(content), Boolean(content?.tone));
+    return html`
+      ${figureBar(figure, content)}
+      ${renderAnnouncement(announcement, figure.player.info, figure.isMuted)}`;
   }
 
   render() {

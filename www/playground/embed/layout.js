@@ -2,9 +2,11 @@
 
 import "../../views/player/story/story-bar.js";
 import "../../views/timeline/overview.js";
+import { renderAnnouncement } from "../../ui/announcement.js";
 import { html, nothing } from "../../ui/element.js";
 import { withAnswers } from "../../views/log-grid/survey.js";
-import { announcementOf, captionTextOf } from "../../views/player/story/content.js";
+import { announcementOf } from "../../views/player/story/announcement.js";
+import { captionTextOf } from "../../views/player/story/content.js";
 import { hasPicture } from "./attributes.js";
 import { bandContent, figureBar, figureContent } from "./controls.js";
 import { liveAnnouncement, renderLiveControls } from "./live-band.js";
@@ -32,7 +34,7 @@ export function renderFigure(figure) {
   const timeline = html`
     <playground-overview .player=${player} .renderKey=${figure.renderKey}></playground-overview>`;
   const loading = html`
-    <playground-loading class="wait" role="status">Starting the engine…</playground-loading>`;
+    <playground-loading class="wait">Starting the engine…</playground-loading>`;
 
   return html`
     <div class="figure ${hasPicture(parts) ? "staged" : "alone"}"
@@ -46,7 +48,7 @@ export function renderFigure(figure) {
       ${content && figure.isStoryBarReady ? renderBand(figure, content) : nothing}
       ${figure.renderNotice()}
       ${figure.menus?.render() ?? nothing}
-      <p class="sr" aria-live="polite">${announcement}</p>
+      ${renderAnnouncement(announcement, player.info, figure.isMuted)}
     </div>`;
 }
 

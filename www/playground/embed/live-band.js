@@ -52,18 +52,19 @@ function detailOf({ live, player, shown }) {
  * Returns what screen readers announce: the whole headline, but not the ones that pass on the way to a result.
  * @param {Figure} figure
  * @param {Content} content
+ * @returns {import("../../ui/announcement.js").Announcement}
  */
 export function liveAnnouncement({ player, live }, content) {
   const { detail, sentences = [] } = content;
-  const { isStepping, card } = live.stepper;
-  if (player.hasTarget || player.isActing) return "";
+  const { stepper } = live;
+  if (player.hasTarget || player.isActing) return [];
 
   // While the clock runs, the details change faster than they can be read out.
-  if (player.state === "playing") return captionTextOf(content);
+  if (player.state === "playing") return [captionTextOf(content)];
 
-  const isOutdated = !content.tone && FeedSource.of(player).isStale;
-  if (isOutdated || (isStepping && card && card.position !== player.frame?.position)) return "";
-  return [captionTextOf(content), ...[detail, ...sentences].map(plainText)].filter(Boolean).join(" ");
+  if (!content.tone && FeedSource.of(player).isStale) return null;
+  if (!content.tone && stepper.isInCharge) return stepper.announcement;
+  return [[captionTextOf(content), ...[detail, ...sentences].map(plainText)].filter(Boolean).join(" ")];
 }
 
 /** @param {Figure} figure */

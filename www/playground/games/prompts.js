@@ -28,6 +28,7 @@ import { describeVotes, mostChosen, renderCounter } from "./votes.js";
  * @property {string} headline
  * @property {string} [detail] the line below the headline
  * @property {unknown} [more] further content above the controls
+ * @property {string[]} [moreText] the same content as plain text, for screen readers
  * @property {Action} [button] the main button
  * @property {boolean} [isSteady] true if the main button steps through a run, so that it stays active while
  *   the headline changes
@@ -57,7 +58,7 @@ function promptOf(play) {
  */
 export function contentOf(play, alone) {
   const prompt = promptOf(play);
-  const { headline, detail = "", more, button, isSteady, choices = [] } = prompt;
+  const { headline, detail = "", more, moreText = [], button, isSteady, choices = [] } = prompt;
   const links = linksOf(prompt).map(([label], n) => ({ kind: `link ${n}`, words: label }));
   const [buttonLabel = ""] = button ?? [];
 
@@ -68,6 +69,8 @@ export function contentOf(play, alone) {
     detail,
     stateOfCommand: commandStates(play.session.picture?.frame),
     more,
+    isPassing: play.session.isComputing,
+    spoken: [detail, ...moreText],
     answers: choices.map(({ words, ...one }) => ({ ...one, text: words })),
     // Next to a list of choices, the first link takes the main button's place.
     offer: button
@@ -203,15 +206,18 @@ function verdictOf({ hands, session }) {
       detail: `${words} ${votes}`,
       headline: "Your rule stops this attack.",
       more: html`<p>${says}</p><cite>See ${subject.paper}, ${round.source}.</cite>`,
+      moreText: [says],
       button: advanceAction(session, game.isLastOfPart ? "Continue" : next),
       links: [["Watch how it ends", () => session.watchTrial()]],
     };
 
   const isStrict = game.outcome === "strict";
+  const stall = isStrict ? (steps.at(-1)?.text ?? "") : "";
   return {
     detail: `“${words}” ${votes}`,
     headline: isStrict ? "Too strict." : "Still broken.",
-    more: html`<p>${says}</p>${isStrict ? html`<p class="small">${steps.at(-1)?.text}</p>` : nothing}`,
+    more: html`<p>${says}</p>${stall ? html`<p class="small">${stall}</p>` : nothing}`,
+    moreText: [says, stall],
     button: advanceAction(session, "Choose again"),
   };
 }
@@ -258,10 +264,12 @@ function endOf({ session }) {
 
   const outcome = `${groupDigits(situations)} situations, and ${found}.`;
   const conclusion = isLast ? `${says} ${capitalise(rules(subject.rounds.length))}, ${score}.` : "";
+  const summary = `${isBuilt ? outcome : ""} ${conclusion}`.trim();
   return {
     detail: `Checked in advance, in every possible order: ${bounds}. Messages may be delayed, lost or duplicated.`,
     headline: isBuilt ? `You've built ${subject.name}.` : outcome,
-    more: html`<p>${isBuilt ? outcome : ""} ${conclusion}</p>`,
+    more: html`<p>${summary}</p>`,
+    moreText: [summary],
     button: advanceAction(session, isLast ? "Now you attack" : isBuilt ? "Really?" : "Continue"),
   };
 }
@@ -281,6 +289,7 @@ function riddleOf({ session }) {
       detail: `“${ruleIn(right)}”`,
       headline: "Right, that rule isn't needed.",
       more: html`<p>${says}</p>`,
+      moreText: [says],
       button: advanceAction(session, "Continue"),
     };
 

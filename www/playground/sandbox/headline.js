@@ -2,20 +2,28 @@
 // readers. It fills a slot of a fixed height, in which a long text scrolls. If it is given a caption, such as that of
 // a paused experiment, it shows that instead. The text flows around the element's children.
 
+import { renderAnnouncement } from "../../ui/announcement.js";
 import { css, define, html } from "../../ui/element.js";
 import { directionOf, sentencesOf } from "../../ui/format.js";
 import { templateWithNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
+import { FeedSource } from "../../views/player/feed-source.js";
 import { FeedElement } from "./feed-element.js";
 import { plainText, sentence, sentenceStyles, splitSentences } from "./sentence.js";
+
+/** @typedef {"resting" | "playing" | "acting" | "stepping"} Activity what the run is doing */
 
 /** The visible share of a sentence that counts as all of it, which allows for rounding. */
 const WHOLE = 0.97;
 
 export class PlaygroundHeadline extends FeedElement {
-  static properties = { caption: { attribute: false } };
+  static properties = {
+    caption: { attribute: false },
+    activity: { attribute: false },
+    isMuted: { attribute: false },
+  };
 
   static styles = [
     base,
@@ -67,8 +75,10 @@ export class PlaygroundHeadline extends FeedElement {
     `,
   ];
 
-  /** The text for screen readers, and the title and key event that it was last updated for. */
-  announcement = { text: "", about: "" };
+  /** The user's last action, and its sentence if the title didn't respond to it. */
+  action = { id: -1, text: "" };
+  /** The title before the latest update. */
+  lastTitle = "";
   /** Tracked here because asking the browser would force a layout at every event. */
   isScrolled = false;
   /** Marks the sentences that the bottom of the slot cuts through. */
@@ -83,15 +93,35 @@ export class PlaygroundHeadline extends FeedElement {
   constructor() {
     super();
     this.caption = "";
+    /** @type {Activity} */
+    this.activity = "resting";
+    this.isMuted = false;
   }
 
-  /** Details such as a growing count of copies change too often to be read out, so they're ignored. */
+  /** Notes an action that leaves the title as it was, such as a follower's crash, which would otherwise go unheard. */
   willUpdate() {
     if (!this.feed) return;
     const { headline, events } = this.feed;
-    const about = `${events[0]?.id} ${headline.title}`;
-    if (about !== this.announcement.about)
-      this.announcement = { text: `${headline.title} ${headline.hint || plainText(headline.body)}`, about };
+    const { id = -1, sentence = [] } = events.find(({ kind }) => kind === "action") ?? {};
+
+    const isUnheard = headline.title === this.lastTitle;
+    if (id !== this.action.id) this.action = { id, text: isUnheard ? plainText(sentence) : "" };
+    this.lastTitle = headline.title;
+  }
+
+  /** @returns {import("../../ui/announcement.js").Announcement} */
+  get announcement() {
+    const { caption, feed, player, activity } = this;
+    if (caption) return [caption];
+    if (!feed || !player || activity === "acting" || FeedSource.of(player).isStale) return null;
+
+    const { kind, title, hint, sentences } = feed.headline;
+    if (activity === "stepping" && kind !== "violation") return null;
+
+    // Orca doesn't notice when Play turns into Pause, so the state of the clock is announced too.
+    if (activity === "resting") return ["Paused.", title, ...(hint ? [hint] : sentences.map(plainText))];
+    // While the clock runs, the details would be out of date by the time they were read out.
+    return ["Playing.", this.action.text, title, hint];
   }
 
   render() {
@@ -99,7 +129,7 @@ export class PlaygroundHeadline extends FeedElement {
       <div class="text ${this.caption ? "caption" : ""}" tabindex="0" @scroll=${this.onScroll}>
         <slot></slot>${this.caption ? this.renderCaption() : this.renderHeadline()}
       </div>
-      <div class="sr" role="status">${this.caption || this.announcement.text}</div>`;
+      ${renderAnnouncement(this.announcement, this.player?.info, this.isMuted)}`;
     return templateWithNames(headline, this.player?.info);
   }
 

@@ -68,11 +68,11 @@ const styles = css`
     cursor: pointer;
   }
   @media (hover: hover) {
-    [aria-selected="false"]:hover {
+    [role="option"]:hover {
       background: color-mix(in srgb, var(--ink) 6%, transparent);
     }
   }
-  [aria-selected="true"] {
+  [role="option"]#marked {
     background: color-mix(in srgb, var(--now) 13%, transparent);
     outline: 1px solid transparent;
   }
@@ -288,8 +288,9 @@ export class Diagram extends BaseElement {
     const { top, bottom, left, right } = row;
     const info = this.player?.info;
     const isMarked = row === this.marked;
+
+    // The marked row isn't `aria-selected`, because Orca jumps to any list whose selection changes.
     return html`<div class="row" role=${this.passive ? "listitem" : "option"} id=${isMarked ? "marked" : nothing}
-      aria-selected=${this.passive ? nothing : isMarked}
       .style=${`top:${top}px;left:${left}px;width:${right - left}px;height:${bottom - top + 2}px`}
       @click=${() => this.goTo(row)}>${info && rowText(row, info)}</div>`;
   }

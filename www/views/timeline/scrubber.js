@@ -1,5 +1,6 @@
 // The base class of the timelines, which are all sliders that move the playhead when they are dragged.
 
+import { noChange } from "lit";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { drag } from "../../ui/drag.js";
 import { BaseElement, css, html } from "../../ui/element.js";
@@ -46,16 +47,20 @@ export class Scrubber extends BaseElement {
    *   keeps the function that it started with, so the axis stays fixed
    * @param {number} [end] how far the playhead may be dragged
    */
-  renderSlider({ cursor, scale, visited }, content, coordinateAt, end = visited[scale]) {
+  renderSlider({ cursor, scale, visited, state }, content, coordinateAt, end = visited[scale]) {
     /** @param {PointerEvent} press */
     const onPress = (press) => {
       const { x, width } = /** @type {Element} */ (press.currentTarget).getBoundingClientRect();
       drag(press, ({ clientX }) => this.bubble("scrub", Math.min(end, coordinateAt((clientX - x) / width))));
     };
 
+    // A screen reader reads out every new value of a focused slider, which would drown the run's announcements.
+    const isFrozen = state === "playing" && this.renderRoot.activeElement !== null;
+    const [now, text] = isFrozen ? [noChange, noChange] : [cursor, formatPosition(scale, cursor)];
+
     return html`
       <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move through the run"
-        aria-valuemin="0" aria-valuemax=${Math.max(1, cursor, end)} aria-valuenow=${cursor}
-        aria-valuetext=${formatPosition(scale, cursor)} @pointerdown=${onPress} ${this.box.target}>${content}</div>`;
+        aria-valuemin="0" aria-valuemax=${Math.max(1, cursor, end)} aria-valuenow=${now}
+        aria-valuetext=${text} @pointerdown=${onPress} ${this.box.target}>${content}</div>`;
   }
 }

@@ -106,7 +106,7 @@ export const consoleStyles = css`
   .line b {
     text-align: center;
   }
-  .list:focus-visible [aria-selected="true"] .text {
+  .list:focus-visible [data-current] .text {
     text-decoration: underline;
   }
   .moment {

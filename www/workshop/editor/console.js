@@ -286,7 +286,7 @@ export class ProgramConsole extends BaseElement {
     const onClick = () => getSelection()?.type !== "Range" && this.choose(index);
 
     return html`
-      <div class="line ${when}" id="line-${index}" role="option" aria-selected=${index === this.current}
+      <div class="line ${when}" id="line-${index}" role="option" ?data-current=${index === this.current}
         aria-posinset=${index + 1} aria-setsize=${this.count} title="Go to this event (printed by line ${line.line})"
         .style=${`height: ${this.topOf(index + 1) - this.topOf(index)}px`} @click=${onClick}>
         <span class="moment">${formatMoment(line, cluster.player.scale === "steps")}</span>

@@ -6,6 +6,7 @@ import { setDiagnostics } from "@codemirror/lint";
 import { openSearchPanel } from "@codemirror/search";
 import { EditorView } from "@codemirror/view";
 import { icon, iconStyles } from "../../playground/sandbox/icons.js";
+import { renderAnnouncement } from "../../ui/announcement.js";
 import { BaseElement, define, html, nothing, stopKeyPropagation } from "../../ui/element.js";
 import { base, controls } from "../../ui/styles.js";
 import { isEqual } from "../../views/draw/equal.js";
@@ -42,6 +43,7 @@ export class ProgramEditor extends BaseElement {
     event: { attribute: false },
     label: { attribute: false },
     isTrouble: { attribute: false },
+    isClusterSpeaking: { attribute: false },
     canStep: { attribute: false },
   };
 
@@ -75,6 +77,8 @@ export class ProgramEditor extends BaseElement {
     /** True if the event is the failure itself. */
     this.isTrouble = false;
     this.canStep = false;
+    /** True while the cluster plays or steps, and so describes its own events to screen readers. */
+    this.isClusterSpeaking = false;
     /** The cursor's offset if the user has just typed there, and otherwise −1. */
     this.typedAt = -1;
   }
@@ -213,6 +217,15 @@ export class ProgramEditor extends BaseElement {
     scrollToMarks(this.view, marksOf(this.notes));
   }
 
+  /** @returns {import("../../ui/announcement.js").Announcement} */
+  get announcement() {
+    const { event, label, mistakes, shownWarnings } = this;
+    const mistake = mistakes[0] ?? (event ? null : shownWarnings[0]);
+    if (mistake)
+      return [`${mistake.line > 0 ? `Line ${mistake.line}: ` : ""}${mistake.message.replaceAll("`", "")}`];
+    return event && !this.isClusterSpeaking ? [`${label}: ${event.text}`] : [];
+  }
+
   render() {
     const { mistakes, isTrouble, notes } = this;
     const [mistake] = mistakes;
@@ -223,9 +236,10 @@ export class ProgramEditor extends BaseElement {
         @keydown=${stopKeyPropagation}>${this.view.dom}</div>
       <slot></slot>
       <div class="strip" ?data-trouble=${mistakes.length > 0}>
-        <div class="description" role="status" tabindex="0" aria-label="What the program did">
+        <div class="description" role="group" tabindex="0" aria-label="What the program did">
           ${mistake ? this.renderMistake(mistake) : this.renderEvent()}
         </div>
+        ${renderAnnouncement(this.announcement, null)}
         <div class="steps" ?hidden=${!this.canStep}>
           <button aria-label="Previous event" title="Go back one event (,)"
             @click=${() => this.emit("step", -1)}>${icon("back")}</button>

@@ -1,8 +1,9 @@
 // Tells a lesson's story in the task, next to the program that it's about.
 
+import { renderAnnouncement } from "../../ui/announcement.js";
 import { css, define, html, nothing } from "../../ui/element.js";
 import { toStep } from "../../views/player/controls.js";
-import { announcementOf } from "../../views/player/story/content.js";
+import { announcementOf } from "../../views/player/story/announcement.js";
 import { StoryBar } from "../../views/player/story/story-bar.js";
 import { LESSONS } from "../program/lessons.js";
 
@@ -81,5 +82,5 @@ export function renderLesson(page) {
     ${isEdited ? warning : nothing}
     <lesson-bar .content=${content} @go=${on(go)} @back=${on(() => presenter.goBack())}
       @answer=${on((answer) => presenter.answer(answer))} @step=${on((line) => player.move((cursor) => toStep(cursor, line)))}></lesson-bar>
-    <div class="sr" aria-live="polite">${announcementOf(content)}</div>`;
+    ${renderAnnouncement(announcementOf(content, title), player.info)}`;
 }

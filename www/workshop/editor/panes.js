@@ -30,6 +30,10 @@ export function renderCodePane(page) {
       ? `Event ${position} of ${groupDigits(failure.end.position)}`
       : capitalise(formatMoment({ position, at }, cluster.player.scale === "steps"));
 
+  // A narrow screen hides the cluster, and its announcements with it.
+  const isStepping = cluster.sandbox.stepper.isInCharge && getComputedStyle(cluster).visibility === "visible";
+  const isClusterSpeaking = isStepping || cluster.player.state === "playing";
+
   const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
     workbench.edit(detail);
     page.touch();
@@ -42,6 +46,7 @@ export function renderCodePane(page) {
   return html`
     <program-editor .mistakes=${mistakesOf(page)} .warnings=${workbench.warnings} .remark=${remarkOf(page)}
       .deleted=${draft ? deletedLines(draft) : []} .event=${event} .label=${label} .isTrouble=${isTrouble}
+      .isClusterSpeaking=${isClusterSpeaking}
       .canStep=${cluster.program !== null} @edit=${onEdit} @attack=${() => page.attack()} @step=${onStep}
       @console=${() => (page.drawer = "console")}>
       ${draft ? renderFileBar(page, draft) : nothing}

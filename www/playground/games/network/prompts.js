@@ -31,23 +31,25 @@ export function networkPrompt(session) {
       links: [undo, skip],
     };
 
-  const hint = network.hint ? html`<p class="goal">Hint: ${network.hint}</p>` : nothing;
+  const hint = network.hint ? `Hint: ${network.hint}` : "";
   const controls = { button: buttonOf(network, session), isSteady: true };
   if (hasStarted)
     return {
       headline: turn.text,
       detail: `Your goal: ${puzzle.goal}`,
-      more: hint,
+      more: hint ? html`<p class="goal">${hint}</p>` : nothing,
+      moreText: [hint],
       links: [undo, restart, skip],
       ...controls,
     };
 
-  const off = network.isFound ? html`<p>One rule is off: <q>${network.card.words}</q></p>` : nothing;
-  const help = html`<p class="goal">Select a message to hold it back, and again to release it.</p>`;
+  const off = network.isFound ? `One rule is off: “${network.card.words}”` : "";
+  const help = hint || "Select a message to hold it back, and again to release it.";
   return {
     headline: puzzle.goal,
     detail: puzzle.scene,
-    more: html`${off}${network.hint ? hint : help}`,
+    more: html`${off ? html`<p>${off}</p>` : nothing}<p class="goal">${help}</p>`,
+    moreText: [off, help],
     links: [skip],
     ...controls,
   };
@@ -80,12 +82,15 @@ function buttonOf({ status, puzzle, cue }, session) {
  * @returns {Prompt}
  */
 function victoryPrompt({ isFound, card, turn }, session) {
+  const lesson = isFound
+    ? `So this rule is needed: “${card.words}”`
+    : "None of your rules prevents that. The next round is about the one that does.";
+
   return {
     headline: "You've fooled them.",
     detail: turn.text,
-    more: isFound
-      ? html`<p>So this rule is needed: <q>${card.words}</q></p>`
-      : html`<p>None of your rules prevents that. The next round is about the one that does.</p>`,
+    more: html`<p>${lesson}</p>`,
+    moreText: [lesson],
     button: [isFound ? "Continue" : "Find the rule", () => session.go()],
   };
 }

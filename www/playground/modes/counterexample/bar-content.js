@@ -40,6 +40,7 @@ export function searchContent({ rules, progress }) {
     ...here,
     headline: "What breaks?",
     detail: progress ? describeProgress(progress) : "",
+    spoken: [], // the counts change too often
     offer,
     links: [],
   };

@@ -198,14 +198,18 @@ export class RuleQuiz {
 function answerOf({ rules, off, picked, impact }) {
   const isRight = picked === off.key;
   const other = isRight ? undefined : rules.find(({ key }) => key === picked);
+
+  const detail = `Without it: ${off.whenOff}`;
+  const cause = impact ? `${impact.how} That breaks ${impact.promise}.` : "";
+  const choice = other ? `You chose: ${other.words} That rule is on.` : "";
   return {
     heading: `${isRight ? "✓ Correct. " : other ? "Not that one. " : ""}This rule is off:`,
     headline: off.words,
-    detail: `Without it: ${off.whenOff}`,
+    detail,
     more: html`
       ${impact ? html`<p><span class="red">${impact.harm}</span> ${impact.clients}</p>` : nothing}
-      ${impact ? html`<p>${impact.how} That breaks ${impact.promise}.</p>` : nothing}
-      ${other ? html`<p>You chose: ${other.words} That rule is on.</p>` : nothing}`,
+      ${[cause, choice].map((text) => (text ? html`<p>${text}</p>` : nothing))}`,
+    spoken: [detail, impact?.harm ?? "", impact?.clients ?? "", cause, choice],
     offer: { ...ANOTHER, lit: true },
     links: [{ kind: "watch", words: "Watch it break" }],
   };

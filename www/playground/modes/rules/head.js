@@ -79,11 +79,7 @@ export function renderHead(mode) {
   const content = renderContent(mode);
   if (mode.page.screen().name === "sheet") return html`<main class="rules-head">${content}</main>`;
 
-  // A focused line describes itself to a screen reader.
-  return (
-    content &&
-    html`<div class="rules-head" aria-live=${mode.sheet?.pointed ? "off" : "polite"}>${content}</div>`
-  );
+  return content && html`<div class="rules-head">${content}</div>`;
 }
 
 /** @param {RulesMode} mode */
