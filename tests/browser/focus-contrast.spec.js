@@ -25,12 +25,6 @@ const SCREENS = {
       button(page, /^client/),
     ];
   },
-  "a failure, which has red outlines": async (page) => {
-    await open(page);
-    for (const label of ["Crash n1", "Next", "Switch the rule off"]) await playAndPress(page, label);
-    await playToOffer(page, "Start the course");
-    return [page.locator(".server.fault"), page.locator(".client.wrong")];
-  },
   "a menu's selected number": async (page) => {
     await open(page, "?play=free");
     await button(page, /\d+ servers$/).click();
@@ -93,3 +87,22 @@ for (const [name, show] of Object.entries(SCREENS))
       }
     }
   });
+
+// Ink has too little contrast with red, so the indicator has to cover some of the background on both sides.
+test("the focus is wider than the red outline that it replaces", async ({ page }) => {
+  await open(page);
+  for (const label of ["Crash n1", "Next", "Switch the rule off"]) await playAndPress(page, label);
+  await playToOffer(page, "Start the course");
+  await page.keyboard.press("Shift");
+
+  for (const [control, outline] of [
+    [".server.fault", ".halo"],
+    [".client.wrong", ".box"],
+  ]) {
+    const shape = page.locator(`${control} ${outline}`);
+    const width = () => shape.evaluate((one) => Number.parseFloat(getComputedStyle(one).strokeWidth));
+    const unfocused = await width();
+    await page.locator(control).focus();
+    expect(await width(), control).toBeGreaterThanOrEqual(unfocused + 2);
+  }
+});
