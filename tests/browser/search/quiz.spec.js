@@ -24,7 +24,9 @@ test("the quiz switches off a random rule and doesn't reveal it before the answe
   await openSandboxTab(page, "Events");
   await playToStop(page);
   const before = await page.evaluate(allPageText);
-  expect(before.split(off.words).length - 1, "only among the choices, shown and announced").toBe(2);
+  const wrong = (await box.locator(".answer span").allTextContents()).find((words) => words !== off.words);
+  const mentions = (words) => before.split(words).length - 1;
+  expect(mentions(off.words), "only as often as a wrong choice").toBe(mentions(wrong));
   expect(before).not.toContain(off.key);
   expect(before).not.toContain(off.whenOff);
   expect(await page.title()).toContain("a rule is off");
@@ -32,7 +34,6 @@ test("the quiz switches off a random rule and doesn't reveal it before the answe
   await expect(page.getByRole("alert")).toContainText("give the answer away");
   await page.getByRole("button", { name: "Close this message" }).click();
 
-  const wrong = (await box.locator(".answer span").allTextContents()).find((words) => words !== off.words);
   await box.getByRole("button", { name: wrong }).click();
   await expect(box.locator(".heading")).toContainText("Not that one.");
   await expect(box).toContainText(off.whenOff);
