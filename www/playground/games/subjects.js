@@ -6,7 +6,7 @@ import { RAFT } from "./raft/raft.js";
 /** @import { Subject } from "./rounds.js" */
 
 /**
- * The available games. The first is the default.
+ * The available games, in the order in which they lead to each other. The first is the default.
  * @type {Subject[]}
  */
 export const SUBJECTS = [PAXOS, RAFT];

@@ -10,6 +10,8 @@
  * @property {boolean} [hasEverydayWords] true to label messages with everyday words, such as “may I lead?”
  * @property {boolean} [favoursRoles] true if a small stage gives its room to the servers' roles rather than to the
  *   arrows, because no caption says who is who
+ * @property {boolean} [isWide] true if the ring uses the stage's whole width even if that flattens it, so that the
+ *   arrows have room for labels
  */
 
 /** @type {Preset} */

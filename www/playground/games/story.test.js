@@ -1,0 +1,116 @@
+// The stories are written by hand, so each of their steps is checked against every run in which it's shown.
+
+import { describe, expect, test } from "vitest";
+import { falseClaimsIn, NAMES } from "../../../tests/javascript/claims.js";
+import { ROUNDS, replayFor, storyFor, trialFor } from "../../../tests/javascript/games.js";
+import { arrives, describePicture, withFailure } from "./picture.js";
+
+/** More arrows would crowd a phone's screen. */
+const MAX_ARROWS = 3;
+const MAX_STEPS = 6;
+
+/** The names that each one could be mistaken for. */
+const ALTERNATIVES = [
+  ["n1", "n2", "n3"],
+  ["c1", "c2"],
+  ["x=A", "x=B", "y=B"],
+  ["1.1", "1.2", "1.3", "2.1"],
+  ["1", "2", "3", "4"],
+  ["A", "B"],
+];
+
+/** Returns every text that differs from the given one in a single name. */
+const variantsOf = (text) =>
+  [...text.matchAll(NAMES)].flatMap(({ 0: name, index }) =>
+    ALTERNATIVES.find((names) => names.includes(name))
+      .filter((other) => other !== name)
+      .map((other) => text.slice(0, index) + other + text.slice(index + name.length)),
+  );
+
+/** Returns every run of four words in a text. */
+const phrasesOf = (text) => {
+  const words = text.toLowerCase().match(/[\w=']+(?:\.\d)?/g);
+  return words.slice(3).map((_, n) => words.slice(n, n + 4).join(" "));
+};
+
+describe.each(ROUNDS)("%s, round %i", (_, n, round, subject) => {
+  const { story, turningPoint, cards } = round;
+  const faultsIn = (step, played, at) => falseClaimsIn(step, played, story[at - 1]?.to ?? 0, story[at].to);
+
+  test("has a short story that moves forwards and shows the turning point", async () => {
+    const { steps, ending } = await storyFor(subject, n);
+    const ends = story.map(({ to = Number.POSITIVE_INFINITY }) => to);
+    const arrows = [...steps, ending].map(({ picture }) => picture.frame.messages.length);
+
+    expect(story.length).toBeLessThanOrEqual(MAX_STEPS);
+    expect(ends).toEqual([...new Set(ends)].sort((a, b) => a - b));
+    expect(ends.at(-1)).toBe(Number.POSITIVE_INFINITY);
+    expect(arrows).toEqual(story.map((beat) => beat.arrows?.length ?? 0));
+    expect(Math.max(...arrows)).toBeLessThanOrEqual(MAX_ARROWS);
+    expect(story.flatMap((beat) => beat.arrows ?? [])).toContain(turningPoint);
+  });
+
+  test("only claims what happens, in the attack and in every replay that reuses a step", async () => {
+    for (const card of [undefined, 1, 2, 3]) {
+      const { outcome, attack: played } = await trialFor(subject, n, card);
+      const { steps, ending } = await (card ? replayFor(subject, n, card) : storyFor(subject, n));
+
+      for (const step of outcome === "broken" ? [...steps, ending] : steps) {
+        const at = story.findIndex(({ says }) => says === step.text);
+        const isWritten = at >= 0 && !("move" in step);
+        if (isWritten) expect(faultsIn(step, played, at), step.text).toEqual([]);
+      }
+    }
+  });
+
+  test("would fail that check with any one name, value or number changed", async () => {
+    const { steps, ending, played } = await storyFor(subject, n);
+    const unnoticed = [...steps, ending].flatMap((step, at) =>
+      variantsOf(step.text).filter((text) => faultsIn({ ...step, text }, played, at).length === 0),
+    );
+    expect(unnoticed).toEqual([]);
+  });
+
+  test("asks its question before the failure, beside what its hint names and one message on its way", async () => {
+    const { turningPoint: picture } = await storyFor(subject, n);
+    const [, invariant] = /^expect violation (\S+)$/m.exec(round.text);
+    const entryTerms = picture.frame.nodes.flatMap(({ cells }) => cells.map(({ term }) => term));
+    const shown = `${describePicture(picture)} ${entryTerms}`;
+
+    expect(picture.frame.checks.broken.map(({ key }) => key)).not.toContain(invariant);
+    expect(picture.frame.messages.map(arrives)).toEqual([false]);
+    expect(shown.match(NAMES)).toEqual(expect.arrayContaining(round.hint.match(NAMES) ?? []));
+  });
+
+  test("sums up its failure with what the picture shows, without repeating the headline", async () => {
+    const { ending } = await storyFor(subject, n);
+    const shown = describePicture(withFailure(ending.picture));
+    const told = story.map(({ says }) => says).join(" ");
+
+    expect(`${shown} ${told}`.match(NAMES)).toEqual(expect.arrayContaining(round.failure.match(NAMES) ?? []));
+    expect(phrasesOf(round.failure).filter((one) => phrasesOf(ending.text).includes(one))).toEqual([]);
+  });
+
+  test("replays a wrong card in about as few taps as the attack", async () => {
+    for (const card of [1, 2, 3].filter((one) => one !== round.right)) {
+      const { steps, opensAt } = await replayFor(subject, n, card);
+      const taps = steps.length - opensAt + 1; // the last one is “Choose again”
+      expect(taps).toBeLessThanOrEqual(Math.min(story.length + 2, MAX_STEPS));
+      for (const { text } of steps) expect(text, "each move has a sentence").toMatch(/^\S+(?: \S+)*$/);
+    }
+  });
+
+  test("shows the right card's verdict beside the step at which its rule applies", async () => {
+    const { messages } = (await replayFor(subject, n, round.right)).ending.picture.frame;
+    const { says } = cards[round.right - 1];
+
+    expect(
+      messages.some(({ from, to }) => says.includes(from) || says.includes(to)),
+      says,
+    ).toBe(true);
+    expect(
+      messages.some(({ refusal }) => refusal),
+      says,
+    ).toBe(says.includes("refuses"));
+  });
+});
