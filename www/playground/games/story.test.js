@@ -27,7 +27,7 @@ const variantsOf = (text) =>
       .map((other) => text.slice(0, index) + other + text.slice(index + name.length)),
   );
 
-/** Returns every run of four words in a text. */
+/** Returns every run of four words in a caption. */
 const phrasesOf = (text) => {
   const words = text.toLowerCase().match(/[\w=']+(?:\.\d)?/g);
   return words.slice(3).map((_, n) => words.slice(n, n + 4).join(" "));
@@ -85,9 +85,9 @@ describe.each(ROUNDS)("%s, round %i", (_, n, round, subject) => {
   test("sums up its failure with what the picture shows, without repeating the headline", async () => {
     const { ending } = await storyFor(subject, n);
     const shown = describePicture(withFailure(ending.picture));
-    const told = story.map(({ says }) => says).join(" ");
+    const narration = story.map(({ says }) => says).join(" ");
 
-    expect(`${shown} ${told}`.match(NAMES)).toEqual(expect.arrayContaining(round.failure.match(NAMES) ?? []));
+    expect(`${shown} ${narration}`.match(NAMES)).toEqual(expect.arrayContaining(round.failure.match(NAMES) ?? []));
     expect(phrasesOf(round.failure).filter((one) => phrasesOf(ending.text).includes(one))).toEqual([]);
   });
 
