@@ -135,7 +135,7 @@ function minutesOf(text) {
 }
 
 /**
- * Extracts what the search needs from a lesson: its `# asks:` and `# keywords:` lines, its sentences and its settings.
+ * Extracts what the search needs from a lesson: its keywords, sentences and settings, and any `# asks:` line.
  * @param {string} text
  */
 export function searchable(text) {
