@@ -98,3 +98,29 @@ test("a swipe cuts any link in the app, including a vertical swipe across the ho
     await halt(page);
   }
 });
+
+test("a cut may start in the blank space above the ring, but a long headline there still scrolls", async ({
+  page,
+}) => {
+  const cuts = page.getByRole("button", { name: /^Link .*cut both ways/ });
+  const swipeFromAboveRing = async (distance) => {
+    const { x, y, width } = await page.locator("playground-stage").boundingBox();
+    await swipe(page, [
+      { x: x + width * 0.65, y: y - 15 },
+      { x: x + width * 0.65, y: y - 15 + distance },
+    ]);
+  };
+
+  await openSandbox(page);
+  await stepUntilLeader(page);
+  await swipeFromAboveRing(220);
+  await expect(cuts).not.toHaveCount(0);
+
+  const caption = `A long caption. ${"It fills the slot above the ring. ".repeat(8)}`;
+  const text = page.locator("playground-headline .text");
+  await halt(page);
+  await page.locator("playground-headline").evaluate((headline, long) => (headline.caption = long), caption);
+  await expect(text).toContainText("A long caption.");
+  await swipeFromAboveRing(-70);
+  await expect(text).toHaveAttribute("data-scrolled");
+});

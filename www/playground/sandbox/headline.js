@@ -35,8 +35,10 @@ export class PlaygroundHeadline extends FeedElement {
         height: 100%;
         font-size: var(--s2);
       }
+      /* The stage takes touches wherever the text leaves the slot blank. */
       .text {
-        height: 100%;
+        max-height: 100%;
+        pointer-events: auto;
         padding: 2px 0 6px;
         overflow: hidden auto;
         scrollbar-width: thin;
