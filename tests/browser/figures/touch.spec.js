@@ -1,8 +1,8 @@
 // Tests touch gestures on a phone. A swipe scrolls the page if it can scroll, and cuts network links
-// otherwise. The browser makes that decision, so this needs a real one.
+// otherwise. The browser makes that decision, so this needs a real one. It also decides what stays in view above a keyboard.
 
-import { halt, openSandbox, server, stepUntilLeader } from "../support/cluster.js";
-import { controlledContext } from "../support/playback.js";
+import { chooseOption, halt, openSandbox, server, stepUntilLeader } from "../support/cluster.js";
+import { controlledContext, settled } from "../support/playback.js";
 import { test as base, callFigure, expect, figureWith, three } from "./article.js";
 
 /** Uses a separate context, because mobile emulation can't be undone on the shared page. */
@@ -123,4 +123,35 @@ test("a cut may start in the blank space above the ring, but a long headline the
   await expect(text).toContainText("A long caption.");
   await swipeFromAboveRing(-70);
   await expect(text).toHaveAttribute("data-scrolled");
+});
+
+test("a mistyped command's error, its field and Send are all in view, and the error covers neither", async ({
+  page,
+}) => {
+  const field = page.getByRole("textbox", { name: "Command", exact: true });
+  const send = page.getByRole("button", { name: "Send", exact: true });
+  const error = page.getByRole("alert").filter({ hasText: "Unknown operation" });
+  await openSandbox(page);
+  await halt(page);
+  await chooseOption(page, "Type a command");
+
+  // A phone in portrait, with its keyboard open, and in landscape.
+  for (const [width, height] of [
+    [390, 664],
+    [390, 360],
+    [664, 390],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await settled(page);
+    await field.pressSequentially("Hello");
+    await field.press("Enter");
+    await settled(page);
+    for (const part of [error, field, send]) await expect(part).toBeInViewport({ ratio: 0.99 });
+
+    const box = await error.boundingBox();
+    for (const control of [field, send]) {
+      const { x, y } = await control.boundingBox();
+      expect(box.y + box.height <= y || box.x + box.width <= x, `${width} × ${height}`).toBe(true);
+    }
+  }
 });
