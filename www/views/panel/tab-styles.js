@@ -121,6 +121,12 @@ export const tabStyles = css`
     gap: 10px;
     margin-left: auto;
   }
+  /* These are tall enough to tap, without making their rows any taller. */
+  .switch-row label,
+  .held summary {
+    margin-block: -3px;
+    padding-block: 3px;
+  }
   .held summary {
     list-style: none;
     cursor: pointer;
@@ -234,6 +240,7 @@ export const tabStyles = css`
     margin: 0;
   }
   button.value {
+    min-width: 24px;
     min-height: 28px;
     padding: 0 6px;
     margin: -3px 0 -3px -6px;
