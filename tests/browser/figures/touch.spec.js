@@ -1,8 +1,8 @@
 // Tests touch gestures on a phone. A swipe scrolls the page if it can scroll, and cuts network links
-// otherwise. The browser makes that decision, so this needs a real one.
+// otherwise. The browser makes that decision, so this needs a real one. It also decides what stays in view above a keyboard.
 
-import { halt, openSandbox, server, stepUntilLeader } from "../support/cluster.js";
-import { controlledContext } from "../support/playback.js";
+import { chooseOption, halt, openSandbox, server, stepUntilLeader } from "../support/cluster.js";
+import { controlledContext, settled } from "../support/playback.js";
 import { test as base, callFigure, expect, figureWith, three } from "./article.js";
 
 /** Uses a separate context, because mobile emulation can't be undone on the shared page. */
@@ -96,5 +96,62 @@ test("a swipe cuts any link in the app, including a vertical swipe across the ho
     ]);
     await expect(page.getByRole("button", { name: /^Link .*cut both ways/ })).toHaveCount(n + 1);
     await halt(page);
+  }
+});
+
+test("a cut may start in the blank space above the ring, but a long headline there still scrolls", async ({
+  page,
+}) => {
+  const cuts = page.getByRole("button", { name: /^Link .*cut both ways/ });
+  const swipeFromAboveRing = async (distance) => {
+    const { x, y, width } = await page.locator("playground-stage").boundingBox();
+    await swipe(page, [
+      { x: x + width * 0.65, y: y - 15 },
+      { x: x + width * 0.65, y: y - 15 + distance },
+    ]);
+  };
+
+  await openSandbox(page);
+  await stepUntilLeader(page);
+  await swipeFromAboveRing(220);
+  await expect(cuts).not.toHaveCount(0);
+
+  const caption = `A long caption. ${"It fills the slot above the ring. ".repeat(8)}`;
+  const text = page.locator("playground-headline .text");
+  await halt(page);
+  await page.locator("playground-headline").evaluate((headline, long) => (headline.caption = long), caption);
+  await expect(text).toContainText("A long caption.");
+  await swipeFromAboveRing(-70);
+  await expect(text).toHaveAttribute("data-scrolled");
+});
+
+test("a mistyped command's error, its field and Send are all in view, and the error covers neither", async ({
+  page,
+}) => {
+  const field = page.getByRole("textbox", { name: "Command", exact: true });
+  const send = page.getByRole("button", { name: "Send", exact: true });
+  const error = page.getByRole("alert").filter({ hasText: "Unknown operation" });
+  await openSandbox(page);
+  await halt(page);
+  await chooseOption(page, "Type a command");
+
+  // A phone in portrait, with its keyboard open, and in landscape.
+  for (const [width, height] of [
+    [390, 664],
+    [390, 360],
+    [664, 390],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await settled(page);
+    await field.pressSequentially("Hello");
+    await field.press("Enter");
+    await settled(page);
+    for (const part of [error, field, send]) await expect(part).toBeInViewport({ ratio: 0.99 });
+
+    const box = await error.boundingBox();
+    for (const control of [field, send]) {
+      const { x, y } = await control.boundingBox();
+      expect(box.y + box.height <= y || box.x + box.width <= x, `${width} × ${height}`).toBe(true);
+    }
   }
 });
