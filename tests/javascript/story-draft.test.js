@@ -187,12 +187,53 @@ test.each([
     "no late attempt",
     "zab",
     "partition n5 n3; crash n4; run 1s; submit c1 -> n5 get x",
-    /value of x\. c1 times out[^.]*\.$/,
+    /value of x\. c1 times out[^.]*\. The cluster has stalled\./,
   ],
 ])("a story ends with %s in %s", async (_, protocol, script, expected) => {
   const run = Run.fromText(`${freshCluster(protocol)}\nrun 1500ms\n${script.replaceAll("; ", "\n")}\n`);
   run.seek(toScriptEnd(run));
   expect(captionsOf(await propose(run)).join(" ")).toMatch(expected);
+});
+
+/** Plays a script to its end. Its lines are separated by semicolons. */
+function played(protocol, script) {
+  const run = Run.fromText(`consensus 1\nprotocol ${protocol}\n${script.replaceAll("; ", "\n")}\n`);
+  run.seek(toScriptEnd(run));
+  return run;
+}
+
+const STUCK = "without random-timeout; run 8s";
+const FORGOTTEN =
+  `clients 2; run 1500ms; partition n3 c2; run 2s; submit c1 -> n1 set x=A; run 500ms; wipe n2;
+  restart n2; partition n1 c1; run 3s; submit c2 -> n3 set x=B; run 1s`.replace("\n ", "");
+
+test.each([
+  ["is stuck", "raft", STUCK, /^The cluster is stuck\. It has made no progress/],
+  ["has no majority", "zab", "run 1s; crash n1; crash n2; submit c1 get x", /The cluster has stalled/],
+  ["loses a write", "raft", FORGOTTEN, /^x=A is lost\..* c1 was told it was saved\.$/],
+  ["chooses two values", "paxos", FORGOTTEN, /^Two values were chosen/],
+])("the story of a cluster that %s ends with the headline", async (_, protocol, script, expected) => {
+  const draft = await propose(played(protocol, script));
+  expect(draft.steps.length).toBeLessThanOrEqual(MAX_STEPS);
+
+  const story = Run.fromText(await draft.text(engine));
+  story.seekLine(story.info().story.at(-1).line);
+  const { text } = story.frame().caption;
+  expect(text).toMatch(expected);
+  expect(text).toContain(story.feed(0, 0).headline.title);
+});
+
+test("a Paxos cluster that loses its majority after choosing a value hasn't gone wrong", async () => {
+  const script = "crash n2; crash n3; restart n2; submit c1 -> n1 set x=1; run 1s; crash n2";
+  expect(captionsOf(await propose(played("paxos", script))).at(-1)).toMatch(/^n2 crashes/);
+});
+
+test("an ending that the author has reworded isn't proposed again while the run stays the same", async () => {
+  const run = played("paxos", FORGOTTEN);
+  const first = await propose(run);
+  first.reword(first.steps.length - 1, "Mine.");
+  run.run(run.frame().at + 5_000_000);
+  expect(captionsOf(await propose(run, first))).toEqual(captionsOf(first));
 });
 
 test("an author's captions aren't parsed as scenario syntax, and a shared story can be edited again", async () => {

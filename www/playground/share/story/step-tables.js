@@ -15,7 +15,8 @@ export const isFault = ({ kind, info }) =>
 export const shareChooser = new StepChooser({
   isFault,
   isRequest: ({ info }) => info?.effect === "request",
-  isResult: (event) => event.kind === "answered" || (event.kind === "committed" && isWrite(event)),
+  isResult: (event) =>
+    event.isEnding || event.kind === "answered" || (event.kind === "committed" && isWrite(event)),
   reactions: [
     ["elected", "recovered", "truncated", "stalled"],
     ["stepped-down", "cannot-commit", "caught-up"],
@@ -23,8 +24,8 @@ export const shareChooser = new StepChooser({
     ["election", "split-vote", "outbid"],
   ],
   repairsOf: ({ info }) => info?.lastsUntil ?? null,
-  // Simultaneous faults of one kind are one step.
+  // Simultaneous faults of one kind are one step. The ending may come later than the event whose position it has.
   isSameStep: (last, event) =>
-    last.position === event.position ||
-    (isFault(event) && last.at === event.at && keywordOf(last) === keywordOf(event)),
+    last.at === event.at &&
+    (last.position === event.position || (isFault(event) && keywordOf(last) === keywordOf(event))),
 });

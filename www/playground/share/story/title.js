@@ -52,6 +52,7 @@ function outcomesOf(events, window, isSingleValue) {
   /** @type {[event: StoryEvent | undefined, name: string][]} */
   const topics = [
     [all("violation")[0], "a violated invariant"],
+    [all("stalled").find(({ isEnding }) => isEnding), "no progress"],
     [isSingleValue ? all("outbid")[0] : undefined, "a race"],
     [secondLeader, "two leaders"],
     [all("truncated").findLast(isWrite), "a discarded write"],

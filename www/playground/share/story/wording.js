@@ -29,6 +29,9 @@ const TOGETHER = {
  * @returns {string}
  */
 export function captionOf(step, remark = "") {
+  const ending = step.find(({ isEnding }) => isEnding);
+  if (ending) return ending.caption;
+
   // A command that shares a step with its result is over by the time of the picture.
   const [first, ...later] = step;
   if (first.kind === "action" && first.op && later.some(({ position }) => position > first.position))

@@ -10,9 +10,9 @@
 
 /**
  * A key event or a lesser one. `action` is the scenario line that was performed at its position, or empty, and `info`
- * says what kind of action that is.
+ * says what kind of action that is. `isEnding` marks the event with which Share sums up a run that went wrong.
  * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & Partial<Pick<KeyEvent, "sentence">>
- *   & { kind: KeyEventKind | "detail", action: string, info?: PastActionView["info"] }} StoryEvent
+ *   & { kind: KeyEventKind | "detail", action: string, info?: PastActionView["info"], isEnding?: boolean }} StoryEvent
  */
 
 /**
