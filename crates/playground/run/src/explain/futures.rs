@@ -12,7 +12,7 @@ use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
 use crate::text::with_full_stop;
 use check::Violation;
-use protocol::{NodeId, ProtocolSpec, RuleInfo, RuleSet, Verdict};
+use protocol::{NodeId, ProtocolSpec, RuleInfo, RuleSet, Time, Verdict};
 use scenario::Scenario;
 
 /// A kind of failure that a future can end in.
@@ -196,31 +196,35 @@ pub(crate) fn rules_to_blame(session: &RunSession, broken: &Violation) -> RuleSe
         return switched;
     }
 
-    // A later line might violate the same invariant for another reason.
-    let mut failing = session.scenario.clone();
-    failing.lines.truncate(at(session, broken.position + 1).line + 1);
-
+    let mut failing = script_until(session, broken);
     for rule in switched.iter() {
         let mut tried = failing.clone();
         tried.config.off = tried.config.off.without(rule);
         tried.config.extra = tried.config.extra.without(rule);
-        if !avoids(session, session.cursor.with_scenario(&tried), &tried, broken) {
+        if !avoids(session.cursor.with_scenario(&tried), &tried, broken, broken.at) {
             failing = tried;
         }
     }
     failing.config.switched()
 }
 
+/// Returns the scenario up to the line of a violation. A later line might violate the same invariant for another
+/// reason.
+pub(crate) fn script_until(session: &RunSession, broken: &Violation) -> Scenario {
+    let mut scenario = session.scenario.clone();
+    scenario.lines.truncate(at(session, broken.position + 1).line + 1);
+    scenario
+}
+
 /// Returns true if restoring the rules just before an event would have prevented a violation.
 pub(crate) fn is_preventable_at(session: &RunSession, event: u32, broken: &Violation) -> bool {
     let mut runner = at(session, event);
     runner.cluster.keep_rules();
-    avoids(session, runner, &session.scenario, broken)
+    avoids(runner, &session.scenario, broken, broken.at)
 }
 
-/// Plays a variant of the run up to the time of a violation, and returns true if that invariant still holds.
-fn avoids(session: &RunSession, mut runner: ScriptRunner, scenario: &Scenario, broken: &Violation) -> bool {
-    let end = session.trace.records[broken.position as usize].at;
+/// Plays a variant of the run up to `end`, and returns true if the invariant that was violated still holds.
+pub(crate) fn avoids(mut runner: ScriptRunner, scenario: &Scenario, broken: &Violation, end: Time) -> bool {
     while runner.checker.holds(broken.promise)
         && runner.advance(scenario, end, usize::MAX, Recording::None) == Progress::Event
     {}

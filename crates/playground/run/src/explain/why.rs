@@ -12,6 +12,7 @@
 
 mod chain;
 mod decisive;
+mod hardware;
 mod history;
 mod leaders;
 mod replies;

@@ -9,6 +9,7 @@ mod experiments;
 mod feed;
 mod frames;
 mod futures;
+mod hardware;
 mod heard;
 mod liveness;
 mod long_link;

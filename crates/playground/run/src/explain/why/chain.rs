@@ -6,6 +6,7 @@
 //! was undone. This module picks the account, adds the step that a missing rule would have prevented, and
 //! drops the least important sentences if there are too many.
 
+use super::hardware::{Suspects, culprit};
 use super::history::{Entry, History, Report};
 use super::{WhyStep, WhyView, arrived, step};
 use crate::explain::caption::cite;
@@ -57,6 +58,8 @@ pub(super) struct Chain<'a> {
     pub(super) history: &'a History<'a>,
     pub(super) spec: &'static ProtocolSpec,
     pub(super) quorums: Quorums,
+    /// The servers whose hardware may be to blame. An account that knows which ones it relied on narrows them down.
+    pub(super) suspects: Suspects,
     /// The sentences, in the order of their events.
     sentences: Vec<Sentence>,
 }
@@ -75,6 +78,7 @@ pub(super) fn explain(session: &RunSession, about: &str) -> Result<WhyView, Erro
         history: &history,
         spec: session.spec(),
         quorums: session.cluster().quorums(),
+        suspects: Suspects::disks_of(history.all_servers()),
         sentences: Vec::new(),
     };
 
@@ -193,6 +197,10 @@ impl<'a> Chain<'a> {
             }
         }
 
+        if let Some(entry) = entry {
+            self.suspects = Suspects::disks_of(self.history.storers(entry, violation.position));
+        }
+
         if let Some((event, text)) = premise {
             self.say(event, Part::Premise, text);
         }
@@ -200,23 +208,16 @@ impl<'a> Chain<'a> {
         Root { violation, wrong_by: violation.position }
     }
 
-    /// Adds the step that a missing rule would have prevented. If no rule would have saved the run, it adds
-    /// the last failure that the protocol wasn't designed for instead.
+    /// Adds the step that a missing rule would have prevented. If no rule would have saved the run, it looks for a
+    /// failure that the protocol wasn't designed for instead.
     fn add_fault(&mut self, root: Root<'a>) {
         let session = self.history.session;
         let end = root.violation.position;
         let Some(Departure { event, node, rule, sentence }) = self.find_fault(root) else {
-            let is_new = |event: &&u32| {
-                self.sentences.iter().all(|one| one.event != **event || one.part == Part::Outcome)
+            return match culprit(session, &self.history.hardware_faults, self.suspects, root.violation) {
+                Some(event) => self.add_hardware_fault(event),
+                None => self.add_small_quorums(),
             };
-            if let Some(event) =
-                self.history.hardware_faults.iter().rfind(|event| **event <= end).filter(is_new)
-            {
-                self.say(*event, Part::Fault, EventSummary::of(session, *event).plain());
-            } else {
-                self.add_small_quorums();
-            }
-            return;
         };
 
         let state = if rule.is_extra() { "added" } else { "off" };
@@ -268,6 +269,13 @@ impl<'a> Chain<'a> {
             Some(format!("{from}'s {kind} reaches {to} late, after a newer one. "))
         } else {
             None
+        }
+    }
+
+    /// Blames the disk or clock failure in an event, unless the account has already told it.
+    fn add_hardware_fault(&mut self, event: u32) {
+        if self.sentences.iter().all(|one| one.event != event || one.part == Part::Outcome) {
+            self.say(event, Part::Fault, EventSummary::of(self.history.session, event).plain());
         }
     }
 

@@ -5,17 +5,16 @@
 //! run once to collect the facts that the servers reported to the checker, which do identify their entries.
 //! Quorums come from the journal.
 
+use super::hardware::HardwareFault;
 use super::{at, last_change};
 use crate::explain::words::{saved, subject};
-use crate::play::cluster::Server;
 use crate::play::journal::{Count, Happening, Journal};
 use crate::play::observers::{Recorder, Recording};
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
 use check::{Chosen, Subject, Witness};
 use protocol::{Content, Fact, Index, NodeId, NodeSet, Term, Time};
-use scenario::{Invitation, Line};
-use sim::{Action, Addr, Event, MarkKind, Operation, What};
+use sim::{Addr, Event, MarkKind, Operation, What};
 use std::borrow::Cow;
 
 /// A log entry, identified by its index and the hash of its content.
@@ -93,8 +92,8 @@ pub(super) struct History<'a> {
     pub(super) session: &'a RunSession,
     journal: Cow<'a, Journal>,
     reports: Vec<Report>,
-    /// The events in which a disk or a clock misbehaved, which protocols assume never happens.
-    pub(super) hardware_faults: Vec<u32>,
+    /// The disk and clock failures, oldest first.
+    pub(super) hardware_faults: Vec<HardwareFault>,
 }
 
 impl<'a> History<'a> {
@@ -111,13 +110,8 @@ impl<'a> History<'a> {
 
             let is_scripted = matches!(session.trace.records[event as usize].what, What::Action(_))
                 && runner.progress.delivered.is_empty();
-            if is_scripted
-                && runner
-                    .line
-                    .checked_sub(1)
-                    .is_some_and(|line| is_hardware_fault(&session.scenario.lines[line]))
-            {
-                hardware_faults.push(event);
+            if is_scripted && let Some(line) = runner.line.checked_sub(1) {
+                hardware_faults.extend(HardwareFault::of(session, event, line));
             }
         }
 
@@ -142,6 +136,11 @@ impl<'a> History<'a> {
     /// Returns the servers that made a matching report up to and including an event.
     pub(super) fn servers(&self, event: u32, wanted: &dyn Fn(&Report) -> bool) -> NodeSet {
         NodeSet::of(self.until(event).iter().filter(|report| wanted(report)).map(|report| report.node))
+    }
+
+    /// Returns the servers that stored an entry up to and including an event, even if they have lost it since.
+    pub(super) fn storers(&self, entry: Entry, event: u32) -> NodeSet {
+        self.servers(event, &|report| report.stores(entry))
     }
 
     pub(super) fn all_servers(&self) -> NodeSet {
@@ -281,22 +280,7 @@ impl<'a> History<'a> {
     }
 }
 
-fn is_hardware_fault(line: &Line) -> bool {
-    let (Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. }) = line else {
-        return false;
-    };
-    matches!(action, Action::Wipe(_) | Action::Damage { .. } | Action::Clock { .. } | Action::SetClock { .. })
-}
-
-/// Returns true if a server has an entry in its log or snapshot. A server that is down has what it would
-/// restart with.
+/// Returns true if a server has an entry, or would have it after a restart.
 pub(super) fn has(runner: &ScriptRunner, node: NodeId, entry: Entry) -> bool {
-    let holds = |server: &dyn Server| match server.content_at(entry.index) {
-        Some(content) => content.hash() == entry.content,
-        None => server.status().is_some_and(|status| status.snapshot >= entry.index),
-    };
-    match runner.cluster.server(node) {
-        Some(server) if server.status().is_some() => holds(server),
-        _ => runner.cluster.restarted(node).is_some_and(|server| holds(&*server)),
-    }
+    runner.cluster.has_entry(node, entry.index, entry.content)
 }

@@ -6,6 +6,7 @@
 //! share.
 
 use super::chain::{Chain, Part, Root};
+use super::hardware::Suspects;
 use super::history::{Entry, Report, has};
 use crate::explain::futures::departs;
 use crate::play::journal::Count;
@@ -87,6 +88,7 @@ impl<'a> Chain<'a> {
         self.say(first.event, Part::Premise, format!("{} {}", self.elected(first), self.backing(first)));
         let text = format!("{} too, {}{overlap}", self.elected(second), self.backing(second));
         self.say(second.event, Part::Outcome, text);
+        self.suspects = Suspects::disks_of(shared);
         Some(Root { violation, wrong_by: second.event })
     }
 
@@ -151,9 +153,15 @@ impl<'a> Chain<'a> {
         self.commit(chosen, Some(leader), Part::Premise);
 
         let backers = self.history.backers(leader, election.term, election.event).servers.with(leader);
-        let losses =
-            backers.iter().filter_map(|node| Some((self.history.loss(node, entry, election.event)?, node)));
-        let loss = losses.max();
+        self.suspects = Suspects::disks_of(backers.common(self.history.storers(entry, violation.position)));
+
+        // A copy that a server loses after it has voted makes no difference to the election.
+        let lost_in = |node: NodeId| {
+            let vote =
+                self.history.vote(node, leader, election.term, election.event).filter(|_| node != leader);
+            Some((self.history.loss(node, entry, vote.unwrap_or(election.event))?, node))
+        };
+        let loss = backers.iter().filter_map(lost_in).max();
         if let Some((event, node)) = loss {
             self.lose(node, entry, event);
         }
@@ -206,7 +214,7 @@ impl<'a> Chain<'a> {
                     .is_some_and(|other| other.index == entry.index && other != entry && report.stores(other))
         };
 
-        let text = if self.history.hardware_faults.contains(&event) {
+        let text = if self.history.hardware_faults.iter().any(|fault| fault.event == event) {
             format!("{node}'s disk fails, and its copy of {name} is lost")
         } else if self.history.mark(node, MarkKind::Crashed, event, event).is_some() {
             format!("{node} crashes without an intact copy of {name} on its disk, so it loses the entry")

@@ -6,12 +6,13 @@
 
 use super::arrived;
 use super::chain::{Chain, Part, Root};
+use super::hardware::Suspects;
 use super::history::{Entry, Report, has};
 use super::leaders::Election;
 use crate::explain::words::answer_text;
 use crate::play::cluster::Server;
 use check::{Subject, Violation, Witness};
-use protocol::{Fact, NodeId, Op, Reply};
+use protocol::{Fact, NodeId, NodeSet, Op, Reply, Time};
 use sim::{Addr, Operation, Outcome};
 
 impl<'a> Chain<'a> {
@@ -85,7 +86,7 @@ impl<'a> Chain<'a> {
         let (_, answered) = self.answer(write)?;
 
         if let Some(stored) = self.history.last(answered, &|report| report.stores(entry)) {
-            let holders = self.history.servers(answered, &|report| report.stores(entry)).listed();
+            let holders = self.history.storers(entry, answered).listed();
             self.say(
                 stored.event,
                 Part::Detail,
@@ -120,13 +121,27 @@ impl<'a> Chain<'a> {
         })
     }
 
+    /// Suspects the servers that replaced a leader without its knowledge, and the clocks if it relied on a lease.
+    fn suspect_backers(&mut self, old_leader: &dyn Server, now: Time, election: Election) {
+        let backers = self.history.backers(election.node, election.term, election.event).servers;
+        self.suspects =
+            Suspects { since: election.event, ..Suspects::disks_of(backers.with(old_leader.id())) };
+
+        let lease = old_leader.view().and_then(|view| view.lease);
+        if lease.is_some_and(|lease| old_leader.clock_at(now) < lease.until) {
+            self.suspects.lease_holder = NodeSet::of([old_leader.id()]);
+            self.suspects.lease_givers = backers;
+        }
+    }
+
     /// Tells how a server answered from a state that lacked an earlier write.
     fn stale(&mut self, violation: &'a Violation, wrong: &Operation) -> Option<Root<'a>> {
         let (node, answered) = self.answer(wrong)?;
         let (entry, write) = self.overlooked(wrong, answered)?;
         let name = self.history.name(entry);
         let then = self.history.after(answered);
-        let status = then.cluster.server(node).and_then(Server::status)?;
+        let server = then.cluster.server(node)?;
+        let status = server.status()?;
 
         let mut wrong_by = answered;
         match self.history.commit_of(entry).filter(|chosen| chosen.position <= answered) {
@@ -144,11 +159,14 @@ impl<'a> Chain<'a> {
         let latest = self.history.last(answered, &is_election).and_then(Election::of);
         let proposed = self.history.first(&|report| report.proposes(entry))?.event;
         let has_it = has(&then, node, entry);
+        self.suspects = Suspects::disks_of(NodeSet::of([node]));
         match latest {
             Some(latest) if latest.term > status.term => {
                 let text =
                     format!("{} {}, but {node} doesn't find out", self.elected(latest), self.backing(latest));
                 self.say(latest.event, Part::Link, text);
+
+                self.suspect_backers(server, then.cluster.now(), latest);
             }
             Some(latest) if latest.node == node && latest.event > proposed => {
                 let without = if has_it { String::new() } else { format!(" without {name}") };

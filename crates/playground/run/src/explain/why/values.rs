@@ -2,6 +2,7 @@
 //! skipped entry, and a command that took effect twice.
 
 use super::chain::{Chain, Part, Root};
+use super::hardware::Suspects;
 use super::history::{Entry, Report};
 use super::leaders::{Election, none_of, singular_or_plural};
 use check::{Violation, Witness};
@@ -54,6 +55,12 @@ impl<'a> Chain<'a> {
             let is_later = (one.term(), one.event) > (other.term(), other.event);
             let [later, earlier] = if is_later { [one, other] } else { [other, one] };
             self.overtake(later, earlier);
+
+            // The acceptors had to remember the earlier value, and its proposer had to remember the ballot.
+            let acceptors = self.history.storers(earlier.entry()?, violation.position);
+            let is_reused = later.term() == earlier.term();
+            self.suspects =
+                Suspects::disks_of(if is_reused { acceptors.with(later.node) } else { acceptors });
         }
 
         let done = self.spec.committed_word();
