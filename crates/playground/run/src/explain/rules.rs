@@ -4,8 +4,9 @@
 
 use crate::explain::caption::moments_by;
 use crate::play::session::RunSession;
-use protocol::{Enabler, Firing, NodeId, RuleId, RuleInfo, RuleKind, Verdict};
+use protocol::{Enabler, Firing, NodeId, RuleId, RuleInfo, RuleKind, Shape, Verdict};
 use serde::Serialize;
+use sim::Disk;
 
 /// How many events past the cursor to search for a rule's next firing.
 const HORIZON: u32 = 5_000;
@@ -117,6 +118,38 @@ pub(super) fn missing_setting(session: &RunSession, rule: &RuleInfo) -> Option<O
     let first = rule.enabled_by.first().filter(|_| !rule.enabled_by.iter().any(is_set))?;
     let option = spec.options[spec.option_named(first.option)?];
     Some(OptionSetting { option: option.key, value: option.kind.say(first.min) })
+}
+
+/// Whether the run already has the option, disk or cluster size that a rule needs, so that suggesting it would be wrong.
+pub(super) fn has_needed_setup(session: &RunSession, rule: &RuleInfo) -> bool {
+    if !rule.enabled_by.is_empty() {
+        return missing_setting(session, rule).is_none();
+    }
+
+    let spec = session.spec();
+    let cluster = session.cluster();
+    let config = cluster.config();
+    let shape = rule.shape;
+
+    let is_changed = |index: usize| config.options[index] != spec.options[index].default;
+    let has_option = shape.options.iter().any(|(key, _)| spec.option_named(key).is_some_and(is_changed));
+    let has_disk = cluster.servers().any(|server| {
+        shape.slow_disk && !shape.torn_writes && server.disk_latency() != Disk::Sync
+            || shape.damage && !server.damaged().is_empty()
+    });
+    has_option || has_disk || has_needed_size(shape, config.servers)
+}
+
+/// Whether a shape only asks for a cluster size, and this is one. Sizes that are all even stand for any even size,
+/// because those rules are about ties. Otherwise they are a minimum.
+fn has_needed_size(shape: Shape, servers: u8) -> bool {
+    let is_all_it_needs = shape.options.is_empty()
+        && shape.late.is_empty()
+        && shape.twice.is_empty()
+        && shape.members.is_empty();
+    let needs_tie = shape.servers.iter().all(|size| size.is_multiple_of(2));
+    let fits = |size: &u8| if needs_tie { servers.is_multiple_of(2) } else { servers >= *size };
+    is_all_it_needs && shape.servers.iter().any(fits)
 }
 
 /// Returns the first event on display, which is the start of the most recent moment.

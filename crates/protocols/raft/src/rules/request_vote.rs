@@ -266,7 +266,7 @@ pub(super) const VOTES_ARE_A_SET: RuleInfo = RuleInfo {
     promise: "election-safety",
     when_off: "A duplicated reply can make a minority look like a majority. The other servers can then \
                elect a second leader in the same term.",
-    needs: "at least four servers",
+    needs: "at least four servers and a duplicated message",
     shape: Shape { servers: &[4, 5], twice: &["RequestVoteReply"], ..Shape::ANY },
     ..SAFETY
 };

@@ -24,7 +24,7 @@ use super::Narrator;
 use super::rows::names;
 use super::sentence::{Sentence, Value, append, say, text_of, unemphasised};
 use super::views::{HeadlineKind, HeadlineView};
-use crate::explain::rules::missing_setting;
+use crate::explain::rules::has_needed_setup;
 use crate::frame::ImpactView;
 use crate::play::journal::{Entry, Happening, KeyEvent, Retry, ServerState, Style};
 use protocol::{NodeId, NodeSet, RoleKind};
@@ -295,11 +295,10 @@ impl<'a> Draft<'a> {
         };
         self.state(template, &[&state]);
 
-        let has_option =
-            !rule.enabled_by.is_empty() && missing_setting(self.narrator.session, rule).is_none();
+        let is_set_up = has_needed_setup(self.narrator.session, rule);
         // Some protocols write what a rule needs as a sentence of its own.
         let needs = rule.needs.trim_end_matches('.').replace('`', "");
-        if let Some((first, rest)) = needs.split_at_checked(1).filter(|_| count == 1 && !has_option) {
+        if let Some((first, rest)) = needs.split_at_checked(1).filter(|_| count == 1 && !is_set_up) {
             self.state("Try it with {0}.", &[&(first.to_ascii_lowercase() + rest)]);
         }
         self.hint = "";

@@ -110,9 +110,35 @@ fn a_zab_server_that_refuses_its_leader_is_not_said_to_have_lost_it() {
 
 #[test]
 fn the_headline_only_asks_for_an_option_that_is_off() {
-    let asks = |value: &str| {
-        let settings = format!("raft\noption pre-vote {value}\nwithout ask-before-standing");
-        headline(played(&settings, "run 10ms").as_mut()).contains("Try it with")
+    for rule in ["ask-before-standing", "keep-vote-on-step-down"] {
+        let asks = |value: &str| {
+            let settings = format!("raft\noption pre-vote {value}\nwithout {rule}");
+            headline(played(&settings, "run 10ms").as_mut()).contains("Try it with")
+        };
+        assert_eq!(["off", "on"].map(asks), [true, false], "{rule}");
+    }
+}
+
+#[test]
+fn the_headline_does_not_ask_for_a_disk_or_a_cluster_size_that_the_run_has() {
+    let asks = |settings: &str, script: &str| {
+        let said = headline(played(settings, &format!("{script}\nrun 10ms")).as_mut());
+        assert!(said.contains("hasn't made a difference yet"), "{said}");
+        said.contains("Try it with")
     };
-    assert_eq!(["off", "on"].map(asks), [true, false]);
+
+    let lone_leader = "raft\nservers 1\nwithout count-itself-when-durable";
+    assert!(asks(lone_leader, "run 1s"));
+    assert!(!asks(lone_leader, "run 1s\ndisk n1 hangs\nsubmit c1 set x=1\nrun 400ms"));
+
+    let forgetful = "raft\nwithout remember-lost-entries";
+    assert_eq!(
+        ["", "damage n1 entry 1"].map(|line| asks(forgetful, &format!("run 1s\n{line}"))),
+        [true, false]
+    );
+
+    for (rule, too_few, enough) in [("more-than-half", 5, 6), ("compare-term-first", 4, 5)] {
+        let asks_with = |servers: u8| asks(&format!("raft\nservers {servers}\nwithout {rule}"), "");
+        assert_eq!([too_few, enough].map(asks_with), [true, false], "{rule}");
+    }
 }
