@@ -3,6 +3,7 @@
 //! Each entry records the configuration in effect for a log that ends with it. A log is therefore always
 //! checked against its own configuration, regardless of what any server believes.
 
+use crate::Chosen;
 use crate::checker::Checker;
 use protocol::{Members, NodeSet, Quorums};
 use sim::Config;
@@ -71,5 +72,12 @@ impl Checker {
         self.committers
             .last()
             .map_or_else(|| self.members_by_number(0), |commit| self.members_in(commit.entry))
+    }
+
+    /// Returns the entry that holds the most recently committed configuration, or `None` for the initial one.
+    pub fn members_entry(&self) -> Option<&Chosen> {
+        let id = self.entries.value(self.committers.last()?.entry)?.configuration;
+        let (content, _) = self.configurations.0.get(usize::from(id)).filter(|_| id > 0)?;
+        self.chosen().iter().rev().find(|chosen| chosen.content == *content)
     }
 }

@@ -2,13 +2,29 @@
 
 use crate::display::draw::ServerFacts;
 use crate::play::session::RunSession;
-use protocol::{Content, Members};
+use check::Chosen;
+use protocol::{Content, Members, NodeId};
+
+/// Returns the committed configuration. If a violation has left no server with its entry, this returns a server's own
+/// view instead.
+pub(crate) fn in_force(session: &RunSession, facts: &ServerFacts<'_>) -> Members {
+    let checker = &session.cursor.checker;
+    let cluster = session.cluster();
+    let is_lost = |entry: &Chosen| {
+        (1..=session.trace.servers).all(|id| !cluster.has_entry(NodeId(id), entry.index, entry.content))
+    };
+
+    match facts.running().members() {
+        Some(own) if !checker.violations().is_empty() && checker.members_entry().is_some_and(is_lost) => own,
+        _ => checker.members(),
+    }
+}
 
 /// Returns a server's membership status if it doesn't vote. A server is a voter from the moment that its own log
 /// makes it one, because it votes from then on. It only stops being one when its removal is committed.
 pub(crate) fn membership(session: &RunSession, facts: &ServerFacts<'_>) -> Option<&'static str> {
     let id = facts.server.id();
-    let committed = session.cursor.checker.members();
+    let committed = in_force(session, facts);
     let votes = |members: Members| members.counted().has(id);
 
     if votes(committed) || proposed(session, facts).is_some_and(votes) {
@@ -22,9 +38,11 @@ pub(crate) fn membership(session: &RunSession, facts: &ServerFacts<'_>) -> Optio
 
 /// Whether a change to the set of voters has started and hasn't finished.
 pub(crate) fn is_changing(session: &RunSession, facts: &[ServerFacts<'_>]) -> bool {
-    let committed = session.cursor.checker.members();
-    let differs = |members: Members| members.is_joint() || members.voters != committed.voters;
-    committed.is_joint() || facts.iter().filter_map(|facts| proposed(session, facts)).any(differs)
+    facts.iter().any(|facts| {
+        let committed = in_force(session, facts);
+        let differs = |members: Members| members.is_joint() || members.voters != committed.voters;
+        committed.is_joint() || proposed(session, facts).is_some_and(differs)
+    })
 }
 
 /// Returns the latest configuration in a server's log, if it comes after the last committed entry.

@@ -3,7 +3,8 @@
 //! Each item carries the scenario line that performs it, so the page needs no knowledge of actions. A
 //! disabled item also carries the reason.
 
-use crate::display::draw::holds;
+use crate::display::draw::{ServerFacts, holds};
+use crate::display::members::in_force;
 use crate::play::cluster::Server;
 use crate::play::partition::is_partitioned;
 use crate::play::session::RunSession;
@@ -130,7 +131,8 @@ impl Menu<'_> {
         }
 
         if self.session.spec().no_members.is_empty() {
-            let is_member = self.session.cursor.checker.members().counted().has(server.id());
+            let facts = ServerFacts::new(self.session.cluster(), server);
+            let is_member = in_force(self.session, &facts).counted().has(server.id());
             if is_member {
                 menu.push(self.entry(format!("Remove {node} from the cluster"), format!("remove {node}")));
             } else {

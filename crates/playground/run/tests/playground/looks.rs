@@ -126,6 +126,19 @@ fn servers_that_vote_in_a_joint_configuration_are_not_learners() {
 }
 
 #[test]
+fn a_removal_that_was_committed_and_then_lost_leaves_no_server_outside() {
+    let script = "without one-change-at-a-time\nfire n1 election\nrun 500ms\npartition n1 | n2 n3\nrun 1s\n\
+                  remove n2 at n1\nremove n3 at n1\n";
+    let outsiders = |run: &dyn Run| run.frame().nodes.iter().filter(|node| node.membership.is_some()).count();
+    assert_eq!(outsiders(at_end(&format!("{script}stop\n")).as_ref()), 2);
+
+    let healed = at_end(&format!("{script}heal\nrun 1s\nstop\n"));
+    assert_eq!(outsiders(healed.as_ref()), 0);
+    assert!(healed.frame().nodes.iter().all(|node| node.role != "Outside"));
+    assert!(healed.actions("n2").iter().any(|action| action.line == "remove n2"));
+}
+
+#[test]
 fn an_entry_after_a_doomed_one_is_doomed_too() {
     let frame = at_end(
         "clients 3\noption no-op off\nhold timers\nfire n1 election\ndeliver all\npartition n1 c1 c2 | n2 n3 c3\n\
