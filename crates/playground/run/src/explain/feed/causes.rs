@@ -17,7 +17,7 @@ use crate::explain::event::lane_name;
 use crate::explain::in_general;
 use crate::explain::rules::OptionSetting;
 use crate::play::journal::{
-    Behind, Entry, Happening, KeyEvent, Reach, Retry, RunPosition, Start, StepDown, Style,
+    Behind, CatchUp, Entry, Happening, KeyEvent, Reach, Retry, RunPosition, Start, StepDown, Style,
 };
 use crate::text::with_full_stop;
 use protocol::{Denial, Firing, NodeId, NodeSet, Quorums, RuleId, Term, Topic, Verdict};
@@ -57,6 +57,7 @@ fn topic(what: &Happening, quorums: Quorums) -> Option<Topic> {
         Happening::Retried { reason: Retry::Timeout, .. } | Happening::RetrySucceeded { .. } => Topic::Retry,
         Happening::Retried { reason: Retry::Unknown, .. } => Topic::UnknownOutcome,
         Happening::Retried { .. } => Topic::Rejection,
+        Happening::CaughtUp { how: CatchUp::Differs(..) | CatchUp::OwnLog, .. } => return None,
         Happening::CaughtUp { behind, .. } if behind.snapshot.is_some() => Topic::SnapshotChunk,
         Happening::CaughtUp { .. } => Topic::CatchUp,
         Happening::SteppedDown { .. }
@@ -158,6 +159,7 @@ impl<'a> Why<'a> {
             }
             Happening::RetrySucceeded { command, server, .. } => self.retry_succeeded(command, *server),
             Happening::Stalled { running } => self.faults(running.voters(), running.members.counted()),
+            Happening::CaughtUp { how: CatchUp::OwnLog, .. } => self.arrival(),
             Happening::CaughtUp { node, behind, .. } => self.caught_up(*node, *behind),
             Happening::Violated(number) => self.violation(*number),
         }

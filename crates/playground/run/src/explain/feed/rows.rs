@@ -9,8 +9,8 @@ use crate::explain::words::{answer_text, capitalise};
 use crate::frame::{ContentKind, OpName};
 use crate::play::action_text::ActionText;
 use crate::play::journal::{
-    Behind, Count, Discard, Entry, Happening, KeyEvent, Reach, Retry, Setting, Start, StepDown, Style,
-    UserAction, server_of,
+    Behind, CatchUp, Count, Discard, Entry, Happening, KeyEvent, Reach, Retry, Setting, Start, StepDown,
+    Style, UserAction, server_of,
 };
 use crate::text::with_full_stop;
 use protocol::{Answer, Command, Content, Denial, Firing, Index, NodeId, NodeSet, Op, Term, Topic, Verdict};
@@ -180,7 +180,7 @@ impl<'a> Narrator<'a> {
                 self.retry_succeeded(command, *server, outcome, *executions)
             }
             Happening::Stalled { running } => self.stalled(*running),
-            Happening::CaughtUp { node, index, behind } => self.caught_up(*node, *index, *behind),
+            Happening::CaughtUp { node, index, behind, how } => self.caught_up(*node, *index, *behind, *how),
             Happening::Violated(number) => self.violated(*number),
         }
     }
@@ -469,9 +469,14 @@ impl<'a> Narrator<'a> {
         self.say(template, &[&command.client(), &from, &to, &attempt])
     }
 
-    fn caught_up(&self, node: NodeId, index: Index, behind: Behind) -> Sentence {
-        let template = match self.style {
-            Style::Decree => "{0} *[learned|learns]* the chosen value.",
+    fn caught_up(&self, node: NodeId, index: Index, behind: Behind, how: CatchUp) -> Sentence {
+        let template = match how {
+            CatchUp::Differs(other, index) => {
+                let template = "{0} *[disagreed|disagrees]* with {1} about what [was|is] {2} at {3}.";
+                return self.say(template, &[&node, &other, &self.decided(), &self.index(index)]);
+            }
+            CatchUp::OwnLog => "{0} *[committed|commits]* its own log up to {1}.",
+            _ if self.style == Style::Decree => "{0} *[learned|learns]* the chosen value.",
             _ if behind.snapshot.is_some() => {
                 "{0} *[caught|catches] up* to {1} after receiving {2}'s snapshot."
             }

@@ -141,8 +141,8 @@ pub(crate) enum Happening {
     RetrySucceeded { command: Command, server: NodeId, outcome: Outcome, executions: u32 },
     /// No member can reach a majority any more.
     Stalled { running: Count },
-    /// A server that was down or cut off has learned everything that has been committed.
-    CaughtUp { node: NodeId, index: Index, behind: Behind },
+    /// The commit index of a server that was down or cut off has reached the cluster's.
+    CaughtUp { node: NodeId, index: Index, behind: Behind, how: CatchUp },
     /// An invariant was violated. The number is an index into the checker's violations.
     Violated(usize),
 }
@@ -154,6 +154,17 @@ pub(crate) struct Behind {
     pub(crate) restarted: bool,
     /// The sender of the last snapshot that the server has installed since, and when it did.
     pub(crate) snapshot: Option<(NodeId, RunPosition)>,
+}
+
+/// What it means that a server's commit index has reached the cluster's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CatchUp {
+    /// The server has what the others have committed.
+    Complete,
+    /// The server has committed a different entry from this other server at this index.
+    Differs(NodeId, Index),
+    /// The server was the leader, and committed the entries itself as it stepped down.
+    OwnLog,
 }
 
 /// The entries that a server removed or replaced in one event.

@@ -131,6 +131,18 @@ impl Journal {
         self.holders(entry).is_empty() && !self.servers.iter().any(may_hide_it)
     }
 
+    /// Returns the first index in their logs' tails at which two running servers have committed different entries.
+    pub(super) fn first_disagreement(&self, one: NodeId, other: NodeId) -> Option<Index> {
+        let [one, other] = [self.server(one), self.server(other)];
+        let committed = one.status?.commit.min(other.status?.commit);
+        let may_repropose = self.spec.slots || self.style() == Style::Program;
+
+        let differs = |entry: &&Entry| {
+            entry_at(&other.log, entry.index).is_some_and(|theirs| !theirs.is_same(entry, may_repropose))
+        };
+        one.log.iter().find(differs).map(|entry| entry.index).filter(|index| *index <= committed)
+    }
+
     /// Whether the tail of any server's log holds a client's request.
     pub(crate) fn is_in_a_log(&self, request: &Command) -> bool {
         self.servers.iter().flat_map(|server| &server.log).any(|entry| entry.is_for(request))

@@ -17,8 +17,8 @@ mod log;
 mod settings;
 
 pub(crate) use event::{
-    Abandoned, Behind, Count, Discard, Happening, KeyEvent, Mandate, Reach, Retry, RunPosition, Setting,
-    Start, StepDown, UserAction,
+    Abandoned, Behind, CatchUp, Count, Discard, Happening, KeyEvent, Mandate, Reach, Retry, RunPosition,
+    Setting, Start, StepDown, UserAction,
 };
 pub(crate) use log::{CommitStatus, Entry};
 
@@ -420,9 +420,19 @@ impl Journal {
         }
 
         let Some(behind) = state.behind.take_if(|_| status.commit >= self.highest_commit) else { return };
-        if state.role != Some(RoleKind::Leading) {
-            self.push(Happening::CaughtUp { node, index: status.commit, behind });
+        if state.role == Some(RoleKind::Leading) {
+            return;
         }
+
+        // With slots, any server may count acceptances. Otherwise only a leader does.
+        let has_counted = cx.facts_of(node).any(|fact| matches!(fact, Fact::Counted { index: 1.., .. }));
+        let how = match self.first_disagreement(node, sender) {
+            _ if self.style() == Style::Decree => CatchUp::Complete,
+            Some(index) => CatchUp::Differs(sender, index),
+            None if has_counted && !self.spec.slots => CatchUp::OwnLog,
+            None => CatchUp::Complete,
+        };
+        self.push(Happening::CaughtUp { node, index: status.commit, behind, how });
     }
 
     /// Works out which servers can reach each other.

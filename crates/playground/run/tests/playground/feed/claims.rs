@@ -134,6 +134,7 @@ const MINORITIES: &[(&str, Check)] = &[
     }),
     ("{} caught up to index {} after its restart.", |c| c.node(0).commit == c.number(1)),
     ("{} caught up to index {}.", |c| c.node(0).commit == c.number(1)),
+    ("{} committed its own log up to index {}.", |c| c.node(0).commit == c.number(1)),
     ("{} learned the chosen value.", |c| c.node(0).commit == 1),
 ];
 

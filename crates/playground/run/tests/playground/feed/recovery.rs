@@ -61,6 +61,35 @@ fn a_follower_has_not_caught_up_while_it_needs_another_snapshot() {
     assert_eq!(rows(run.as_mut())[0], "n3 caught up to index 43 after receiving n1's snapshot.");
 }
 
+/// Returns the rows about servers whose commit index has reached the cluster's, newest first.
+fn catch_ups(run: &mut dyn Run) -> Vec<String> {
+    let events = run.feed(0, usize::MAX).events;
+    let rows = events.iter().filter(|event| event.kind == KeyEventKind::CaughtUp);
+    rows.map(|event| text_of(&event.sentence)).collect()
+}
+
+#[test]
+fn a_server_with_a_different_log_has_not_caught_up() {
+    let script = "fire n1 election\nrun 500ms\nsubmit c1 set x=1\nrun 500ms\ncrash n1\nwipe n2\nwipe n3\n\
+                  restart n2\nrestart n3\nrun 2s\nrestart n1\nrun 1s\nsubmit c1 get x\nrun 1s";
+    assert_eq!(
+        catch_ups(played("raft", script).as_mut()),
+        [
+            "n2 caught up to index 2 after its restart.",
+            "n1 disagreed with n3 about what was committed at index 2."
+        ]
+    );
+}
+
+#[test]
+fn a_leader_that_commits_its_own_removal_has_not_caught_up() {
+    let script = "fire n1 election\nrun 500ms\ncut n1 <-> n2\nremove n1\ncrash n1\nrestart n1\nheal\nrun 2s";
+    assert_eq!(
+        catch_ups(played("raft\nservers 2", script).as_mut()),
+        ["n1 committed its own log up to index 3."]
+    );
+}
+
 #[test]
 fn a_follower_that_refuses_an_earlier_epoch_has_not_lost_contact() {
     let script = "crash n1\nhold messages LEADERINFO\nuntil n3.accepted_epoch == 1 within 1s\ncrash n2\nrestart n2\n\

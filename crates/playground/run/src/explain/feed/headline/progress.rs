@@ -3,7 +3,9 @@
 use super::{Draft, is_leader_change, is_write};
 use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{CommitStatus, Count, Entry, Happening, KeyEvent, ServerState, UserAction};
+use crate::play::journal::{
+    CatchUp, CommitStatus, Count, Entry, Happening, KeyEvent, ServerState, UserAction,
+};
 use protocol::{Command, Content, Span};
 use sim::{Operation, Outcome};
 
@@ -91,7 +93,7 @@ impl<'a> Draft<'a> {
                 self.report(event, true);
                 self.add_acknowledgement(entry);
             }
-            Happening::CaughtUp { node, index, behind } => {
+            Happening::CaughtUp { node, index, behind, how: CatchUp::Complete } => {
                 self.title(HeadlineKind::Steady, "{0} has caught up.", &[node]);
                 if let Some((sender, _)) = behind.snapshot {
                     self.state("It received {0}'s snapshot.", &[&sender]);
