@@ -51,7 +51,7 @@ impl Wanted {
             }
         }
 
-        wanted.texts.sort_unstable();
+        protocol::sort_by_key(&mut wanted.texts, Clone::clone);
         wanted.texts.dedup();
         wanted
     }
