@@ -56,11 +56,10 @@ impl<'a> Chain<'a> {
             let [later, earlier] = if is_later { [one, other] } else { [other, one] };
             self.overtake(later, earlier);
 
-            // The acceptors had to remember the earlier value, and its proposer had to remember the ballot.
-            let acceptors = self.history.storers(earlier.entry()?, violation.position);
+            // The servers that stored the earlier value had to remember it, and its proposer had to remember the ballot.
+            let storers = self.history.storers(earlier.entry()?, violation.position);
             let is_reused = later.term() == earlier.term();
-            self.suspects =
-                Suspects::disks_of(if is_reused { acceptors.with(later.node) } else { acceptors });
+            self.suspects = Suspects::disks_of(if is_reused { storers.with(later.node) } else { storers });
         }
 
         let done = self.spec.committed_word();
