@@ -38,7 +38,7 @@ export const test = base.extend({
         return Object.getPrototypeOf(page)[method].apply(page, args);
       };
     await use(page);
-    await (isSpent ? page.close() : leave(page));
+    await (isSpent ? page.close() : leave(kept));
   },
 });
 
@@ -59,9 +59,13 @@ export const freshTest = test.extend({
  * Navigates away so that the playground saves its progress now, before storage is cleared for the next test.
  * Also moves the mouse away, because the next page would treat it as user activity.
  */
-async function leave(page) {
+async function leave({ page, storage }) {
   if (page.isClosed()) return;
-  if (page.url().startsWith("http")) await page.evaluate(() => sessionStorage.clear());
+
+  // The tab's storage belongs to an origin, and the test may have ended on another one.
+  if (new URL(page.url()).origin !== new URL(storage.url()).origin) await page.goto(storage.url());
+  await page.evaluate(() => sessionStorage.clear());
+
   await page.goto("about:blank");
   await page.mouse.move(0, 0);
   for (const event of ["dialog", "request", "response"]) page.removeAllListeners(event);
