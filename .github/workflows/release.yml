@@ -40,6 +40,7 @@ jobs:
 
   cli:
     strategy:
+      fail-fast: false
       matrix:
         include:
           # musl is linked statically. With glibc, the CLI would need a version as new as the runner's.
@@ -47,19 +48,27 @@ jobs:
           - { os: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
           - { os: macos-26, target: aarch64-apple-darwin }
           - { os: macos-26, target: x86_64-apple-darwin }
-          - { os: windows-2025, target: x86_64-pc-windows-msvc, suffix: .exe }
+          # The C runtime is linked statically, because a clean Windows doesn't have the Visual C++ one.
+          - { os: windows-2025, target: x86_64-pc-windows-msvc, suffix: .exe, flags: -C target-feature=+crt-static }
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
     defaults:
       run:
         shell: bash
     env:
       TRIPLE: ${{ matrix.target }}
       BINARY: consensus${{ matrix.suffix }}
+      CARGO_TERM_COLOR: never
+      NO_COLOR: "1"
     steps:
       - uses: actions/checkout@v7
+      - if: runner.os != 'Linux' # the `checks` job tests Linux
+        uses: ./.github/actions/build-and-test
       - run: rustup toolchain install --no-self-update
       - run: rustup target add "$TRIPLE"
       - run: cargo build --locked --release --package cli --target "$TRIPLE"
+        env:
+          RUSTFLAGS: ${{ matrix.flags }}
       - name: Check that the CLI runs on Alpine and on an old glibc
         if: runner.os == 'Linux'
         run: |
@@ -74,8 +83,10 @@ jobs:
           if-no-files-found: error
           path: consensus-*.tar.gz
 
+  # A `cli` job that fails uploads nothing, so the release only lacks that binary. Rerunning the job adds it.
   release:
     needs: [checks, web, cli]
+    if: ${{ !cancelled() && needs.checks.result == 'success' && needs.web.result == 'success' }}
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -84,7 +95,12 @@ jobs:
         with:
           path: assets
           merge-multiple: true
-      - run: gh release create "$GITHUB_REF_NAME" assets/* --verify-tag --generate-notes
+      - run: |
+          if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
+            gh release upload "$GITHUB_REF_NAME" assets/* --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" assets/* --verify-tag --generate-notes
+          fi
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

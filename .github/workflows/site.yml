@@ -1,4 +1,4 @@
-# Publishes the site to GitHub Pages once all checks have passed. CONTRIBUTING.md explains how to enable Pages.
+# Publishes the site to GitHub Pages once the checks have passed on Linux. CONTRIBUTING.md explains how to enable Pages.
 name: Site
 on:
   push:
