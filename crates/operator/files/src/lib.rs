@@ -37,7 +37,7 @@ pub use kind::Kind;
 pub use notes::Notes;
 pub use rotation::original_name;
 pub use split::OnLine;
-pub use wrapping::{Fields, Unwrapped, Wrapping, unwrap};
+pub use wrapping::{Fields, Unwrapped, Wrapping, clean, unwrap};
 
 use decode::Decoder;
 use split::Splitter;

@@ -94,6 +94,17 @@ const LEVELS: [&str; 10] =
 /// The maximum number of layers to remove.
 const MAX_LAYERS: usize = 8;
 
+/// Removes what terminals and web pages add to a line: colour codes, for which it calls `found`, a byte order
+/// mark, and non-breaking spaces.
+pub fn clean<'a>(line: &'a str, found: &mut dyn FnMut(Wrapping)) -> Cow<'a, str> {
+    if line.contains('\u{1b}') {
+        found(Wrapping::Colours);
+    } else if line.is_ascii() || !line.contains(['\u{feff}', '\u{a0}']) {
+        return Cow::Borrowed(line);
+    }
+    Cow::Owned(plain(line))
+}
+
 /// Removes the wrapping from a line, calling `found` for each layer. A JSON object that `is_payload` accepts
 /// is treated as the line itself and isn't unwrapped further.
 pub fn unwrap<'a>(
@@ -101,13 +112,7 @@ pub fn unwrap<'a>(
     is_payload: &dyn Fn(&Fields) -> bool,
     found: &mut dyn FnMut(Wrapping),
 ) -> Unwrapped<'a> {
-    let mut unwrapped = Unwrapped { text: Cow::Borrowed(line), ..Unwrapped::default() };
-    if line.contains(['\u{1b}', '\u{feff}', '\u{a0}']) {
-        unwrapped.text = Cow::Owned(plain(line));
-        if line.contains('\u{1b}') {
-            found(Wrapping::Colours);
-        }
-    }
+    let mut unwrapped = Unwrapped { text: clean(line, found), ..Unwrapped::default() };
 
     for _ in 0..MAX_LAYERS {
         let layer = match &unwrapped.text {

@@ -226,9 +226,8 @@ impl Logs {
     /// If the file isn't text, or more than [`MAX_LINES`] lines have been recognised.
     pub fn push(&mut self, bytes: &[u8]) -> Result<(), String> {
         let Some((mut reader, mut backlog)) = self.file.reader.take() else { return Ok(()) };
-        let mut parse = |number, text: &str| self.line(number, text);
         reader
-            .push(bytes, &mut |number, text| backlog.push(number, text, &mut parse))
+            .push(bytes, &mut |number, text| self.take(&mut backlog, number, text))
             .map_err(|why| self.unreadable(&why))?;
         self.file.reader = Some((reader, backlog));
         self.enforce_limit()
@@ -240,9 +239,8 @@ impl Logs {
     /// The same as for [`Logs::push`].
     pub fn end(&mut self) -> Result<(), String> {
         let Some((reader, mut backlog)) = self.file.reader.take() else { return Ok(()) };
-        let mut parse = |number, text: &str| self.line(number, text);
-        let notes = reader.end(&mut |number, text| backlog.push(number, text, &mut parse));
-        let reversal = backlog.end(&mut parse);
+        let notes = reader.end(&mut |number, text| self.take(&mut backlog, number, text));
+        let reversal = backlog.end(&mut |number, text| self.line(number, text));
         let notes = notes.map_err(|why| self.unreadable(&why))?;
         if let Some(part) = self.parts.last_mut() {
             part.notes.add(&notes);
@@ -293,6 +291,16 @@ impl Logs {
         Err(format!(
             "the logs contain more than {MAX_LINES} Raft events. Narrow them down to the time of the incident, for example with “grep 'T12:'”"
         ))
+    }
+
+    /// Takes the file's next line. It's cleaned first, so that no filter or quotation sees its colour codes.
+    fn take(&mut self, backlog: &mut Backlog, number: usize, raw: &str) {
+        let text = files::clean(raw, &mut |wrapping| {
+            if let Some(part) = self.parts.last_mut() {
+                part.notes.count(wrapping);
+            }
+        });
+        backlog.push(number, &text, &mut |number, text| self.line(number, text));
     }
 
     fn line(&mut self, number: usize, raw: &str) {

@@ -199,7 +199,7 @@ impl Writer<'_> {
 
     /// Advises on logs that show neither a cause nor a problem.
     fn for_state(&self) -> Option<Advice> {
-        let Diagnosis { state, leader_loss, errors, expelled, .. } = &self.logs.diagnosis;
+        let Diagnosis { state, leader_loss, expelled, .. } = &self.logs.diagnosis;
         let loss = leader_loss.as_ref().map(|loss| &loss.reason);
         Some(match state {
             _ if state.has_leader() => return None,
@@ -220,16 +220,7 @@ impl Writer<'_> {
             State::Unknown if !expelled.is_empty() => return None,
             State::Unknown => advice(Remedy::MoreEvidence, lines_to_look_for(self.logs.program?)?, None),
             _ if !state.is_outage() => return None,
-            _ if errors.is_empty() => advice(
-                Remedy::Network,
-                format!("Check that every server is {}. {}", self.running(), self.check_addresses()),
-                None,
-            ),
-            _ => advice(
-                Remedy::Network,
-                format!("Start with the most frequent recent errors. {}", self.check_addresses()),
-                None,
-            ),
+            _ => advice(Remedy::MoreEvidence, self.ask_for_status(), None),
         })
     }
 

@@ -71,6 +71,19 @@ fn every_collector_format_gives_the_same_result() {
 }
 
 #[test]
+fn colour_codes_and_non_breaking_spaces_change_neither_the_answer_nor_its_quotations() {
+    let log = "[7] 2026/03/02 10:00:00.000000 [INF] Starting nats-server
+[7] 2026/03/02 10:00:00.000100 [INF]   Name:     nats-a
+[7] 2026/03/02 10:00:02.000000 [INF] Self is new JetStream cluster metadata leader";
+    let state = |text: &str| serde_json::to_value(one(text).summary().state).expect("it can be serialized");
+
+    assert_eq!(one(log).servers, ["nats-a"]);
+    for altered in [log.replace("INF", "\u{1b}[32mINF\u{1b}[0m"), log.replace(' ', "\u{a0}")] {
+        assert_eq!(state(&altered), state(log), "{altered}");
+    }
+}
+
+#[test]
 fn another_programs_json_lines_are_ignored() {
     let [(_, first), (_, second), (_, third)] = double_vote();
     let observed =

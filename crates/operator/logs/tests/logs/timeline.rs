@@ -53,6 +53,33 @@ fn a_reply_alone_shows_neither_the_start_of_an_election_nor_a_pre_vote() {
     }
 }
 
+/// Returns the rows of the report's timeline that have this time.
+fn rows_at(time: &str, log: &str) -> String {
+    let report = analyse(&[log]).report();
+    report.lines().filter(|line| line.trim_start().starts_with(time)).collect()
+}
+
+#[test]
+fn an_election_is_dated_by_its_own_line() {
+    let election = "08:00:09 ab01 became candidate at term 3";
+    for (earlier, expected) in [
+        ("raft.node: ab01 lost leader cd02 at term 2", "stops following cd02"),
+        ("ab01 no leader at term 2; dropping index reading msg", "has no leader"),
+        ("ab01 became pre-candidate at term 2", "has no leader"),
+    ] {
+        let log = format!("08:00:01 {earlier}\n{election}");
+        assert_mentions(&rows_at("08:00:01", &log), &[expected], &["election", "term"]);
+        assert_mentions(&rows_at("08:00:09", &log), &["starts an election in term 3"], &[]);
+    }
+}
+
+#[test]
+fn an_election_doesnt_get_the_term_of_a_later_one() {
+    let log = "08:00:01 [INFO] raft: Node at 10.9.0.1:8300 [Candidate] entering Candidate state\n\
+               08:00:09 [INFO] raft: Node at 10.9.0.1:8300 [Candidate] entering Candidate state in term 7";
+    assert_mentions(&rows_at("08:00:01", log), &["starts the first of several elections"], &["term"]);
+}
+
 #[test]
 fn a_vault_servers_lane_begins_when_it_is_unsealed() {
     let log = "08:00:00 ==> Vault server started!\n08:00:09 [INFO]  core: vault is unsealed";
