@@ -6,6 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { attack } from "../workshop/cli/attack.js";
+import { expandWildcards } from "../workshop/cli/paths.js";
 import { programScenario } from "../workshop/cli/program-scenario.js";
 import { loadEngine } from "./cli/engines.js";
 import { read } from "./cli/files.js";
@@ -130,12 +131,12 @@ async function main([command, ...rest]) {
   const sharesUsage = ["verify", "link", "picture", "preview"].includes(command);
   if (sharesUsage && rest.some(isHelpFlag)) return main(["help"]);
 
-  if (command === "verify" && rest.length > 0) return verify(rest, programScenario);
+  if (command === "verify" && rest.length > 0) return verify(rest.flatMap(expandWildcards), programScenario);
   if (command === "link" && rest.length === 1) return link(rest[0], programScenario);
   if (command === "link" && rest.length === 3 && rest[1] === "--page")
     return link(rest[0], programScenario, rest[2]);
   if (command === "picture" && rest.length > 0) return picture(rest);
-  if (command === "preview" && rest.length > 0) return preview(rest);
+  if (command === "preview" && rest.length > 0) return preview(rest.flatMap(expandWildcards));
   if (command === "attack") return attack(rest, manifest().version);
 
   if (RUST_COMMANDS.includes(command)) {

@@ -2,7 +2,7 @@
 
 use crate::course::{self, open_puzzle};
 use crate::examples;
-use crate::input::{is_list, name_of, open, read, read_text, run_in};
+use crate::input::{expand_wildcards, is_list, name_of, open, read, read_text, run_in};
 use crate::output::{print, print_stderr};
 use crate::spelling::{first_name_first, is_similar};
 use crate::unused;
@@ -227,7 +227,7 @@ fn read_list(Arguments { links, column, .. }: &Arguments, task: &Task) -> Result
     let recognise = |text: &str| task.solution_in(text);
     let mut all = List::default();
     let mut has_list = false;
-    for argument in links {
+    for argument in &expand_wildcards(links) {
         match is_list(argument).then(|| read_text(argument)).transpose()? {
             Some((kind, text)) if kind != Kind::Scenario || argument == "-" => {
                 let List { rows, doubt, skipped, .. } =

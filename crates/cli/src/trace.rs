@@ -1,7 +1,7 @@
 //! `consensus trace`: diagnoses a real cluster from its logs, and checks them against Raft's invariants.
 
 use crate::examples;
-use crate::input::{read_chunks, wrong_kind_error};
+use crate::input::{expand_wildcards, read_chunks, wrong_kind_error};
 use crate::output::{print_json, print_prose};
 use crate::progress::Progress;
 use files::Kind;
@@ -45,17 +45,18 @@ fn beginning(file: &str) -> Option<Vec<u8>> {
 /// # Errors
 /// If a file can't be read, or no line is recognised.
 pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
-    let progress = Progress::new(&format!("reading {}", arguments.files.join(", ")));
+    let files = expand_wildcards(&arguments.files);
+    let progress = Progress::new(&format!("reading {}", files.join(", ")));
     let mut logs = Logs::new(arguments.group.as_deref());
 
     // If nothing is recognised, the first chunk may show that the file is meant for another command.
     let mut first_chunk = Vec::new();
-    for file in &arguments.files {
+    for file in &files {
         logs.preview(file, &beginning(file).unwrap_or_default());
     }
 
     let order = logs.reading_order();
-    for file in order.iter().map(|index| &arguments.files[*index]) {
+    for file in order.iter().map(|index| &files[*index]) {
         logs.begin(file);
         read_chunks(file, &mut |bytes| {
             if first_chunk.is_empty() {
@@ -66,9 +67,8 @@ pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
         logs.end()?;
     }
 
-    let observed = Observed::of(logs).map_err(|error| {
-        wrong_kind_error(&arguments.files[order[0]], &first_chunk, Kind::Log).unwrap_or(error)
-    })?;
+    let observed = Observed::of(logs)
+        .map_err(|error| wrong_kind_error(&files[order[0]], &first_chunk, Kind::Log).unwrap_or(error))?;
     drop(progress);
 
     if arguments.json {

@@ -1,7 +1,7 @@
 //! `consensus verify`: runs scenarios as tests and reports which of them pass.
 
 use crate::examples;
-use crate::input::read;
+use crate::input::{expand_wildcards, read};
 use crate::output::{BAD, GOOD, PLAIN, WARNING, print, print_stderr, print_styled};
 use crate::report;
 use playground::{Remark, Verified};
@@ -25,7 +25,8 @@ pub(crate) struct Arguments {
 /// Verifies each file and returns the worst exit code. An unreadable file doesn't stop the others being
 /// checked.
 pub(crate) fn verify(arguments: &Arguments) -> ExitCode {
-    ExitCode::from(arguments.files.iter().map(|file| verify_file(file)).max().unwrap_or_default())
+    let files = expand_wildcards(&arguments.files);
+    ExitCode::from(files.iter().map(|file| verify_file(file)).max().unwrap_or_default())
 }
 
 fn verify_file(file: &str) -> u8 {

@@ -149,7 +149,8 @@ test("it attacks every program, verifies a failure, and exits with the highest c
   const [invalid, { failure }] = JSON.parse(printed);
   expect([code, invalid.mistake.line, failure.invariant]).toEqual([2, 1, "no-errors"]);
   write({ "lessons/throws.txt": `# program ../throws.js retries\n${failure.text}` });
-  expect(consensus("verify", "lessons/throws.txt")).toEqual({
+  // No shell is involved, so the CLI has to expand the wildcard, as it does on Windows.
+  expect(consensus("verify", "lessons/throw*.txt")).toEqual({
     code: 0,
     printed: "ok    lessons/throws.txt\n",
   });
