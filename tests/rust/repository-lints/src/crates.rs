@@ -20,7 +20,7 @@ pub(crate) fn is_source_of(path: &str, name: &str) -> bool {
     is_in(path, &format!("{}/src/", FOLDERS[name]), &[".rs"]) && !is_test
 }
 
-fn manifest(folder: &str) -> toml::Table {
+pub(crate) fn manifest(folder: &str) -> toml::Table {
     let text = read(&format!("{folder}/Cargo.toml")).expect("a crate has a manifest");
     text.parse().expect("a manifest is TOML")
 }
@@ -73,27 +73,4 @@ fn the_engine_and_its_protocols_are_found() {
         "{protocols:?}"
     );
     assert!(!protocols.iter().any(|name| name == "sim"), "{protocols:?}");
-}
-
-/// Cargo compiles a crate a second time for its unit tests, even if it has none. For the registry, which
-/// instantiates all the generic code for each protocol, that wastes a minute of CPU time.
-#[test]
-fn a_crate_without_unit_tests_is_compiled_once() {
-    let test_setting = |manifest: &toml::Table, kind: &str| {
-        let target = manifest.get(kind)?;
-        let target = target.as_array().map_or(target, |targets| &targets[0]);
-        target.get("test")?.as_bool()
-    };
-    let is_test = pattern(r"^\s*(#\[test\]|proptest! \{)");
-    let wasteful = manifests().into_iter().filter(|(name, manifest)| {
-        let files = sources(|path| path.starts_with(&format!("{}/src/", FOLDERS[name])));
-        let has_tests = files.iter().any(|source| source.lines().any(|(_, line)| is_test.is_match(line)));
-        let kind = if manifest.contains_key("bin") { "bin" } else { "lib" };
-        !has_tests && test_setting(manifest, kind) != Some(false)
-    });
-    let wasteful: Vec<String> = wasteful.map(|(name, _)| name).collect();
-    assert!(
-        wasteful.is_empty(),
-        "set `test = false` for these crates, which have no unit tests: {wasteful:?}"
-    );
 }

@@ -20,3 +20,4 @@ mod products;
 mod protocol_terms;
 mod sizes;
 mod sources;
+mod unrun_tests;
