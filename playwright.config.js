@@ -64,7 +64,7 @@ export default defineConfig({
   ],
   webServer: {
     // Building first means that the tests never see a stale page. It takes seconds if the engines are up to date.
-    command: process.env.PLAYGROUND_IS_BUILT ? SERVE : `node scripts/build.mjs && ${SERVE}`,
+    command: process.env.PLAYGROUND_IS_BUILT ? SERVE : `node scripts/test/build-page.mjs && ${SERVE}`,
     url: baseURL,
     stdout: "pipe",
     timeout: 30 * 60_000,

@@ -21,20 +21,26 @@ const targetDirectory = once(() => {
 export const cargoOutput = (...parts) => path.join(targetDirectory(), ...parts);
 
 /**
- * Runs a Cargo command that builds the CLI, and returns the executable's path. Only Cargo knows that path, because the
+ * Runs a Cargo command that builds a program, and returns the executable's path. Only Cargo knows that path, because the
  * `build.target` setting changes it.
+ * @param {string} name
  * @param {string[]} command
+ * @param {(line: string) => void} [onStderr]
  */
-export async function buildCli(command) {
+export async function buildProgram(name, command, onStderr) {
   let executable = "";
   await run([...command, "--quiet", "--message-format=json-render-diagnostics"], {
     onStdout(line) {
       const message = JSON.parse(line);
-      if (message.target?.name === "consensus") executable = message.executable;
+      if (message.target?.name === name) executable = message.executable;
     },
+    onStderr,
   });
   return executable;
 }
+
+/** @param {string[]} command a Cargo command that builds the CLI */
+export const buildCli = (command) => buildProgram("consensus", command);
 
 /**
  * Parses a line in which Cargo only says what it is doing. Returns null for any other, such as a warning.

@@ -4,11 +4,11 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { cargoOutput, cargoStatus, WITH_PROGRESS } from "../cargo.mjs";
+import { buildProgram, cargoOutput, cargoStatus, WITH_PROGRESS } from "../cargo.mjs";
 import { prepare } from "../prepare.mjs";
 import { clearProgress, print, showProgress } from "../progress.mjs";
 import { WASM_TARGET } from "../toolchain.mjs";
-import { at, cargoHome, hashOf, locked, packageCommand, readOr, run, runQuietly, say } from "../tools.mjs";
+import { at, cargoHome, hashOf, locked, packageCommand, readOr, run, say, UserError } from "../tools.mjs";
 
 /** @typedef {keyof typeof CRATES} EngineName */
 
@@ -30,8 +30,8 @@ export const ENGINE_NAMES = /** @type {EngineName[]} */ (Object.keys(CRATES));
 
 const OUT = at("www", "wasm");
 
-/** The Cargo arguments for building and running xtask. */
-const XTASK = [...locked, "--quiet", "--package", "xtask", "--profile", "tools"];
+/** @type {BuildOptions} */
+const DEV_BUILD = { profile: "dev-wasm", optimise: false };
 
 /** Merges identical code at the end of branches. A second round finds what the first made identical. */
 const FOLD = ["--code-folding", "--merge-blocks", "--remove-unused-brs", "--vacuum"];
@@ -85,13 +85,20 @@ export async function buildEngines(names = ENGINE_NAMES, options = {}) {
   await prepare();
   say(`building ${names.map((name) => CRATES[name]).join(", ")}`);
   // Both builds must end before a failure is reported, and a cause that they share is only reported once.
-  const builds = await Promise.allSettled([compile(names, profile, onProgress), compileXtask()]);
+  const [engines, xtask] = await Promise.allSettled([compile(names, profile, onProgress), compileXtask()]);
   clearProgress();
-  for (const build of builds) if (build.status === "rejected") throw build.reason;
+  if (engines.status === "rejected") throw engines.reason;
+  if (xtask.status === "rejected") throw xtask.reason;
 
-  const completion = await bundleCompletion();
+  const tools = { xtask: xtask.value, completion: await bundleCompletion() };
   mkdirSync(OUT, { recursive: true });
-  await Promise.all(names.map((name) => install(name, profile, optimise, completion)));
+  await Promise.all(names.map((name) => install(name, profile, optimise, tools)));
+}
+
+/** Builds the engines for a test runner that is started directly. With PLAYGROUND_DEV, they are `npm run dev`'s. */
+export function buildTestEngines() {
+  const options = process.env.PLAYGROUND_DEV ? DEV_BUILD : {};
+  return buildEngines(ENGINE_NAMES, options);
 }
 
 /**
@@ -112,8 +119,18 @@ export async function loadEngine(name = "engine") {
   return { ...bindings, memory };
 }
 
+/**
+ * Builds xtask and returns its path. The engines call it at the same time, which isn't safe with `cargo run`: on macOS,
+ * each of those replaces the executable that another may be starting.
+ */
 function compileXtask() {
-  return runQuietly(["cargo", "build", ...XTASK]);
+  const command = ["cargo", "build", ...locked, "--package", "xtask", "--profile", "tools"];
+  /** @type {string[]} */
+  const errors = [];
+
+  return buildProgram("xtask", command, (line) => errors.push(line)).catch((error) => {
+    throw new UserError([error.message, ...errors].join("\n"));
+  });
 }
 
 /**
@@ -171,15 +188,15 @@ async function bundleCompletion() {
  * @param {EngineName} name
  * @param {string} profile
  * @param {boolean} optimise
- * @param {string} completion
+ * @param {{ xtask: string, completion: string }} tools xtask's path, and the code to append to the bindings
  */
-async function install(name, profile, optimise, completion) {
+async function install(name, profile, optimise, { xtask, completion }) {
   const folder = cargoOutput(WASM_TARGET, profile);
   const compiled = path.join(folder, `${CRATES[name].replaceAll("-", "_")}.wasm`);
   const bound = path.join(folder, "bound", `${name}_bg.wasm`);
   const optimised = path.join(folder, "bound", `${name}_opt.wasm`);
   const hash = hashOf(readFileSync(compiled), readFileSync(at("package-lock.json")), ...WASM_OPT_PASSES);
-  await make(bound, hash, ["cargo", "run", ...XTASK, "--", "bindgen", compiled, path.dirname(bound), name]);
+  await make(bound, hash, [xtask, "bindgen", compiled, path.dirname(bound), name]);
   if (optimise) {
     await make(optimised, hash, [
       ...packageCommand("binaryen", "bin", "wasm-opt"),

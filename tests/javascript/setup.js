@@ -1,5 +1,5 @@
 // Vitest's global setup: brings the engines up to date, because most unit tests run them.
 
-import { buildEngines } from "../../scripts/build/engine.mjs";
+import { buildTestEngines } from "../../scripts/build/engine.mjs";
 
-export const setup = () => buildEngines();
+export const setup = () => buildTestEngines();
