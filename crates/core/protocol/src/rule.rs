@@ -247,7 +247,7 @@ pub struct RuleInfo {
     /// The option values that the rule is used with. Unless one of them is set, the rule never applies. Empty if
     /// it doesn't depend on any option.
     pub enabled_by: &'static [Enabler],
-    /// The template for [`Verdict::Held`]. [`rules!`] copies all three from the [`Wording`] of the rule's first
+    /// The template for [`Verdict::Held`]. [`crate::rules!`] copies all three from the [`Wording`] of the rule's first
     /// type, for callers that list a protocol's rules. A run is explained by [`crate::Firing::sentence`].
     pub held: &'static str,
     /// The template for [`Verdict::Refused`].
