@@ -2,14 +2,14 @@
 
 import { ALIASES } from "../../www/engine/bindings/aliases.js";
 import { METHODS, OWN_METHODS } from "../../www/playground/embed/methods.js";
-import { ATTRIBUTES } from "../../www/playground/embed/properties.js";
+import { ATTRIBUTES, PARTS } from "../../www/playground/embed/properties.js";
 
 const DESCRIPTIONS = {
   link: "The scenario, as a playground link or its fragment (the part after #).",
   text: "The scenario, as text.",
   src: "The URL of a scenario file.",
   theme: "light, dark or auto. The default, auto, matches the surrounding page.",
-  show: "The parts to show: any of stage servers logs caption transport rows actions story link.",
+  show: `The parts to show: any of ${PARTS.join(" ")}.`,
   labels:
     "plain for everyday message names, or protocol for the real ones. Only the built-in lessons default to plain.",
   autoplay: "Starts playback when the figure comes into view, unless the user prefers reduced motion.",

@@ -3,6 +3,11 @@
 
 import { ALIASES } from "../../engine/bindings/aliases.js";
 
+/** The parts that a figure has unless its `show` attribute names others. */
+export const USUAL_PARTS = ["stage", "caption", "transport", "rows", "actions", "story", "link"];
+/** The valid values in the `show` attribute. `stage` leaves the choice of servers and logs to the figure. */
+export const PARTS = [...USUAL_PARTS, "servers", "logs", "messages"];
+
 /**
  * @typedef {{ read: (element: Element, name: string) => unknown, write: (value: unknown) => string |
  *   null }} Kind
