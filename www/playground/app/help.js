@@ -23,7 +23,7 @@ const SHARED_TERMS = {
 /** Without a stage, the legend explains the log grid, which a lesson may be showing in its place. */
 const WITH_GRID = { ...STORY, logs: false };
 
-/** The keyboard shortcuts and their descriptions. The bindings are in `../../views/player/keys.js`. */
+/** The keyboard shortcuts and their descriptions. The bindings are in `views/player/keys.js` and `sandbox/keys.js`. */
 const KEYS = [
   ["→  ←", "Press the highlighted button, or go back a step (also Enter, Page Down and Page Up)"],
   ["1  2  3", "Choose an answer"],

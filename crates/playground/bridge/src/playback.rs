@@ -3,7 +3,7 @@
 /// Adds the playback methods to a `wasm_bindgen` class that has a `run` field, a `playback` method that borrows it,
 /// and a `sent` field for the last frame sent.
 ///
-/// The calling module imports `wasm_bindgen`'s prelude, and this crate's `Fallible`, `fault` and `to_js`.
+/// The calling module imports `wasm_bindgen`'s prelude, and this crate's `Fallible`, `js_error` and `to_js`.
 #[macro_export]
 macro_rules! bind_playback {
     ($class:ident) => {

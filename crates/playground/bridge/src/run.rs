@@ -3,7 +3,7 @@
 /// Defines a `wasm_bindgen` class with the methods of a run under their JavaScript names, which
 /// `www/engine/types.d.ts` documents. `$protocols` is the registry to open runs with.
 ///
-/// The calling module imports `wasm_bindgen`'s prelude, and this crate's `Fallible`, `fault` and `to_js`.
+/// The calling module imports `wasm_bindgen`'s prelude, and this crate's `Fallible`, `js_error` and `to_js`.
 #[macro_export]
 macro_rules! bind_run {
     ($class:ident, $protocols:expr) => {
