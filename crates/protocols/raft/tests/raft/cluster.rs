@@ -3,7 +3,7 @@
 use driver::config;
 use protocol::{
     Cell, ClientId, Command, Index, Input, MemberChange, NodeId, NodeSet, Op, Preset, Protocol, RuleId, Span,
-    TimerId,
+    TimerId, WriteId,
 };
 use raft::{Message, Raft};
 use std::ops::{Deref, DerefMut};
@@ -175,6 +175,19 @@ impl Cluster {
     /// Delivers the oldest message of this kind between two servers.
     pub(crate) fn deliver(&mut self, kind: &str, from: u8, to: u8) {
         assert!(self.cluster.deliver(kind, from, to), "no {kind} n{from}->n{to} in {:?}", self.network());
+    }
+
+    /// Delivers the oldest request of this kind between two servers and then its reply, and returns the reply.
+    pub(crate) fn exchange(&mut self, kind: &str, from: u8, to: u8) -> Message {
+        self.deliver(kind, from, to);
+        let reply = self.last_sent();
+        self.arrive(&reply);
+        reply.message
+    }
+
+    /// Tells server `n` that its first `count` writes have finished, while any later ones are still pending.
+    pub(crate) fn finish_writes(&mut self, n: u8, count: u32) {
+        self.step(n, Input::Persisted(WriteId(count)));
     }
 
     /// Times out server `n` until it is a candidate in `term`, and exchanges votes with `voters`. All other

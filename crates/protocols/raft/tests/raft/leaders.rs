@@ -69,7 +69,7 @@ fn a_follower_that_commits_less_than_the_leader_says_why() {
 }
 
 /// Returns the `prev_log_index` and entry count of each message in flight to n2.
-fn in_flight(cluster: &Cluster) -> Vec<(u64, usize)> {
+pub(crate) fn in_flight(cluster: &Cluster) -> Vec<(u64, usize)> {
     cluster.network().iter().filter(|flying| flying.to == 2).map(|flying| entries(&flying.message)).collect()
 }
 

@@ -9,9 +9,11 @@
 
 mod cluster;
 mod disks;
+mod duplicates;
 mod elections;
 mod leaders;
 mod membership;
+mod options;
 mod reads;
 mod removals;
 mod server;

@@ -1,8 +1,8 @@
 //! Tests for reads that bypass the log (Raft §8; dissertation §6.4) that the scenarios don't cover.
 
 use crate::cluster::{Cluster, ELECTION};
-use protocol::{Answer, NodeId, Op, Reply, Span};
-use raft::rules;
+use protocol::{Answer, Input, NodeId, Op, Protocol as _, Reply, Setup, Span};
+use raft::{Message, Raft, rules};
 
 const READ_INDEX: &[(&str, i64)] = &[("reads", 1)];
 
@@ -121,7 +121,7 @@ fn after_a_transfer_a_leader_has_no_lease_in_its_term() {
     let mut cluster = cluster_with_leader(3, LEASE);
     cluster.heartbeat(1);
     cluster.deliver_all();
-    cluster.step(1, protocol::Input::Transfer(NodeId(2)));
+    cluster.step(1, Input::Transfer(NodeId(2)));
     cluster.hold("TimeoutNow", 1, 2);
     for _ in 0..4 {
         cluster.wait(Span::ms(100));
@@ -132,4 +132,80 @@ fn after_a_transfer_a_leader_has_no_lease_in_its_term() {
     assert_eq!(answers(&cluster, 50), []);
     cluster.deliver_all();
     assert_eq!(answers(&cluster, 50), value("a"));
+
+    // The heartbeats that confirmed the read don't earn a lease either.
+    read(&mut cluster, 1, 51);
+    assert_eq!(answers(&cluster, 51), []);
+}
+
+#[test]
+fn a_lease_depends_on_the_election_timeout_and_the_drift_bound() {
+    let options = [("reads", 2), ("election-timeout-min", 400_000), ("clock-drift-bound", 100)];
+    let mut cluster = cluster_with_leader(3, &options);
+    cluster.heartbeat(1);
+    cluster.deliver_all();
+    let lease = cluster.view(1).lease.expect("a majority has replied");
+    assert_eq!(lease.until - lease.from, Span::ms(200));
+
+    // A follower is bound for the whole timeout.
+    for (wait, role) in [(399, "Follower"), (1, "Candidate")] {
+        cluster.wait(Span::ms(wait));
+        cluster.timeout(2);
+        assert_eq!(cluster.role(2), role);
+    }
+}
+
+/// Has n1 send heartbeats, which are lost, and returns their round.
+fn heartbeat_round(cluster: &mut Cluster) -> u32 {
+    cluster.heartbeat(1);
+    let Message::AppendEntries(request) = cluster.last_sent().message else { panic!("no heartbeat") };
+    cluster.lose_all();
+    request.round
+}
+
+#[test]
+fn heartbeats_only_start_a_round_if_it_can_extend_a_lease() {
+    assert_eq!(heartbeat_round(&mut cluster_with_leader(3, READ_INDEX)), 0);
+
+    let mut cluster = cluster_with_leader(3, LEASE);
+    assert_eq!(heartbeat_round(&mut cluster), 1);
+    assert_eq!(heartbeat_round(&mut cluster), 1, "no time has passed");
+    cluster.wait(Span::ms(1));
+    assert_eq!(heartbeat_round(&mut cluster), 2);
+
+    cluster.step(1, Input::Transfer(NodeId(2)));
+    cluster.wait(Span::ms(1));
+    assert_eq!(heartbeat_round(&mut cluster), 2, "the leader has given up its lease");
+}
+
+#[test]
+fn other_read_modes_have_no_lease_to_show_or_give_up() {
+    let mut cluster = cluster_with_leader(3, READ_INDEX);
+    cluster.step(1, Input::Transfer(NodeId(2)));
+    assert_eq!(cluster.firings(1, rules::DROP_LEASE_BEFORE_TRANSFER).count(), 0);
+    assert!(cluster.view(1).facts.iter().all(|fact| fact.key != "lease_until"));
+    assert!(!Raft::has_own_clocks(&Setup::of(3, Raft::SPEC)));
+}
+
+#[test]
+fn a_retried_read_is_answered_once() {
+    let mut cluster = cluster_with_leader(3, READ_INDEX);
+    for seq in [50, 50, 51] {
+        read(&mut cluster, 1, seq);
+    }
+    cluster.deliver_all();
+    assert_eq!((answers(&cluster, 50), answers(&cluster, 51)), (value("a"), value("a")));
+}
+
+#[test]
+fn a_duplicated_reply_to_an_old_round_does_not_undo_a_newer_one() {
+    let mut cluster = cluster_with_leader(5, READ_INDEX);
+    read(&mut cluster, 1, 50);
+    read(&mut cluster, 1, 51);
+    let old = cluster.exchange("AppendEntries", 1, 2);
+    cluster.exchange("AppendEntries", 1, 2);
+
+    cluster.receive(2, 1, old);
+    cluster.deliver_among(&[1, 3]);
+    assert_eq!(answers(&cluster, 51), value("a"));
 }

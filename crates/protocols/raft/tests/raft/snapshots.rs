@@ -2,8 +2,8 @@
 //! don't cover.
 
 use crate::cluster::Cluster;
-use protocol::{Message as _, Op, Protocol as _, RuleId};
-use raft::Message;
+use protocol::{Fact, Message as _, NodeId, Op, Protocol as _, RuleId, Term};
+use raft::{InstallSnapshot, InstallSnapshotReply, Message, SnapshotOutcome};
 
 /// Returns a cluster where n1 leads and has compacted two entries that n3 never received.
 pub(crate) fn lagging(options: &[(&str, i64)], off: &[RuleId]) -> Cluster {
@@ -15,6 +15,36 @@ pub(crate) fn lagging(options: &[(&str, i64)], off: &[RuleId]) -> Cluster {
     cluster.snapshot(1);
     cluster.lose_all();
     cluster
+}
+
+/// Returns the chunk of n1's snapshot that has only the item at `offset`.
+pub(crate) fn chunk(cluster: &Cluster, offset: usize) -> InstallSnapshot {
+    let snapshot = cluster.disk(1).snapshot.as_ref().expect("n1 has a snapshot");
+    InstallSnapshot {
+        term: Term::new(1),
+        leader_id: NodeId(1),
+        last_included: snapshot.last_included,
+        offset,
+        data: snapshot.state_machine.part(offset, 1),
+        done: offset + 1 == snapshot.state_machine.len(),
+        members: None,
+    }
+}
+
+/// Delivers a chunk to n3 and returns the outcome in its reply.
+fn send(cluster: &mut Cluster, chunk: InstallSnapshot) -> SnapshotOutcome {
+    cluster.receive(chunk.leader_id.0, 3, Message::InstallSnapshot(Box::new(chunk)));
+    match cluster.last_sent().message {
+        Message::InstallSnapshotReply(reply) => reply.outcome,
+        other => panic!("expected InstallSnapshotReply, not {other:?}"),
+    }
+}
+
+/// Has n1 commit a third entry and replace its snapshot with a longer one.
+fn extend_snapshot(cluster: &mut Cluster) {
+    cluster.write(1, "b");
+    cluster.replicate(1, 2);
+    cluster.snapshot(1);
 }
 
 fn snapshot_of(cluster: &Cluster, n: u8) -> u64 {
@@ -60,4 +90,79 @@ fn a_snapshot_from_an_earlier_term_is_rejected() {
     assert_eq!(cluster.last_sent().message.label(), "term is 2");
     cluster.deliver_all();
     assert_eq!(cluster.role(1), "Follower");
+}
+
+#[test]
+fn a_repeated_request_for_a_snapshot_does_nothing() {
+    let mut cluster = lagging(&[], &[]);
+    cluster.snapshot(1);
+    assert_eq!(cluster.facts(1).iter().filter(|fact| matches!(fact, Fact::Compacted { .. })).count(), 1);
+}
+
+#[test]
+fn a_follower_ignores_a_chunk_that_is_duplicated_or_out_of_order() {
+    let mut cluster = lagging(&[], &[]);
+    for (offset, next_offset) in [(0, 1), (0, 1), (2, 1), (1, 2)] {
+        let chunk = chunk(&cluster, offset);
+        assert_eq!(send(&mut cluster, chunk), SnapshotOutcome::Next { next_offset }, "offset {offset}");
+    }
+}
+
+// The first acknowledgement may have been lost.
+#[test]
+fn a_chunk_of_an_installed_snapshot_is_acknowledged_again() {
+    let mut cluster = lagging(&[], &[]);
+    let older = chunk(&cluster, 2);
+    extend_snapshot(&mut cluster);
+    cluster.replicate(1, 3);
+
+    for chunk in [chunk(&cluster, 2), older] {
+        let outcome = send(&mut cluster, chunk);
+        assert!(matches!(outcome, SnapshotOutcome::Installed { match_index: 3, .. }), "{outcome:?}");
+    }
+}
+
+// One leader's snapshots only grow, so a shorter one is a late copy. A new leader's may really be shorter.
+#[test]
+fn a_shorter_snapshot_replaces_a_partial_one_only_if_it_comes_from_a_new_leader() {
+    for (terms, next_offset) in [([1, 1, 1], 2), ([1, 1, 2], 1), ([1, 2, 2], 2)] {
+        let mut cluster = lagging(&[], &[]);
+        let shorter = chunk(&cluster, 0);
+        extend_snapshot(&mut cluster);
+
+        let chunks = [chunk(&cluster, 0), chunk(&cluster, 1), shorter];
+        let mut outcome = SnapshotOutcome::Stale;
+        for (chunk, term) in chunks.into_iter().zip(terms) {
+            outcome = send(&mut cluster, InstallSnapshot { term: Term::new(term), ..chunk });
+        }
+        assert_eq!(outcome, SnapshotOutcome::Next { next_offset }, "terms {terms:?}");
+    }
+}
+
+#[test]
+fn a_leader_sends_each_chunk_once_whatever_else_arrives() {
+    let mut cluster = Cluster::new(3, &[("snapshot-chunk", 1)], &[]);
+    cluster.elect(1, &[2], 1);
+    cluster.heartbeat(1);
+    let old_acknowledgement = cluster.exchange("AppendEntries", 1, 3);
+    cluster.write(1, "a");
+    cluster.replicate(1, 2);
+    cluster.snapshot(1);
+
+    cluster.heartbeat(1);
+    let rejection = cluster.exchange("AppendEntries", 1, 3);
+    let reply = cluster.exchange("InstallSnapshot", 1, 3);
+    let outcome = SnapshotOutcome::Next { next_offset: 0 };
+    let about_another = InstallSnapshotReply { term: Term::new(1), last_included_index: 9, outcome };
+    let last_chunk = ["InstallSnapshot up to index 1, last part"];
+
+    for message in [old_acknowledgement, rejection, reply, Message::InstallSnapshotReply(about_another)] {
+        cluster.receive(3, 1, message.clone());
+        assert_eq!(cluster.between(1, 3), last_chunk, "{message:?}");
+    }
+
+    // n2's progress doesn't end n3's transfer, and n3 couldn't store new entries yet.
+    cluster.exchange("AppendEntries", 1, 2);
+    cluster.write(1, "b");
+    assert_eq!(cluster.between(1, 3), last_chunk);
 }
