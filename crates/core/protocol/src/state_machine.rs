@@ -372,8 +372,34 @@ mod tests {
         let incr = Op::Incr { key: "x".into() };
         assert_eq!(run(&mut machine, 1, incr.clone()), Reply::Number(1));
         assert_eq!(run(&mut machine, 1, incr.clone()), Reply::Number(1));
+        assert_eq!(run(&mut machine, 2, incr.clone()), Reply::Number(2));
         assert_eq!(run(&mut machine, 2, incr), Reply::Number(2));
         assert_eq!(machine.pairs().collect::<Vec<_>>(), [("x", "2")]);
+    }
+
+    #[test]
+    fn repeats_finds_the_same_duplicates_as_the_state_machine() {
+        let mut machine = StateMachine::default();
+        let mut repeats = crate::Repeats::default();
+
+        for (client, seq) in [(1, 2), (1, 2), (1, 1), (1, 2), (2, 1), (1, 3)] {
+            let command = Command::new(ClientId(client), seq, Op::Incr { key: "x".into() });
+            assert_eq!(repeats.next(&command), machine.repeated(&command), "c{client}'s command {seq}");
+            machine.apply(&Content::Command(command));
+        }
+    }
+
+    #[test]
+    fn a_command_only_overtakes_earlier_ones_of_its_own_session() {
+        let command = |client, seq| Command::new(ClientId(client), seq, Op::Incr { key: "x".into() });
+        let others = [command(1, 1), command(1, 2), command(2, 1), command(1, 1).in_session(4)];
+        assert_eq!(others.map(|other| command(1, 2).overtakes(&other)), [true, false, false, false]);
+    }
+
+    #[test]
+    fn an_unregistered_client_has_no_session_to_expire() {
+        let first = Command::new(ClientId(1), 1, Op::Incr { key: "x".into() });
+        assert!(!StateMachine::default().is_expired(&first));
     }
 
     #[test]
