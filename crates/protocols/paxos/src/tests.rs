@@ -2,5 +2,8 @@
 //! cover. Section numbers refer to *Paxos Made Simple*.
 
 mod cluster;
+mod disks;
+mod options;
 mod removals;
+mod repeats;
 mod servers;

@@ -2,5 +2,8 @@
 //! `tests/data/counterexamples/multi-paxos` don't cover.
 
 mod cluster;
+mod disks;
+mod options;
 mod removals;
+mod repeats;
 mod servers;

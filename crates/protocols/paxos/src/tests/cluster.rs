@@ -1,8 +1,9 @@
 //! A test cluster of Paxos servers, with helpers that run each phase of a ballot.
 
 use crate::display::spec::RETRY;
-use crate::{Paxos, Value};
-use protocol::{Message as _, Op, RuleId, Span};
+use crate::{Message, Paxos, Value};
+use driver::InFlight;
+use protocol::{Input, Message as _, NodeId, Op, RuleId, Span};
 use std::ops::{Deref, DerefMut};
 
 pub(super) use driver::command;
@@ -47,6 +48,19 @@ impl Cluster {
             let _ =
                 self.deliver("Accepted", *acceptor, proposer) || self.deliver("Nack", *acceptor, proposer);
         }
+    }
+
+    /// Delivers the oldest message of a kind between two servers, and returns it for [`Cluster::deliver_copy`].
+    pub(super) fn deliver_original(&mut self, kind: &str, from: u8, to: u8) -> InFlight<Message> {
+        let flight = self.network().into_iter().find(|flight| flight.is(kind, from, to));
+        let flight = flight.unwrap_or_else(|| panic!("no {kind} is in flight from n{from} to n{to}"));
+        self.arrive(&flight);
+        flight
+    }
+
+    /// Delivers a copy of a message, as a network that duplicates it would.
+    pub(super) fn deliver_copy(&mut self, flight: &InFlight<Message>) {
+        self.step(flight.to, Input::Message { from: NodeId(flight.from), message: flight.message.clone() });
     }
 
     /// Fires the retry timer. Returns false if it isn't running.

@@ -70,6 +70,7 @@ fn with_accepted_to_all_every_server_counts_for_itself() {
     cluster.deliver("Accepted", 1, 3);
     cluster.deliver("Accepted", 2, 3);
     assert_eq!(cluster.decided(3), Some('A'), "n3 never heard from a proposer");
+    assert!(cluster.network().iter().all(|flight| flight.kind != "Decide"));
     cluster.deliver_all();
     assert!((1..=3).all(|node| cluster.decided(node) == Some('A')));
     assert!((1..=3).all(|node| cluster.facts(node).contains(&Fact::Committed { index: 1, leading: true })));

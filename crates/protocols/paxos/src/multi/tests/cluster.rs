@@ -1,8 +1,9 @@
 //! A test cluster of Multi-Paxos servers, with helpers for common message exchanges.
 
-use crate::multi::MultiPaxos;
 use crate::multi::display::spec::{ELECTION, HEARTBEAT, LEADER};
-use protocol::{Cell, Protocol, RuleId};
+use crate::multi::{Message, MultiPaxos};
+use driver::InFlight;
+use protocol::{Cell, Input, NodeId, Protocol, RuleId};
 use std::ops::{Deref, DerefMut};
 
 pub(super) use driver::command;
@@ -47,6 +48,19 @@ impl Cluster {
             self.deliver("Accept", leader, *acceptor);
             self.deliver("Accepted", *acceptor, leader);
         }
+    }
+
+    /// Delivers the oldest message of a kind between two servers, and returns it for [`Cluster::deliver_copy`].
+    pub(super) fn deliver_original(&mut self, kind: &str, from: u8, to: u8) -> InFlight<Message> {
+        let flight = self.network().into_iter().find(|flight| flight.is(kind, from, to));
+        let flight = flight.unwrap_or_else(|| panic!("no {kind} is in flight from n{from} to n{to}"));
+        self.arrive(&flight);
+        flight
+    }
+
+    /// Delivers a copy of a message, as a network that duplicates it would.
+    pub(super) fn deliver_copy(&mut self, flight: &InFlight<Message>) {
+        self.step(flight.to, Input::Message { from: NodeId(flight.from), message: flight.message.clone() });
     }
 
     pub(super) fn heartbeat(&mut self, node: u8) -> bool {
