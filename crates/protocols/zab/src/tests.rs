@@ -3,4 +3,7 @@
 
 mod broadcast;
 mod cluster;
+mod disks;
 mod elections;
+mod options;
+mod repeats;

@@ -1,7 +1,8 @@
 //! A test cluster of ZAB servers whose channels are opened and closed manually.
 
-use crate::Zab;
-use protocol::{Message as _, Protocol, RuleId};
+use crate::{Message, Packet, Zab};
+use driver::InFlight;
+use protocol::{Input, Message as _, NodeId, Protocol, RuleId};
 use std::ops::{Deref, DerefMut};
 
 pub(super) use driver::command;
@@ -51,6 +52,37 @@ impl Cluster {
             self.arrive(&flight);
             flight.message.label()
         })
+    }
+
+    /// Delivers messages, oldest first, until one of this kind is next. Returns it without delivering it.
+    pub(super) fn deliver_until(&mut self, kind: &str) -> InFlight<Message> {
+        for _ in 0..1_000 {
+            let flight = self.oldest().unwrap_or_else(|| panic!("no {kind} was sent"));
+            if flight.kind == kind {
+                return flight;
+            }
+            self.arrive(&flight);
+        }
+        panic!("the messages never stop");
+    }
+
+    /// Delivers a copy of a message, as a network that duplicates it would.
+    pub(super) fn deliver_copy(&mut self, flight: &InFlight<Message>) {
+        self.step(flight.to, Input::Message { from: NodeId(flight.from), message: flight.message.clone() });
+    }
+
+    /// Hands a server a packet as if `from` had sent it on their current connection.
+    pub(super) fn inject(&mut self, from: u8, to: u8, packet: Packet) {
+        let message = self.node(from).message_to(NodeId(to), packet);
+        self.step(to, Input::Message { from: NodeId(from), message });
+    }
+
+    /// Sends a server the command for each letter, and delivers all messages after each one.
+    pub(super) fn write(&mut self, node: u8, letters: &str) {
+        for letter in letters.chars() {
+            self.request(node, command(letter));
+            self.deliver_all();
+        }
     }
 
     /// Delivers all messages, ends any elections that can end, and delivers all messages again.
