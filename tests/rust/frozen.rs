@@ -1,8 +1,7 @@
 //! Frozen links: once a link has been shared, it must replay the same run forever.
 //!
 //! `tests/data/frozen/links/links.txt` lists such links, each with the result that it gave when it was created.
-//! **Entries are only ever added, never changed or removed.** To add some, name a scenario file or a folder
-//! of them:
+//! **Entries are only ever added, never changed or removed.** To add some, name a folder of scenarios:
 //!
 //! ```text
 //! FREEZE=www/lessons cargo test --test rust frozen -- --ignored
@@ -10,6 +9,9 @@
 //!
 //! Scenarios that already have an entry are skipped. `FREEZE_AS=text` adds them as `#text=` links, and
 //! `FREEZE_AS=moment` as links to the middle of the run, past the first step there.
+//!
+//! Wherever the engine keeps an earlier version's behaviour, a link must depend on it. Give its scenario an `engine`
+//! line with the last version that behaved that way, and check that this test fails if you ignore the flag.
 
 use protocol::ProtocolSpec;
 use protocols::PROTOCOLS;
