@@ -211,7 +211,12 @@ fn settings<P: Protocol>(random: &mut Random) -> Config {
         _ => Disk::Takes { least: Span::ms(1), most: Span::ms(30) },
     };
     for (option, value) in spec.options.iter().zip(&mut config.options) {
+        // An option that `undrawn` limits to its default takes no random number, so adding one doesn't change any
+        // seed's run. `election-timer` is varied anyway.
+        let undrawn = spec.undrawn.iter().filter(|(key, _)| *key == option.key).count();
         match option.kind {
+            OptionKind::Flag if undrawn > 0 => {}
+            OptionKind::Choice(keys) if undrawn + 1 >= keys.len() && option.key != "election-timer" => {}
             OptionKind::Flag if random.below(3) == 0 => *value = 1 - *value,
             OptionKind::Choice(keys) if random.below(3) == 0 => {
                 *value = i64::try_from(random.below(keys.len() as u64)).expect("the number is small");

@@ -219,7 +219,12 @@ fn draw_options(spec: &ProtocolSpec, config: &mut Config, random: &mut Random) {
         let is_pair = matches!(option.kind, OptionKind::Choice(&["off", "on", ..]));
         // Don't use up a random number on an option with no alternative, so that existing seeds keep their
         // runs.
-        let is_fixed = matches!(option.kind, OptionKind::Choice(&[_, _])) && !is_drawn(1 - option.default);
+        let is_fixed = match option.kind {
+            OptionKind::Choice(of) => {
+                (0..).zip(of).all(|(value, _)| value == option.default || !is_drawn(value))
+            }
+            _ => spec.undrawn.iter().any(|(key, _)| *key == option.key),
+        };
         // Quorums of arbitrary sizes are unsafe even with every rule on.
         if is_fixed || spec.is_quorum_option(option.key) || !varies || random.percent(50) {
             continue;
@@ -227,7 +232,7 @@ fn draw_options(spec: &ProtocolSpec, config: &mut Config, random: &mut Random) {
 
         *value = match option.kind {
             OptionKind::Flag => 1 - option.default,
-            OptionKind::Choice(_) if is_pair => 1 - option.default,
+            OptionKind::Choice(_) if is_pair && is_drawn(1 - option.default) => 1 - option.default,
             OptionKind::Choice(of) => {
                 let drawn = i64::try_from(random.below(of.len())).unwrap_or_default();
                 if is_drawn(drawn) { drawn } else { option.default }
@@ -235,5 +240,61 @@ fn draw_options(spec: &ProtocolSpec, config: &mut Config, random: &mut Random) {
             OptionKind::Number { least, most, .. } => (least + 1).min(most),
             OptionKind::Span { .. } => option.default,
         };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::{OptionInfo, Protocol};
+    use raft::Raft;
+
+    /// Returns Raft's spec with more options, each given as its key, its kind and its undrawn values.
+    fn raft_with(added: &[(&'static str, OptionKind, &[i64])]) -> ProtocolSpec {
+        let mut options = Raft::SPEC.options.to_vec();
+        let mut undrawn = Raft::SPEC.undrawn.to_vec();
+        for &(key, kind, values) in added {
+            options.push(OptionInfo { key, words: "", source: "", kind, default: 0 });
+            undrawn.extend(values.iter().map(|value| (key, *value)));
+        }
+        ProtocolSpec { options: options.leak(), undrawn: undrawn.leak(), ..*Raft::SPEC }
+    }
+
+    /// Returns a run's options and its next random number, which shows how many the options have used up.
+    fn drawn(spec: &ProtocolSpec, run: u64) -> (Vec<i64>, usize) {
+        let mut config = Config::of(spec);
+        let mut random = Random::new(1, run);
+        draw_options(spec, &mut config, &mut random);
+        (config.options, random.below(1_000_000))
+    }
+
+    #[test]
+    fn undrawn_options_keep_their_defaults_and_change_no_run() {
+        let spec = raft_with(&[
+            ("flag", OptionKind::Flag, &[1]),
+            ("number", OptionKind::Number { least: 0, most: 12, none: None }, &[3]),
+            ("duration", OptionKind::Span { least: 0, most: 1_000 }, &[1]),
+            ("choice", OptionKind::Choice(&["first", "second", "third"]), &[1, 2]),
+        ]);
+
+        for run in 0..100 {
+            let (options, next) = drawn(Raft::SPEC, run);
+            assert_eq!(drawn(&spec, run), ([options, vec![0; 4]].concat(), next), "run {run}");
+        }
+    }
+
+    #[test]
+    fn an_option_takes_only_the_values_that_are_not_undrawn() {
+        let values = |kind, undrawn: &[i64]| {
+            let spec = raft_with(&[("added", kind, undrawn)]);
+            let mut values: Vec<i64> = (0..100).filter_map(|run| drawn(&spec, run).0.pop()).collect();
+            values.sort_unstable();
+            values.dedup();
+            values
+        };
+
+        assert_eq!(values(OptionKind::Flag, &[]), [0, 1]);
+        assert_eq!(values(OptionKind::Number { least: 0, most: 12, none: None }, &[]), [0, 1]);
+        assert_eq!(values(OptionKind::Choice(&["off", "on", "half"]), &[1]), [0, 2]);
     }
 }
