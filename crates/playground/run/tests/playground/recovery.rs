@@ -1,4 +1,5 @@
-//! Tests liveness: once the faults stop, every member catches up and a new write commits.
+//! Tests liveness: once the faults stop, every member catches up and a new write commits. That must also
+//! work while a minority stays down, or a dead follower could block a live one unnoticed.
 //!
 //! The protocols' own limits, which the calm has to work around, are listed in `docs/limits.md`.
 
@@ -9,7 +10,7 @@ use crate::random::Random;
 use faults::{Storm, storm};
 use playground::frame::NodeFrame;
 use playground::{Run, Time};
-use protocol::ProtocolSpec;
+use protocol::{OptionInfo, OptionKind, ProtocolSpec};
 use protocols::PROTOCOLS;
 use std::ops::Range;
 
@@ -25,8 +26,17 @@ fn seeds() -> Range<u64> {
 }
 
 /// Plays the faults, and then ends all of them.
-fn after_faults_end(Storm { text, servers }: &Storm) -> Box<dyn Run> {
-    let repairs: String = (1..=*servers).map(|n| format!("try disk n{n} sync\ntry restart n{n}\n")).collect();
+fn after_faults_end(storm: &Storm) -> Box<dyn Run> {
+    after_faults_end_without(storm, &[])
+}
+
+/// Plays the faults, and then ends all of them, except that the `dead` servers crash or stay down.
+fn after_faults_end_without(Storm { text, servers, .. }: &Storm, dead: &[String]) -> Box<dyn Run> {
+    let repair = |name: String| {
+        let action = if dead.contains(&name) { "crash" } else { "restart" };
+        format!("try disk {name} sync\ntry {action} {name}\n")
+    };
+    let repairs: String = (1..=*servers).map(|n| repair(format!("n{n}"))).collect();
     let mut run = open(&format!("{text}try heal\nnetwork all latency 20ms..40ms\n{repairs}run 1s\n"));
 
     let end = run.ahead_to_script_end();
@@ -36,6 +46,11 @@ fn after_faults_end(Storm { text, servers }: &Storm) -> Box<dyn Run> {
 
 /// Returns true if a new write reaches every member in time, and they all end up in the same state.
 fn recovers(spec: &ProtocolSpec, run: &mut dyn Run) -> bool {
+    recovers_without(spec, run, &[])
+}
+
+/// Like [`recovers`], but ignores the `dead` servers and leaves them down.
+fn recovers_without(spec: &ProtocolSpec, run: &mut dyn Run, dead: &[String]) -> bool {
     let has_write =
         |node: &NodeFrame| if spec.has_leader { node.state.contains("a=new") } else { node.applied > 0 };
     let lacks_no_op =
@@ -43,8 +58,8 @@ fn recovers(spec: &ProtocolSpec, run: &mut dyn Run) -> bool {
 
     for _ in 0..DEADLINE {
         let frame = run.frame();
-        let (members, removed): (Vec<_>, Vec<_>) =
-            frame.nodes.iter().partition(|node| node.membership != Some("outside"));
+        let live = frame.nodes.iter().filter(|node| !dead.contains(&node.name));
+        let (members, removed): (Vec<_>, Vec<_>) = live.partition(|node| node.membership != Some("outside"));
         let agrees =
             |node: &&NodeFrame| (node.applied, &node.state) == (members[0].applied, &members[0].state);
         if members.iter().all(|node| node.up && has_write(node) && agrees(node)) {
@@ -97,14 +112,46 @@ fn repairs(run: &dyn Run, members: &[&NodeFrame], removed: &[&NodeFrame]) -> Vec
     restarts.chain(shutdowns).chain(outdated.map(|leader| format!("crash {}", leader.name))).collect()
 }
 
+/// Restarts the `dead` servers, and crashes the first of them again while it's catching up. The leader only has a
+/// transfer to get stuck on if the follower has answered before it dies.
+fn interrupt_catching_up(run: &mut dyn Run, dead: &[String]) {
+    // A snapshot makes catching up take several round trips. It's refused if there is nothing to compact.
+    let _ = run.act("snapshot leader");
+    for name in dead {
+        run.act(&format!("restart {name}")).expect("the server is down");
+    }
+
+    run.run(Time(run.at().0 + SECOND / 6));
+    run.act(&format!("crash {}", dead[0])).expect("the server is up");
+}
+
+/// Ends a storm with its first `down` servers still down, and brings them back in stages. If the cluster gets
+/// stuck, returns the stage and the headline.
+fn check_recovery(spec: &ProtocolSpec, storm: &Storm, down: u64) -> Result<(), String> {
+    let dead: Vec<String> = (1..=down).map(|n| format!("n{n}")).collect();
+    let check = |run: &mut dyn Run, dead: &[String], stage: &str| {
+        if recovers_without(spec, run, dead) { Ok(()) } else { Err(format!("{stage}: {}", headline(run))) }
+    };
+
+    let mut run = after_faults_end_without(storm, &dead);
+    if !dead.is_empty() {
+        check(run.as_mut(), &dead, "with only a quorum")?;
+        interrupt_catching_up(run.as_mut(), &dead);
+        check(run.as_mut(), &dead[..1], "after n1 crashed again")?;
+    }
+    check(run.as_mut(), &[], "with every server")
+}
+
 #[test]
 fn every_cluster_recovers_once_the_faults_stop() {
     let mut stuck = Vec::new();
     for spec in PROTOCOLS.specs() {
         for seed in seeds() {
-            let mut run = after_faults_end(&storm(spec, seed, ""));
-            if !recovers(spec, run.as_mut()) {
-                stuck.push(format!("{}, seed {seed}: {}", spec.key, headline(run.as_mut())));
+            // The stages take about twice as long, so only one seed in four goes through them.
+            let storm = storm(spec, seed, "");
+            let down = if seed % 4 == 1 { storm.spare } else { 0 };
+            if let Err(problem) = check_recovery(spec, &storm, down) {
+                stuck.push(format!("{}, seed {seed}, {problem}", spec.key));
             }
         }
     }
@@ -185,10 +232,16 @@ fn a_server_joins_a_leader_whose_followers_elected_it_in_different_rounds() {
     assert!(recovers_with("") && !recovers_with("engine 6\n"));
 }
 
+/// A storm that is stored as text, so that a new option can't change it.
+const LEARNER_WITHOUT_LEADER: &str = include_str!("recovery/a-learner-loses-its-leader.scenario");
+
 #[test]
 fn a_learner_stops_ignoring_candidates_once_its_leader_is_gone() {
     let spec = PROTOCOLS.spec("raft").expect("a registered protocol");
-    let recovers_with = |settings| recovers(spec, after_faults_end(&storm(spec, 1818, settings)).as_mut());
+    let recovers_with = |settings: &str| {
+        let text = LEARNER_WITHOUT_LEADER.replace("protocol raft\n", &format!("protocol raft\n{settings}"));
+        recovers(spec, after_faults_end(&Storm { text, servers: 4, spare: 0 }).as_mut())
+    };
     assert!(recovers_with("") && !recovers_with("engine 6\n"));
 }
 
@@ -198,4 +251,24 @@ fn a_long_snapshot_transfer_is_not_called_stuck() {
     let mut run =
         played("raft\noption snapshot-chunk 1", &format!("{script}\nrun 3s\nexpect n3.kv[a] == none"));
     assert!(!headline(run.as_mut()).contains("catching up"));
+}
+
+#[test]
+fn undrawn_options_change_no_storm() {
+    let spec = PROTOCOLS.spec("raft").expect("a registered protocol");
+    let option = |key, kind| OptionInfo { key, words: "", source: "", kind, default: 0 };
+    let added = [
+        option("flag", OptionKind::Flag),
+        option("number", OptionKind::Number { least: 0, most: 12, none: None }),
+        option("choice", OptionKind::Choice(&["first", "second"])),
+    ];
+    let extended = ProtocolSpec {
+        options: [spec.options, &added].concat().leak(),
+        undrawn: [spec.undrawn, &[("flag", 1), ("number", 1), ("choice", 1)]].concat().leak(),
+        ..*spec
+    };
+
+    for seed in 0..10 {
+        assert_eq!(storm(&extended, seed, "").text, storm(spec, seed, "").text);
+    }
 }

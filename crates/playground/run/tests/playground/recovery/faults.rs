@@ -10,6 +10,8 @@ const ACTIONS: usize = 50;
 pub(crate) struct Storm {
     pub(crate) text: String,
     pub(crate) servers: u64,
+    /// How many servers, counting from n1, can stay down without leaving the others short of a quorum.
+    pub(crate) spare: u64,
 }
 
 /// The faults that are only within the failure model in some runs.
@@ -25,11 +27,15 @@ enum Extra {
 pub(crate) fn storm(spec: &ProtocolSpec, seed: u64, settings: &str) -> Storm {
     let mut random = Random(seed);
     let servers = 3 + random.below(3);
-    let quorums = flexible_quorums(spec, servers, &mut random);
-    let options: String = spec.options.iter().filter_map(|option| option_line(option, &mut random)).collect();
+    let flexible = flexible_quorums(spec, servers, &mut random);
+    let quorums = flexible.map_or(String::new(), |[first, second]| {
+        format!("option phase-1-quorum {first}\noption phase-2-quorum {second}\n")
+    });
+    let drawn = spec.options.iter().filter(|option| !keeps_default(spec, option));
+    let options: String = drawn.filter_map(|option| option_line(option, &mut random)).collect();
     let extra = match random.below(3) {
         0 if spec.no_members.is_empty() => Extra::Membership,
-        1 if spec.no_damage.is_empty() && quorums.is_empty() => Extra::Corruption,
+        1 if spec.no_damage.is_empty() && flexible.is_none() => Extra::Corruption,
         _ => Extra::None,
     };
 
@@ -44,7 +50,28 @@ pub(crate) fn storm(spec: &ProtocolSpec, seed: u64, settings: &str) -> Storm {
         // Writing into a String cannot fail.
         let _ = writeln!(text, "run {}ms\ntry {action}", random.below(250));
     }
-    Storm { text, servers }
+
+    let needed = match flexible {
+        // The cluster may have shrunk to any of its servers.
+        _ if extra == Extra::Membership => servers,
+        Some([first, second]) => first.max(second),
+        None => servers / 2 + 1,
+    };
+    Storm { text, servers, spare: servers - needed }
+}
+
+/// Returns true if [`ProtocolSpec::undrawn`] leaves an option nothing but its default. Such an option takes no
+/// random number, so adding one doesn't change any seed's run.
+///
+/// Storms do pick the undrawn values of other options, because when an election starts matters for liveness.
+/// For the same reason, they vary `election-timer`.
+fn keeps_default(spec: &ProtocolSpec, option: &OptionInfo) -> bool {
+    let undrawn = spec.undrawn.iter().filter(|(key, _)| *key == option.key).count();
+    match option.kind {
+        _ if option.key == "election-timer" => false,
+        OptionKind::Choice(choices) => undrawn + 1 >= choices.len(),
+        _ => undrawn > 0,
+    }
 }
 
 /// Picks an option's value. Timeouts keep their defaults, which suit the calm network.
@@ -66,12 +93,12 @@ fn option_line(option: &OptionInfo, random: &mut Random) -> Option<String> {
 }
 
 /// Sometimes picks two quorum sizes that only just overlap, if the protocol allows that.
-fn flexible_quorums(spec: &ProtocolSpec, servers: u64, random: &mut Random) -> String {
+fn flexible_quorums(spec: &ProtocolSpec, servers: u64, random: &mut Random) -> Option<[u64; 2]> {
     if spec.option_named("phase-1-quorum").is_none() || random.below(3) > 0 {
-        return String::new();
+        return None;
     }
     let first = 1 + random.below(servers);
-    format!("option phase-1-quorum {first}\noption phase-2-quorum {}\n", servers + 1 - first)
+    Some([first, servers + 1 - first])
 }
 
 fn action(servers: u64, extra: Extra, random: &mut Random) -> String {
