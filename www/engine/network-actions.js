@@ -23,7 +23,7 @@ export function toggleLinkCalls({ cuts }, from, to) {
   const isCut = (a, b) => cuts.some((cut) => cut.from === a && cut.to === b);
   if (!isCut(from, to)) return [["cut", [from, to, false]]];
 
-  const back = /** @type {Call[]} */ (isCut(to, from) ? [["cut", [to, from, false]]] : []);
+  const back = /** @satisfies {Call[]} */ (isCut(to, from) ? [["cut", [to, from, false]]] : []);
   return [["mend", [from, to]], ...back];
 }
 
@@ -78,7 +78,7 @@ export function presets({ nodes, cuts }) {
   if (leader) {
     const incomingCuts = names
       .filter((name) => name !== leader)
-      .map((name) => /** @type {Call} */ (["cut", [name, leader, false]]));
+      .map((name) => /** @satisfies {Call} */ (["cut", [name, leader, false]]));
     list.push({ name: `Half-deaf ${leader}`, calls: [...restoreAll(), ...incomingCuts] });
   }
 
@@ -97,7 +97,7 @@ export function presets({ nodes, cuts }) {
    * @returns {Call[]}
    */
   function cutAll(links) {
-    return [...restoreAll(), ...links.map(([a, b]) => /** @type {Call} */ (["cut", [a, b, true]]))];
+    return [...restoreAll(), ...links.map(([a, b]) => /** @satisfies {Call} */ (["cut", [a, b, true]]))];
   }
 
   /**

@@ -8,6 +8,7 @@ import { EngineDied, isFatal, messageOf } from "../errors.js";
 import { awaitEnd } from "./lifetime.js";
 import { reportLoading } from "./loading.js";
 
+/** @import { RemoteArguments } from "../calls" */
 /** @import { Loading } from "./loading.js" */
 
 /** @typedef {{ id: number, method: string, args: unknown[] }} Request a single method call */
@@ -35,16 +36,20 @@ import { reportLoading } from "./loading.js";
 /**
  * Creates the service object for each page that connects. `report` reports progress on a long call. If the
  * object has a `close` method, it is called when the page disconnects.
- * @typedef {(report: (progress: any) => void) => Promise<any>} ServiceFactory
+ * @template [Service=any]
+ * @typedef {(report: (progress: any) => void) => Promise<Service>} ServiceFactory
  */
 
 const ENDED = "its worker ended";
 
-/** The page's side of the connection. */
+/**
+ * The page's side of the connection.
+ * @template Service the object in the worker
+ */
 export class Remote {
   /**
    * @param {() => WorkerHandle} connect starts the worker
-   * @param {ServiceFactory} fallback creates the same object on the main thread, as a fallback
+   * @param {ServiceFactory<Service>} fallback creates the same object on the main thread, as a fallback
    * @param {{ onprogress?: (progress: any) => void }} [events] receives the progress of long calls
    */
   constructor(connect, fallback, events = {}) {
@@ -82,8 +87,9 @@ export class Remote {
   /**
    * Calls a method by name. If `target` is a run number, the remote object's `call` method handles it
    * instead, which lets a `Remote` serve as a `Host`.
-   * @param {string | number} target
-   * @param {unknown[]} rest
+   * @template {(keyof Service & string) | number} Target
+   * @param {Target} target
+   * @param {RemoteArguments<Service, Target>} rest
    * @returns {Promise<any>}
    */
   call(target, ...rest) {

@@ -14,6 +14,7 @@ import example from "./a-stale-read.jsonl?raw";
 /** @import { HistoryPicture, HistoryView } from "../../engine/types" */
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Page } from "../../playground/modes/types" */
+/** @import { HistorySession } from "./session.js" */
 
 /**
  * The headline and explanation for each verdict.
@@ -39,7 +40,7 @@ export class HistoryMode {
     this.page = page;
     /**
      * The connection to the checker, while this mode is open.
-     * @type {Remote | null}
+     * @type {Remote<HistorySession> | null}
      */
     this.session = null;
     /**
@@ -61,7 +62,7 @@ export class HistoryMode {
       choose: () => chooseFiles((files) => page.reportErrors(this.read(files[0]))),
       example: () => this.read(new File([example], "an example")),
       others: () => this.set({ history: null }),
-      first: () => this.check("judge", this.history?.first),
+      first: () => this.check("judge", /** @type {string} */ (this.history?.first)),
       step: () => this.stepBy(1),
       back: () => this.stepBy(-1),
     };
@@ -82,7 +83,7 @@ export class HistoryMode {
     if (file) reportErrors(this.read(file));
   }
 
-  /** @type {Remote["call"]} */
+  /** @type {Remote<HistorySession>["call"]} */
   call(method, ...args) {
     return this.page.router.whileHere(Promise.resolve(this.session?.call(method, ...args)));
   }
@@ -101,13 +102,14 @@ export class HistoryMode {
 
   /**
    * Checks a file, or rechecks the current one with a different initial value.
-   * @param {"read" | "judge"} method
-   * @param {unknown} input the file, or the initial value
+   * @template {"read" | "judge"} Method
+   * @param {Method} method
+   * @param {Parameters<HistorySession[Method]>[0]} input the file, or the initial value
    */
   async check(method, input) {
     this.page.notify("");
     /** @type {HistoryView} */
-    const history = await this.call(method, input);
+    const history = await this.call(/** @type {"read" | "judge"} */ (method), /** @type {any} */ (input));
     await this.showKey(history.keys[0].number);
     this.set({ history });
   }

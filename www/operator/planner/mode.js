@@ -14,7 +14,7 @@ import { barStyles } from "./styles.js";
 /** @import { PlanAnswer as Answer, PlanChoices as Choices, PlanSnippet } from "../../engine/types" */
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Page } from "../../playground/modes/types" */
-/** @import { Progress } from "./session.js" */
+/** @import { PlanSession, Progress } from "./session.js" */
 
 const LINK_PREFIX = "plan";
 
@@ -28,7 +28,7 @@ export class PlanMode {
   barStyles = barStyles;
   /**
    * The simulation, while the mode is open.
-   * @type {Remote | null}
+   * @type {Remote<PlanSession> | null}
    */
   session = null;
   /** @type {Answer | null} */

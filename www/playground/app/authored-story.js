@@ -9,7 +9,10 @@ import { isExperiment } from "../sandbox/experiment-story.js";
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Page } from "../modes/types" */
 
-/** The calls that replay the whole run. A replay keeps the actions, but not the captions. */
+/**
+ * The calls that replay the whole run. A replay keeps the actions, but not the captions.
+ * @type {Call[0][]}
+ */
 const REPLAYS = ["switchRule", "setOption"];
 
 /** @param {Pick<Info, "story">} info */

@@ -167,10 +167,10 @@ export class ConsensusPlayground extends Base {
   }
 
   /**
-   * Calls one of the engine's methods. See methods.js.
+   * Calls one of the engine's methods for the host page, whose arguments are checked at run time. See methods.js.
    * @param {MethodKind} kind
-   * @param {string} method
-   * @param {unknown[]} args
+   * @param {any} method
+   * @param {any} args
    */
   async call(kind, method, args) {
     return (await this.load()).call(kind, method, args);

@@ -24,7 +24,7 @@ const REFRESH_MS = 250;
 
 /**
  * The engine methods that each tab needs, by tab name.
- * @type {Record<string, (keyof Details)[]>}
+ * @type {Record<string, ("rules" | "options" | "declines" | "links" | "text")[]>}
  */
 const TAB_METHODS = {
   events: ["options"],
@@ -131,7 +131,7 @@ export class PanelData {
     const { isOpen, tab, server } = this.sandbox;
     if (!isOpen) return [];
     if (tab === "server") return [server.startsWith("c") ? ["clients"] : ["inside", [server]]];
-    return (TAB_METHODS[tab] ?? []).map((method) => /** @type {Call} */ ([method]));
+    return (TAB_METHODS[tab] ?? []).map((method) => /** @satisfies {Call} */ ([method]));
   }
 
   /**

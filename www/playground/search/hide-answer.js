@@ -11,7 +11,10 @@
  */
 
 const HIDDEN = "That would give the answer away. Choose one of the four rules first.";
-/** The methods whose results would name the rule. */
+/**
+ * The methods whose results would name the rule.
+ * @type {Set<Call[0]>}
+ */
 const REFUSED = new Set(["why", "link", "shared", "asTold", "ways", "difference"]);
 /** An empty verdict, because a violated invariant would be a clue. */
 const NO_VERDICT = { holds: 0, of: 0, broken: [], promises: [] };
@@ -30,7 +33,7 @@ export async function hideAnswer(calls, results, ask) {
   const wanted = [...new Set(mentioned)];
   if (wanted.length === 0) return results.map((result, n) => redactResult(calls[n][0], result, () => ""));
 
-  const questions = wanted.map((position) => /** @type {Call} */ (["explain", [position]]));
+  const questions = wanted.map((position) => /** @satisfies {Call} */ (["explain", [position]]));
   const events = /** @type {Explanation[]} */ (await ask(questions));
   /** @type {Describe} */
   const describe = (position) => events[wanted.indexOf(position)].event;
@@ -39,7 +42,7 @@ export async function hideAnswer(calls, results, ask) {
 
 /**
  * Returns the positions of the events that a result describes.
- * @param {string} method
+ * @param {Call[0]} method
  * @param {unknown} result
  * @returns {number[]}
  */
@@ -51,7 +54,7 @@ function positions(method, result) {
 }
 
 /**
- * @param {string} method
+ * @param {Call[0]} method
  * @param {unknown} result
  * @param {Describe} describe
  */

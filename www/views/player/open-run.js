@@ -19,7 +19,10 @@ import { stepsOf } from "./story/story.js";
 const TRACK_PIXELS = 800;
 /** Beyond this simulated time, the whole history is only fetched again when necessary. In microseconds. */
 const LONG_RUN = 30_000_000;
-/** The methods that switch to another branch. Log differences across such a switch aren't lost entries. */
+/**
+ * The methods that switch to another branch. Log differences across such a switch aren't lost entries.
+ * @type {Call[0][]}
+ */
 const BRANCH_SWITCHES = ["switchRule", "setOption", "switchBranch", "toStory"];
 
 /**

@@ -8,7 +8,9 @@ import { LoadFailure } from "../../ui/load-failure.js";
 import { PAUSE } from "./heartbeat.js";
 import { ProgramError } from "./mistake.js";
 
+/** @import { RemoteArguments } from "../../engine/calls" */
 /** @import { WorkerHandle, Message } from "../../engine/worker/remote.js" */
+/** @import { ProgramSession } from "./session.js" */
 /** @import { BatchView } from "./types" */
 
 /** How long a worker may be silent while a call is pending, in milliseconds. */
@@ -26,7 +28,10 @@ const HUNG =
   `The program spent more than ${SILENCE_MS / 1000} seconds on one event. Look for a slow built-in call, such ` +
   "as a regular expression or an operation on a huge array.";
 
-/** Replaces the main-thread fallback, because a program there could freeze the page for good. */
+/**
+ * Replaces the main-thread fallback, because a program there could freeze the page for good.
+ * @returns {Promise<never>}
+ */
 async function refuse() {
   throw new LoadFailure(
     "Programs run in a worker, which couldn't be started. Check your connection, or open this in a tab of " +
@@ -34,7 +39,10 @@ async function refuse() {
   );
 }
 
-/** A `Remote` for a `ProgramSession`. Calls reject with a `ProgramError` if the program doesn't load. */
+/**
+ * A `Remote` for a `ProgramSession`. Calls reject with a `ProgramError` if the program doesn't load.
+ * @extends {Remote<ProgramSession>}
+ */
 export class WatchedWorker extends Remote {
   /**
    * @param {() => WorkerHandle} connect starts the worker
@@ -50,8 +58,9 @@ export class WatchedWorker extends Remote {
   }
 
   /**
-   * @param {string | number} target
-   * @param {unknown[]} rest
+   * @template {keyof ProgramSession | number} Target
+   * @param {Target} target
+   * @param {RemoteArguments<ProgramSession, Target>} rest
    */
   async call(target, ...rest) {
     this.timer ??= setInterval(() => this.tick(), TICK_MS);

@@ -69,11 +69,11 @@ export function breakItems(page) {
 function repairCalls({ nodes, cuts }) {
   const stopped = nodes.filter(({ up, paused }) => !up || paused);
   return [
-    ...(cuts.length ? [/** @type {Call} */ (["heal", []])] : []),
+    ...(cuts.length ? [/** @satisfies {Call} */ (["heal", []])] : []),
     ...nodes
       .filter(({ disk }) => disk?.faulty)
-      .map(({ name }) => /** @type {Call} */ (["act", [`disk ${name} sync`]])),
-    ...stopped.map(({ name, up }) => /** @type {Call} */ ([up ? "resume" : "restart", [name]])),
+      .map(({ name }) => /** @satisfies {Call} */ (["act", [`disk ${name} sync`]])),
+    ...stopped.map(({ name, up }) => /** @satisfies {Call} */ ([up ? "resume" : "restart", [name]])),
   ];
 }
 

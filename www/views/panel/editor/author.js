@@ -9,7 +9,7 @@ import { startAuthorWorker } from "../../../workers.js";
 /** @import { AuthorConstructor } from "../../../engine/types" */
 
 export class Author {
-  /** @type {Remote | null} */
+  /** @type {Remote<AuthorConstructor> | null} */
   remote = null;
   /** How many times the editor has gone away. */
   departures = 0;
@@ -25,7 +25,7 @@ export class Author {
     this.remote ??= new Remote(startAuthorWorker, async () => (await loadSearch()).Author);
     const { departures } = this;
     try {
-      return await this.remote.call(method, ...args);
+      return await this.remote.call(method, .../** @type {any} */ (args));
     } catch (error) {
       if (departures !== this.departures) return new Promise(() => {}); // nobody is waiting for the result
       if (error instanceof EngineDied) this.close(); // the next call starts a new worker

@@ -83,7 +83,7 @@ export class Lighting {
    */
   async fetch({ run }, frame, info) {
     const { asked } = this;
-    const calls = /** @type {Call[]} */ ([["sheet"], ["rules"], ["appliedRules", [asked.position]]]);
+    const calls = /** @satisfies {Call[]} */ ([["sheet"], ["rules"], ["appliedRules", [asked.position]]]);
     const [sheet, rules, applied] = /** @type {[SheetView, RuleView[], AppliedRule[]]} */ (
       await run.all(calls)
     );

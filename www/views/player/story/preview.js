@@ -12,7 +12,7 @@
 export async function previewLines(cursor, lines) {
   if (lines.length === 0) return [];
 
-  const calls = lines.flatMap((line) => /** @type {Call[]} */ ([["seekLine", [line]], ["frame"]]));
+  const calls = lines.flatMap((line) => /** @satisfies {Call[]} */ ([["seekLine", [line]], ["frame"]]));
   const results = await visit(cursor, calls);
   return lines.map((_, n) => /** @type {Frame} */ (results[2 * n + 1]));
 }
