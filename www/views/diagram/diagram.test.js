@@ -6,6 +6,7 @@ import { withDiagram } from "../pictures/diagram.js";
 import { storyMoments } from "../pictures/story-moments.js";
 import { rowText } from "./labels.js";
 import { layoutOf } from "./layout.js";
+import { emphasisOf } from "./shapes.js";
 import { DiagramSource, storyEndOf } from "./source.js";
 
 const ELECTION = "fire n1 election\nrun 150ms";
@@ -177,4 +178,24 @@ test("the picture command saves the whole diagram, with its rows as text", async
   const svg = await pictureOf(Run, played(ELECTION, 0), where, appearance);
   expect(svg).toContain("<desc>n1: candidate, term 1\nn1 to n2, n3: RequestVote term 1\n");
   expect(svg).not.toMatch(/var\(|undefined|NaN/);
+});
+
+test("at a story's step, the emphasis reaches back to the previous step", () => {
+  const run = played(
+    `${ELECTION}\ncaption "One."\nstop\nsubmit c1 -> n1 set x=1\nrun 50ms\ncaption "Two."\nstop`,
+    0,
+  );
+  const info = run.info();
+  const [first, second] = info.story
+    .filter(({ kind }) => kind === "caption")
+    .map(({ line }) => {
+      run.seekLine(line);
+      return run.frame();
+    });
+
+  expect(first.position).toBeLessThan(second.position);
+  expect(emphasisOf(historyOf(run), second, info)).toMatchObject({
+    since: first.position,
+    position: second.position,
+  });
 });

@@ -79,3 +79,12 @@ test("a stale read gets no linearization point, and is marked together with the 
     ["misfit", false],
   ]);
 });
+
+test("a false answer doesn't mark its client's other operations", () => {
+  const frame = frameOf(
+    [write(1, 0, 10), write(2, 40, 50)],
+    [read(1, 20, 30), { ...read(1, 60, 70), seq: 2 }],
+  );
+  const { bars } = intervalsOf({ ...frame, harm: { falseAnswers: [{ client: "c2", seq: 2 }] } });
+  expect(bars.filter(({ client }) => client === 1).map(({ role }) => role)).toEqual(["", "misfit"]);
+});

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { momentOf, openRun } from "../../../../scripts/picture/draw.mjs";
+import { latenessNote } from "./late.js";
 import { titleSentence, transcript } from "./transcript.js";
 
 const BROKEN = `consensus 1
@@ -87,6 +88,15 @@ run 1s
   const { text } = await written(scenario, "text");
   const late = text.match(/^.*sent .* earlier.*$/gm);
   expect(late).toEqual([expect.stringMatching(/Accept [\d.]+ slot 1 \[x=1\] \(sent 3\d\d ms earlier\)$/)]);
+});
+
+test("a message isn't late while its link's jitter explains the delay", () => {
+  const links = [{ ends: [], network: { most: 20_000, jitter: 5_000 } }];
+  const noteAfter = (took) =>
+    latenessNote({ from: "n1", to: "n2" }, { end: 9, took, since: "25 ms" }, [], links);
+
+  expect(noteAfter(25_000)).toBe("");
+  expect(noteAfter(25_001)).toBe("sent 25 ms earlier");
 });
 
 test("every event is a line of JSON, and every received message was sent earlier", async () => {

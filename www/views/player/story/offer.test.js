@@ -53,6 +53,14 @@ test("after an action, the user is offered another action rather than a way out"
   expect(offerWith(OWN, { ...acted("waiting"), paused: true }).words).toBe("Let time run");
 });
 
+test("a search for a violation is only offered where one can be started", () => {
+  const { frame, reaction } = acted("idle");
+  const unharmed = { frame, reaction: { ...reaction, seeksHarm: true } };
+
+  expect(offerWith(OWN, { ...unharmed, searches: true }).kind).toBe("breaks");
+  expect(offerWith(OWN, { ...unharmed, searches: false }).kind).toBe("act");
+});
+
 test("with a rule off, the button skips to the violation and then switches the rule back on", () => {
   const frame = { storyWaits: true, off: [{}] };
   expect(offerWith(OWN, { frame, moving: true }).kind).toBe("ahead");
