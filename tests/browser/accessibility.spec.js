@@ -17,6 +17,7 @@ import {
   stepUntilLeader,
   storyButton,
 } from "./support/cluster.js";
+import { expectHeadline } from "./support/headline.js";
 import { playFor, playUntil, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -32,7 +33,10 @@ test("the keyboard can play, step and crash a server, and moments are announced"
   await expect(clock(page)).toHaveText("0.000 s");
   await page.keyboard.press("Shift+ArrowRight");
   await expect(clock(page)).not.toHaveText("0.000 s");
-  await expect(page.locator("playground-headline [aria-live]")).toContainText("asking for votes");
+  await expectHeadline(page, page.locator("playground-headline [aria-live]"), {
+    kind: "election",
+    servers: [expect.any(String)],
+  });
   await page.keyboard.press(".");
   await page.keyboard.press(",");
 

@@ -17,6 +17,7 @@ import {
   storyButton,
   violatedInvariants,
 } from "./support/cluster.js";
+import { expectHeadline } from "./support/headline.js";
 import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -207,12 +208,14 @@ test("the headline says that a switched rule has made no difference, and links t
   await ruleLine(page, "commit-own-term-only").click();
   await stepUntilLeader(page);
   const headline = page.locator("playground-headline .text");
-  await expect(headline).toContainText("hasn't made a difference yet");
+  const { sentences } = await expectHeadline(page, headline, { dormant: ["commit-own-term-only"] });
+  const notice = sentences.at(-1);
+  await expect(headline).toContainText(notice);
   const own = await frameDigest(page);
 
   await button(page, "See a run that needs it").click();
   await expect(page).toHaveURL(/#rules\/raft\/commit-own-term-only$/);
   await button(page, "Back to your run").click();
-  await expect(headline).toContainText("hasn't made a difference yet");
+  await expect(headline).toContainText(notice);
   expect(await frameDigest(page)).toBe(own);
 });

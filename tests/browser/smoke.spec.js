@@ -7,6 +7,7 @@ import {
   stepUntilLeader,
   stepUntilVisible,
 } from "./support/cluster.js";
+import { expectHeadline } from "./support/headline.js";
 import { expect, test } from "./support/playground.js";
 
 test("the page's built-in security policy blocks inline scripts", { tag: "@everyday" }, async ({
@@ -34,9 +35,8 @@ test("a user crashes the leader, sees another server take over and restarts the 
   const leader = await stepUntilLeader(page);
   await choose(page, server(page, leader), /^Crash/);
   await expect(server(page, leader)).toHaveAccessibleName(/down/);
-  const message = `The last leader, ${leader}, is down`;
-  await expect(caption(page)).toHaveText(new RegExp(message));
-  await expect(page).toHaveTitle(new RegExp(`^${message}.* · Consensus Playground$`));
+  const { title } = await expectHeadline(page, caption(page), { kind: "election", servers: [leader] });
+  await expect(page).toHaveTitle(new RegExp(`^${title.slice(0, -1)}.* · Consensus Playground$`));
   await stepUntilVisible(
     page,
     page.getByRole("button", { name: new RegExp(`^n[^${leader[1]}] (.*, )?leader[,.]`) }),

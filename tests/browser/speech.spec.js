@@ -15,6 +15,7 @@ import {
   stepUntilLeader,
   storyButton,
 } from "./support/cluster.js";
+import { committed, currentHeadline } from "./support/headline.js";
 import { playFor, playToStop, playUntil, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 import { listenTo } from "./support/speech.js";
@@ -122,7 +123,9 @@ test("an article's figures are silent until one is used", async ({ page }) => {
     .first();
   await live.getByRole("button", { name: /^Submit/ }).click();
   await playToStop(live);
-  expect(await heard()).toEqual([expect.stringMatching(/^x=1 is committed\./)]);
+  const headline = await currentHeadline(live);
+  expect(headline).toMatchObject(committed("x=1"));
+  expect((await heard()).map((text) => text.slice(0, headline.title.length))).toEqual([headline.title]);
 });
 
 test("each step in the sandbox announces its outcome once, whichever tab is open", async ({ page }) => {
@@ -174,7 +177,9 @@ test("a playing sandbox only announces results, even with the focus on the playh
   const position = await playhead(page).getAttribute("aria-valuetext");
   await page.keyboard.press("s");
   await playOn(page);
-  expect((await heard()).at(-1)).toBe("x=1 is committed.");
+  const headline = await currentHeadline(page);
+  expect(headline).toMatchObject(committed("x=1"));
+  expect((await heard()).at(-1)).toBe(headline.title);
   await expect(playhead(page)).toHaveAttribute("aria-valuetext", position);
 
   const follower = leader === "n1" ? "n2" : "n1";

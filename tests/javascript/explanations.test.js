@@ -37,17 +37,27 @@ test.each([
   ["stored-so-committed", /x=5 reached a majority and was committed\. x=2 reached 3 of 5, but was never/],
   ["stranded-and-retried", /its x=1 is on only 1 of 3/],
   ["stranded-and-retried", /has committed c1's retry of x=1/],
-  ["rule-notice", /^n5 stepped down\. It saw term 2 .* retries a command\.$/],
   ["members-is-on-0-of-4", /reaches only 0 of 4 servers\. It can't commit its own removal\./],
-  ["add-is-abandoned", /^n4 has caught up\..* n2 gave up on adding n4, which stays a learner\./],
   ["ra-251", /n2 gave up on handing over to n3\./],
-  ["zab-never-proposed", /^x=2 survived the partition\..* n5 turned x=1 away\./],
   ["follower-never-proposed", /^c1 doesn't know the outcome\.(?!.*majority)/],
-  ["inherited-write", /^x=1 is committed\. n2 committed x=1 at index 2, along with(?!.* of 5)/],
 ])("the headline of %s matches %s", (name, expected) => {
   const { title, body } = played(name).feed(0, 0).headline;
   expect(`${title} ${plainText(body)}`).toMatch(expected);
 });
+
+test.each([
+  ["rule-notice", "stepped-down", "n5", /^It saw term 2 .* retries a command\.$/],
+  ["add-is-abandoned", "steady", "n4", /n2 gave up on adding n4, which stays a learner\./],
+  ["zab-never-proposed", "request", "x=2", /n5 turned x=1 away\./],
+  ["inherited-write", "request", "x=1", /^n2 committed x=1 at index 2, along with(?!.* of 5)/],
+])(
+  "the headline of %s is of kind %s and about %s, and its body matches %s",
+  (name, kind, subject, expected) => {
+    const { headline } = played(name).feed(0, 0);
+    expect(headline).toMatchObject({ kind, title: expect.stringContaining(subject) });
+    expect(plainText(headline.body)).toMatch(expected);
+  },
+);
 
 test.each([
   ["timeout-at-a-paused-leader", "c1 timed out", "n5 paused.", /can't/],

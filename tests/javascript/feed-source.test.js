@@ -18,7 +18,8 @@ async function elected() {
 
 test("heartbeats don't make the feed stale", async () => {
   const { player, source } = await elected();
-  expect(source.feed.headline.title).toBe("n5 is the leader of term 1.");
+  expect(source.feed.events.find(({ kind }) => kind === "elected").servers).toContain("n5");
+  expect(source.feed.headline.kind).toBe("steady");
   for (let n = 0; n < 100; n++) {
     await player.move((cursor) => cursor.step());
     expect(source.isStale).toBe(false);

@@ -15,6 +15,7 @@ import {
   withoutStory,
 } from "../../www/playground/share/story/script.js";
 import { storyMoments } from "../../www/views/pictures/story-moments.js";
+import { plainText } from "../../www/views/player/commands.js";
 import { MAX_STEPS } from "../../www/views/player/story/key-steps.js";
 import { Run, scenarios, toScriptEnd } from "./engines.js";
 
@@ -66,7 +67,10 @@ test("the classic partition becomes a story about two leaders and the write that
   const run = splitRun();
   run.act("heal");
   const draft = await propose(run);
+  run.seek(run.feed(0, 200).events.find(({ kind }) => kind === "elected").position);
+  const { headline } = run.feed(0, 0);
 
+  expect(headline.kind).toBe("two-leaders");
   expect(draft.title).toBe("Raft: a partition, two leaders and a discarded write");
   expect(captionsOf(draft)).toEqual([
     "n5 is elected leader of term 1 with 3 of 5 votes.",
@@ -74,7 +78,7 @@ test("the classic partition becomes a story about two leaders and the write that
     "c1 asks n5 to set x to 1.",
     "n5 can't commit x=1: it reaches only 2 of 5.",
     "n3 times out and starts an election for term 2.",
-    "n3 is elected leader of term 2 with 3 of 5 votes. Two leaders, but only n3 can commit.",
+    `n3 is elected leader of term 2 with 3 of 5 votes. ${headline.title}`,
     "c1 times out: the outcome of x=1 is unknown.",
     "c2 asks n3 to set x to 2.",
     "n3 commits x=2 at index 3, acknowledged by 3 of 5.",
@@ -183,16 +187,21 @@ test.each([
   ],
   ["a restart and its catch-up", "raft", CATCH_UP, /n1 restarts[^.]*\. n1 catches up[^.]*\.$/],
   ["a restart and its catch-up", "zab", CATCH_UP, /n1 restarts[^.]*\. n1 catches up[^.]*\.$/],
-  [
-    "no late attempt",
-    "zab",
-    "partition n5 n3; crash n4; run 1s; submit c1 -> n5 get x",
-    /value of x\. c1 times out[^.]*\. The cluster has stalled\./,
-  ],
 ])("a story ends with %s in %s", async (_, protocol, script, expected) => {
   const run = Run.fromText(`${freshCluster(protocol)}\nrun 1500ms\n${script.replaceAll("; ", "\n")}\n`);
   run.seek(toScriptEnd(run));
   expect(captionsOf(await propose(run)).join(" ")).toMatch(expected);
+});
+
+test("a stalled cluster's story goes from the client's timeout to the headline, without a late attempt", async () => {
+  const script = "run 1500ms\npartition n5 n3\ncrash n4\nrun 1s\nsubmit c1 -> n5 get x";
+  const run = Run.fromText(`${freshCluster("zab")}\n${script}\n`);
+  run.seek(toScriptEnd(run));
+  const { kind, title } = run.feed(0, 0).headline;
+  expect(kind).toBe("no-quorum");
+
+  const captions = captionsOf(await propose(run)).join(" ");
+  expect(captions.replace(title, "HEADLINE")).toMatch(/value of x\. c1 times out[^.]*\. HEADLINE/);
 });
 
 /** Plays a script to its end. Its lines are separated by semicolons. */
@@ -202,26 +211,45 @@ function played(protocol, script) {
   return run;
 }
 
+/** Opens the story that is proposed for a run, at its last step. */
+async function storyAtEnd(run) {
+  const draft = await propose(run);
+  expect(draft.steps.length).toBeLessThanOrEqual(MAX_STEPS);
+
+  const story = Run.fromText(await draft.text(engine));
+  story.seekLine(story.info().story.at(-1).line);
+  return story;
+}
+
 const STUCK = "without random-timeout; run 8s";
 const FORGOTTEN =
   `clients 2; run 1500ms; partition n3 c2; run 2s; submit c1 -> n1 set x=A; run 500ms; wipe n2;
   restart n2; partition n1 c1; run 3s; submit c2 -> n3 set x=B; run 1s`.replace("\n ", "");
 
 test.each([
-  ["is stuck", "raft", STUCK, /^The cluster is stuck\. It has made no progress/],
-  ["has no majority", "zab", "run 1s; crash n1; crash n2; submit c1 get x", /The cluster has stalled/],
   ["loses a write", "raft", FORGOTTEN, /^x=A is lost\..* c1 was told it was saved\.$/],
   ["chooses two values", "paxos", FORGOTTEN, /^Two values were chosen/],
 ])("the story of a cluster that %s ends with the headline", async (_, protocol, script, expected) => {
-  const draft = await propose(played(protocol, script));
-  expect(draft.steps.length).toBeLessThanOrEqual(MAX_STEPS);
-
-  const story = Run.fromText(await draft.text(engine));
-  story.seekLine(story.info().story.at(-1).line);
+  const story = await storyAtEnd(played(protocol, script));
   const { text } = story.frame().caption;
   expect(text).toMatch(expected);
   expect(text).toContain(story.feed(0, 0).headline.title);
 });
+
+test.each([
+  ["is stuck", "raft", STUCK, { connected: true, stuck: expect.anything() }],
+  ["has no majority", "zab", "run 1s; crash n1; crash n2; submit c1 get x", { connected: false }],
+])(
+  "the story of a cluster that %s ends with the headline and its reason",
+  async (_, protocol, script, progress) => {
+    const story = await storyAtEnd(played(protocol, script));
+    const { caption, meter } = story.frame();
+    const { title, sentences } = story.feed(0, 0).headline;
+
+    expect(meter).toMatchObject(progress);
+    expect(caption.text).toContain([title, ...sentences.map(plainText)].join(" "));
+  },
+);
 
 test("a Paxos cluster that loses its majority after choosing a value hasn't gone wrong", async () => {
   const script = "crash n2; crash n3; restart n2; submit c1 -> n1 set x=1; run 1s; crash n2";

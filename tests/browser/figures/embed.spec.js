@@ -4,6 +4,7 @@
 import { walk } from "../stories/walk.js";
 import { violations, violationsInBothThemes } from "../support/axe.js";
 import { open as openPage, playToOffer, proceed, share, stepUntilLeader } from "../support/cluster.js";
+import { expectHeadline, playUntilHeadline } from "../support/headline.js";
 import { playFor, playUntil, settled } from "../support/playback.js";
 import { markAsReturningVisitor } from "../support/reused-page.js";
 import {
@@ -42,7 +43,8 @@ test("the documented element example plays and responds to its host page", { tag
     await crash.click();
     await expect(page.getByRole("button", { name: /^n\d .*down/ })).toHaveCount(down);
     await expect(page.locator("#moment")).toHaveText(/^n\d crashes/);
-    await expect(caption(page)).toHaveText(down === 1 ? /n\d crashes/ : /^The cluster has stalled/);
+    if (down === 1) await expect(caption(page)).toHaveText(/n\d crashes/);
+    else await expectHeadline(page, caption(page), { kind: "no-quorum", servers: [] });
   }
   const { at: crashed } = await callFigure(page, "frame");
   await crash.click(); // there is no leader now
@@ -61,7 +63,7 @@ test("the documented iframe example plays and posts messages to its host page", 
   await page.goto(site.put("/article", html(at(frameExample, baseURL), listen)));
   const frame = page.frameLocator("iframe");
   await proceed(frame);
-  await playUntil(frame, caption(frame), /is asking for votes/);
+  await playUntilHeadline(frame, caption(frame), { kind: "election", servers: [expect.any(String)] });
   const received = await page.evaluate(() => globalThis.received);
   expect(received[0]).toMatchObject({ type: "open", detail: { servers: 3 } });
   expect(received.at(-1).type).toBe("moment");

@@ -1,6 +1,7 @@
 // Tests a rule's story and the sheet of rules in an embedded figure.
 
 import { openSandboxTab, ruleLine, stepToOffer } from "../support/cluster.js";
+import { expectHeadline } from "../support/headline.js";
 import { playToStop, settled } from "../support/playback.js";
 import { expect, figureWith, read, storyButton, test, three } from "./article.js";
 
@@ -26,6 +27,8 @@ test("a line can be struck out in a figure's sandbox, which has no links to the 
   await ruleLine(page, "one-vote-per-term").click();
   await settled(page);
   await expect(ruleLine(page, "one-vote-per-term")).not.toBeChecked();
-  await expect(page.locator("playground-headline .text")).toContainText("hasn't made a difference yet");
+  const headline = page.locator("playground-headline .text");
+  const { sentences } = await expectHeadline(page, headline, { dormant: ["one-vote-per-term"] });
+  await expect(headline).toContainText(sentences.at(-1));
   await expect(page.getByRole("button", { name: /what breaks|needs it/ })).toHaveCount(0);
 });

@@ -15,6 +15,7 @@ import {
   step,
   storyButton,
 } from "../support/cluster.js";
+import { playUntilHeadline } from "../support/headline.js";
 import { playFor, playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -87,7 +88,9 @@ test("the mouse, Space, Enter and PageDown all advance the first story", { tag: 
   await switchOn.click();
   await playUntil(page, caption(page), "Your turn");
   await acceptWith(page, /^Crash n\d$/, press);
-  await playUntil(page, caption(page), "x=1 is still there");
+  const kept = { kind: "steady", entriesInBody: { "x=1": "committed" } };
+  const { sentences } = await playUntilHeadline(page, caption(page), kept);
+  await expect(caption(page)).toContainText(sentences.find((one) => one.includes("x=1")));
 });
 
 test("a double click counts once, and the button keeps the focus", async ({ page }) => {
@@ -120,7 +123,7 @@ test("after an action, the run plays until there is a result, and Undo reverts i
   const words = await caption(page).textContent();
   await choose(page, server(page, "n1"), /^Crash/);
   await expect(bar(page)).toContainText("n1 crashed");
-  await playUntil(page, caption(page), /n\d is the leader of term/);
+  await playUntilHeadline(page, caption(page), { kind: "steady", servers: [expect.any(String)] });
   await expect(storyButton(page)).toHaveText(/^Crash n\d too$/);
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(caption(page)).toHaveText(words);

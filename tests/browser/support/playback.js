@@ -29,8 +29,12 @@ export async function controlledContext(browser, options) {
   return context;
 }
 
-/** @param {Scope} scope */
-const runElement = (scope) => scope.locator("consensus-app, playground-figure, program-cluster").first();
+/**
+ * Returns the element that holds the run.
+ * @param {Scope} scope
+ */
+export const runElement = (scope) =>
+  scope.locator("consensus-app, playground-figure, program-cluster").first();
 
 /**
  * Waits until imports, requests, searches, rendering and the address have all caught up.

@@ -1,8 +1,10 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { firstStory } from "../../../www/content/scenarios.js";
+import { leadersOf } from "../../../www/engine/leaders.js";
 import { readingTime } from "../../../www/views/player/captions.js";
 import { plainText } from "../../../www/views/player/commands.js";
 import { toFirstStep } from "../../../www/views/player/controls.js";
+import { FeedSource } from "../../../www/views/player/feed-source.js";
 import { Screen } from "./screen.js";
 
 afterEach(() => vi.useRealTimers());
@@ -36,13 +38,23 @@ test("after the first story, the headline follows the user's crash to a new lead
   await screen.pass(16);
   await screen.wait(presenter.player.move((cursor) => presenter.actAndPlay(cursor, ["crash", ["leader"]])));
 
-  const titles = new Set();
+  // The headline behind each title that the screen has shown.
+  const shown = new Map();
+  const hasWrite = (parts) =>
+    Array.isArray(parts) && parts.some(({ kind, text }) => kind === "entry" && text === "x=1");
   await passWhile(screen, () => {
-    titles.add(plainText(screen.content.headline));
-    return !plainText(screen.content.detail).includes("x=1 is still there.");
+    const { headline } = FeedSource.of(player).feed ?? {};
+    if (plainText(screen.content.headline) === headline?.title) shown.set(headline.title, headline);
+    return !(headline?.kind === "steady" && hasWrite(screen.content.detail));
   });
-  expect([...titles].join(" ")).toMatch(
-    /The last leader, n\d, is down\..* is asking for votes\. n\d is the leader of term \d\.$/,
-  );
-  expect(plainText(screen.content.detail)).toContain("x=1 is still there.");
+
+  const subjects = [...shown.values()].map(({ kind, title }) => [kind, title.match(/n\d/)?.[0]]);
+  const crashed = player.frame.nodes.find(({ up }) => !up);
+  const [leader] = leadersOf(player.frame);
+  expect(subjects.slice(-3)).toEqual([
+    ["election", crashed.name],
+    ["election", leader.name],
+    ["steady", leader.name],
+  ]);
+  expect(screen.content.detail).toContainEqual({ kind: "entry", text: "x=1", state: "committed" });
 });
