@@ -1,11 +1,9 @@
 //! Checks what the feed and the headline say about a rule that is off.
 
-use crate::feed::{headline, open, played, text_of};
+use crate::feed::{open, played, text_of};
 use crate::recovery::faults::storm;
 use playground::Run;
 use protocols::PROTOCOLS;
-
-const DORMANT: &str = "hasn't made a difference yet";
 
 /// Returns the first lines of a run's trace. It leaves out the clients' sessions in a snapshot, which are the
 /// bookkeeping of `run-each-command-once` and only matter once a command is retried.
@@ -62,7 +60,7 @@ fn a_conflict_only_needs_the_rule_if_old_entries_would_remain() {
 fn a_server_only_forgets_an_epoch_that_it_cannot_work_out_again() {
     let script = "run 1s\nsubmit c1 set x=1\nrun 500ms\ncrash n1\nrestart n1";
     for rule in ["accepted-epoch-survives-crash", "current-epoch-survives-crash"] {
-        let said = headline(played(&format!("zab\nwithout {rule}"), script).as_mut());
-        assert!(said.contains(DORMANT), "{said}");
+        let mut run = played(&format!("zab\nwithout {rule}"), script);
+        assert_eq!(run.feed(0, 0).headline.dormant, [rule]);
     }
 }

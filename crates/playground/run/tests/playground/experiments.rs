@@ -3,7 +3,7 @@
 //! The scenarios are the files that the sandbox replays. `experiments.txt` records everything that the
 //! narrator says about them, so that a change in wording can be reviewed.
 
-use crate::feed::{open, text_of};
+use crate::feed::{assert_title, open, text_of};
 use playground::frame::{CellView, Frame};
 use playground::{EntryState, FeedView, HeadlineKind, KeyEventKind, Run, SentencePart};
 use scenario::{Line, Scenario};
@@ -114,7 +114,7 @@ fn a_write_to_a_minority_leader_is_discarded_and_only_its_retry_commits() {
             (2, HeadlineKind::Truncated)
         );
         assert!(has_chip(&feed.headline.body, "x=2", EntryState::Discarded), "{protocol}");
-        assert_eq!(feed.headline.title, "x=3 survived, but c1's retry of x=2 overwrote it.");
+        assert_title(&feed.headline, HeadlineKind::Truncated, &["x=3", "c1", "x=2"]);
         assert!(matches!(copies(&frame, 5, "x=2")[..], [cell] if cell.chosen), "{protocol}");
     }
 }
@@ -139,7 +139,8 @@ fn an_isolated_follower_returns_with_a_higher_term_and_deposes_the_leader() {
         assert!(text_of(&feed.events[0].sentence).ends_with(&format!(" {term}.")), "{protocol}");
 
         let (frame, feed) = experiment.at(experiment.find(KeyEventKind::SteppedDown, "n5 stepped down"));
-        assert_eq!((leaders(&frame).len(), &*feed.headline.title), (0, "n5 stepped down."));
+        assert!(leaders(&frame).is_empty(), "{protocol}");
+        assert_title(&feed.headline, HeadlineKind::SteppedDown, &["n5"]);
         let row = feed.events.iter().find(|event| event.kind == KeyEventKind::SteppedDown).expect("the row");
         let why = experiment.run.causes(row.id).expect("a key event");
         assert_eq!(why.note.contains("pre-vote"), protocol == "raft");
@@ -211,7 +212,8 @@ fn a_split_vote_elects_nobody_until_the_next_term() {
     assert!(split < experiment.find(KeyEventKind::Elected, "term 3"));
     let (frame, feed) = experiment.at(split);
     assert_eq!(frame.nodes.iter().filter(|node| node.kind == "seeking").count(), 2);
-    assert_eq!((leaders(&frame).len(), &*feed.headline.title), (0, "The vote for term 2 is split."));
+    assert!(leaders(&frame).is_empty());
+    assert_title(&feed.headline, HeadlineKind::Election, &["2"]);
 }
 
 #[test]
@@ -230,7 +232,8 @@ fn a_restarted_server_catches_up() {
         let knows = |frame: &Frame| copies(frame, 5, "y=2").iter().any(|cell| cell.committed);
         assert!(!knows(&experiment.at(caught_up - 1).0), "{protocol}");
         let (frame, feed) = experiment.at(caught_up);
-        assert!(knows(&frame) && feed.headline.title == "n5 has caught up.", "{:?}", feed.headline);
+        assert!(knows(&frame), "{protocol}");
+        assert_title(&feed.headline, HeadlineKind::Steady, &["n5"]);
     }
 }
 

@@ -14,7 +14,9 @@ mod rule_off;
 
 use crate::random::Random;
 use playground::frame::{CellView, Frame, NodeFrame};
-use playground::{EntryState, FeedView, HeadlineKind, KeyEventKind, KeyEventView, Run, SentencePart, Time};
+use playground::{
+    EntryState, FeedView, HeadlineKind, HeadlineView, KeyEventKind, KeyEventView, Run, SentencePart, Time,
+};
 use protocols::PROTOCOLS;
 use std::collections::BTreeSet;
 
@@ -45,6 +47,27 @@ pub(crate) fn headline(run: &mut dyn Run) -> String {
     format!("{} {}", headline.title, text_of(&headline.body))
 }
 
+/// Returns the servers, clients, values and numbers in a text, which rewording it doesn't change.
+pub(crate) fn mentions(text: &str) -> Vec<&str> {
+    let words = text.split([' ', '\'']).map(|word| word.trim_end_matches([',', '.', ':']));
+    words.filter(|word| word.contains(|letter: char| letter.is_ascii_digit())).collect()
+}
+
+/// Checks what a headline's title is about without quoting it, so that only the title's own test depends on its
+/// wording.
+#[track_caller]
+pub(crate) fn assert_title(headline: &HeadlineView, kind: HeadlineKind, mentioned: &[&str]) {
+    assert_eq!((headline.kind, &mentions(&headline.title)[..]), (kind, mentioned), "{}", headline.title);
+}
+
+/// Checks that a headline's title reports a write as committed.
+#[track_caller]
+fn assert_committed(headline: &HeadlineView, kind: HeadlineKind, write: &str) {
+    assert_title(headline, kind, &[write]);
+    let chip = SentencePart::Entry { text: write.to_owned(), state: EntryState::Committed };
+    assert!(headline.title_parts.contains(&chip), "{headline:?}");
+}
+
 fn is_about_a_switch(event: &KeyEventView) -> bool {
     event.sentence.iter().any(|part| part.text() == "switched off")
 }
@@ -70,6 +93,23 @@ fn has_discarded(before: &NodeFrame, after: &NodeFrame, has_slots: bool) -> bool
         })
     };
     before.up && after.up && before.cells.iter().any(|old| old.snapshot_from.is_none() && !is_kept(old))
+}
+
+/// Whether a headline reports a step-down: in its title, with the feed's row, or in a sentence of its own after a
+/// discarded entry.
+fn reports_step_down(headline: &HeadlineView, new: &[&KeyEventView], name: &str) -> bool {
+    let sentences: Vec<String> = headline.sentences.iter().map(|sentence| text_of(sentence)).collect();
+    let mut rows = new.iter().filter(|event| event.kind == KeyEventKind::SteppedDown);
+    let is_about_it = |text: &str| mentions(text) == [name];
+
+    rows.any(|row| sentences.contains(&text_of(&row.sentence)))
+        || match headline.kind {
+            HeadlineKind::SteppedDown => is_about_it(&headline.title),
+            HeadlineKind::Truncated => {
+                headline.title.split(". ").chain(sentences.iter().map(String::as_str)).any(is_about_it)
+            }
+            _ => false,
+        }
 }
 
 /// A run whose feed is checked after every event.
@@ -151,7 +191,7 @@ impl Audit {
             assert_eq!(has(KeyEventKind::SteppedDown, name), stepped_down, "{name} in {place}");
             assert_eq!(has(KeyEventKind::Truncated, name), discarded, "{name} in {place}");
             assert!(!(is_elected && spec.has_leader) || headline.contains(name), "{place}");
-            assert!(!stepped_down || headline.contains(&format!("{name} stepped down")), "{place}");
+            assert!(!stepped_down || reports_step_down(&feed.headline, new, name), "{place}");
             let is_discarded = |part: &SentencePart| {
                 matches!(part, SentencePart::Entry { state: EntryState::Discarded, .. })
             };
@@ -348,10 +388,8 @@ fn a_long_run_only_returns_the_rows_around_the_cursor() {
     let end = run.ahead_to_script_end();
     run.seek(end);
     let feed = run.feed(end, 3);
-    assert_eq!(
-        (feed.events.len(), feed.has_earlier, &*feed.headline.title),
-        (3, true, "x=1000 is committed.")
-    );
+    assert_eq!((feed.events.len(), feed.has_earlier), (3, true));
+    assert_committed(&feed.headline, HeadlineKind::Request, "x=1000");
     assert!(text_of(&feed.events[0].sentence).contains("x=1000 at index 1001"));
     assert!(feed.valid_until > end + 100, "heartbeats alone don't change the feed");
 

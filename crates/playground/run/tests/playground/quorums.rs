@@ -1,7 +1,7 @@
 //! Tests that the invariants, the picture and the explanations follow flexible quorums.
 
-use crate::feed::{headline, played, text_of};
-use playground::Run;
+use crate::feed::{assert_title, headline, mentions, played, text_of};
+use playground::{HeadlineKind, Run};
 use protocols::PROTOCOLS;
 
 const LED: &str = "fire n1 election\nuntil n1.role == Leader within 1s\nrun 100ms";
@@ -95,13 +95,17 @@ fn a_leader_keeps_a_small_group_working_but_a_majority_cannot_replace_it() {
     let settings = five("multi-paxos", 4, 2);
     let mut led = played(&settings, &format!("{LED}\ncrash n3\ncrash n4\ncrash n5\nrun 1s"));
     assert_eq!(led.frame().meter.who, "A quorum is connected: n1 and n2 are up and can reach each other.");
-    assert!(headline(led.as_mut()).contains("n1 reaches 2 of 5 servers."));
+    let working = led.feed(0, 0).headline;
+    assert_eq!(working.kind, HeadlineKind::Steady);
+    assert!(working.sentences.iter().any(|sentence| mentions(&text_of(sentence)) == ["n1", "2", "5"]));
 
     let mut stalled = played(&settings, &format!("{LED}\ncrash n1\ncrash n2\nrun 1s\nexpect not leader"));
     assert!(!stalled.frame().meter.connected);
+    let said = stalled.feed(0, 0).headline;
+    assert_title(&said, HeadlineKind::NoQuorum, &[]);
     assert_eq!(
-        headline(stalled.as_mut()),
-        "The cluster has stalled. Only 3 of 5 servers are running. The quorum is 4 for phase 1, and 2 for phase 2."
+        text_of(&said.body),
+        "Only 3 of 5 servers are running. The quorum is 4 for phase 1, and 2 for phase 2."
     );
 }
 

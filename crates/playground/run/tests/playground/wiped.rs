@@ -1,6 +1,7 @@
 //! Tests what happens to a server that restarts with an empty disk.
 
-use crate::feed::{headline, played};
+use crate::feed::{assert_title, headline, played};
+use playground::{HeadlineKind, KeyEventKind};
 
 const WRITTEN: &str =
     "fire n1 election\nuntil n1.role == Leader within 1s\nsubmit c1 -> n1 set x=1\nrun 500ms";
@@ -15,7 +16,10 @@ fn a_raft_leader_refills_a_wiped_follower_with_entries_or_a_snapshot() {
                 let refilled = "expect n3.kv[x] == 1 and n3.last == n1.last and n1.term == 1";
                 let mut run = played(&settings, &format!("{WRITTEN}\n{compaction}\n{WIPED}\n{refilled}"));
                 assert!(run.violations().is_empty(), "{settings}\n{compaction}");
-                assert!(headline(run.as_mut()).starts_with("n3 has caught up."), "{settings}\n{compaction}");
+
+                let feed = run.feed(0, 1);
+                assert_eq!(feed.events[0].kind, KeyEventKind::CaughtUp, "{settings}\n{compaction}");
+                assert_title(&feed.headline, HeadlineKind::Steady, &["n3"]);
             }
         }
     }

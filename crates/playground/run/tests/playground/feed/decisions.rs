@@ -1,7 +1,7 @@
 //! Checks that the headline and "Why?" give the reason for a decision, in cases that are easy to get wrong.
 
-use super::{headline, open, played, text_of};
-use playground::{EntryState, KeyEventKind, Run, SentencePart, Time};
+use super::{assert_title, headline, mentions, open, played, text_of};
+use playground::{EntryState, HeadlineKind, KeyEventKind, Run, SentencePart, Time};
 
 /// Returns the newest row of a kind, followed by its causes and the key of its rule.
 pub(super) fn why(run: &mut dyn Run, kind: KeyEventKind) -> Vec<String> {
@@ -79,10 +79,9 @@ fn the_title_shows_each_write_in_its_real_state() {
 #[test]
 fn a_zab_leader_is_said_to_step_down_at_once() {
     let mut run = played("zab\nservers 5\nseed 16", "run 1s\npartition n4 n5\nrun 50ms");
-    assert_eq!(
-        headline(run.as_mut()),
-        "n5 stepped down. It lost contact with a majority. The majority needs a new leader."
-    );
+    let headline = run.feed(0, 0).headline;
+    assert_title(&headline, HeadlineKind::SteppedDown, &["n5"]);
+    assert_eq!(text_of(&headline.body), "It lost contact with a majority. The majority needs a new leader.");
 }
 
 #[test]
@@ -208,7 +207,9 @@ fn a_switched_rule_or_option_appears_in_the_feed() {
     let events = run.feed(0, usize::MAX).events;
     let marks = events.iter().filter(|event| event.kind == KeyEventKind::Action);
     let mut said: Vec<String> = marks.map(|event| text_of(&event.sentence)).collect();
-    said.push(headline(run.as_mut()));
+    let headline = run.feed(0, 0).headline;
+    assert_title(&headline, HeadlineKind::Steady, &["n5", "1"]);
+    said.extend(headline.sentences[1..].iter().map(|sentence| text_of(sentence)));
     let mut run = played("raft\nservers 4\nwithout more-than-half", "run 1s");
     let events = run.feed(0, usize::MAX).events;
     said.extend(
@@ -220,8 +221,8 @@ fn a_switched_rule_or_option_appears_in_the_feed() {
             "A rule is switched off: “A majority is more than half of all the servers, including any that \
              aren't responding.”",
             "The option “pre-vote” is on for this run.",
-            "n5 is the leader of term 1. n5 won with 3 of 5 votes. Switching the rule off hasn't made a \
-             difference yet. Try it with an even number of servers.",
+            "Switching the rule off hasn't made a difference yet.",
+            "Try it with an even number of servers.",
             "With a rule switched off: n2 has 2 of 4 votes. That's only half, but \
              n2 treats it as a majority."
         ]
@@ -231,8 +232,10 @@ fn a_switched_rule_or_option_appears_in_the_feed() {
 #[test]
 fn the_hint_for_an_untouched_cluster_is_not_part_of_the_headline() {
     let mut run = played("raft\nservers 5\nseed 16", "run 1s");
-    assert_eq!(headline(run.as_mut()), "n5 is the leader of term 1. n5 won with 3 of 5 votes.");
-    assert!(run.feed(0, 0).headline.hint.starts_with("Submit a write"));
+    let headline = run.feed(0, 0).headline;
+    assert_title(&headline, HeadlineKind::Steady, &["n5", "1"]);
+    assert_eq!((headline.sentences.len(), mentions(&text_of(&headline.body))), (1, vec!["n5", "3", "5"]));
+    assert!(headline.hint.starts_with("Submit a write"));
 }
 
 #[test]

@@ -1,22 +1,26 @@
 //! Checks that the headline after each step of the classic partition experiment is about that step.
 
-use super::{headline, played};
-use playground::HeadlineKind;
+use super::{assert_committed, assert_title, played, text_of};
+use playground::{HeadlineKind, HeadlineView};
 
 /// Returns the headline a second after each action, in a five-server cluster.
-fn headlines(protocol: &str, actions: &[&str]) -> Vec<String> {
+fn headlines(protocol: &str, actions: &[&str]) -> Vec<HeadlineView> {
     let settings = format!("{protocol}\nservers 5\nclients 2\nauto-retry off");
     let mut script = "run 1500ms".to_owned();
     let after = |action: &&str| {
         script += &format!("\n{action}\nrun 1s");
-        headline(played(&settings, &script).as_mut())
+        played(&settings, &script).feed(0, 0).headline
     };
     actions.iter().map(after).collect()
 }
 
-fn assert_beginnings(said: &[String], expected: &[&str]) {
+fn text(headline: &HeadlineView) -> String {
+    format!("{} {}", headline.title, text_of(&headline.body))
+}
+
+fn assert_beginnings(said: &[HeadlineView], expected: &[&str]) {
     assert_eq!(said.len(), expected.len());
-    for (said, expected) in said.iter().zip(expected) {
+    for (said, expected) in said.iter().map(text).zip(expected) {
         assert!(said.starts_with(expected), "“{said}” should start with “{expected}”");
     }
 }
@@ -28,38 +32,40 @@ const TO_MAJORITY: &str = "submit c2 -> n3 set x=3";
 #[test]
 fn a_minority_s_elections_do_not_hide_the_result_of_an_action() {
     let said = headlines("zab", &[SPLIT, TO_MINORITY, TO_MAJORITY, "heal"]);
-    assert_beginnings(
-        &said,
-        &[
-            "n3 is the leader of epoch 2. n5 lost its majority and stepped down.",
-            "n4 turned x=2 away. It reaches only 2 of 5 servers.",
-            "x=3 is committed.",
-            "x=3 survived the partition.",
-        ],
-    );
-    assert!(said[1].ends_with("n4 and n5 are cut off from n3."), "{}", said[1]);
+
+    assert_title(&said[0], HeadlineKind::Steady, &["n3", "2"]);
+    assert_eq!(text_of(&said[0].sentences[0]), "n5 lost its majority and stepped down.");
+
+    assert_beginnings(&said[1..2], &["n4 turned x=2 away. It reaches only 2 of 5 servers."]);
+    assert!(text(&said[1]).ends_with("n4 and n5 are cut off from n3."), "{:?}", said[1]);
+
+    assert_committed(&said[2], HeadlineKind::Request, "x=3");
+    assert_beginnings(&said[3..], &["x=3 survived the partition."]);
+    assert_ne!(said[2].title, said[3].title);
 }
 
 #[test]
 fn paxos_reports_each_action_before_a_value_is_chosen() {
+    let said = headlines("paxos", &[SPLIT, "heal", SPLIT, TO_MINORITY, TO_MAJORITY]);
     assert_beginnings(
-        &headlines("paxos", &[SPLIT, "heal", SPLIT, TO_MINORITY, TO_MAJORITY]),
+        &said[..4],
         &[
             "n4 and n5 are cut off from the majority. Nothing has been chosen yet.",
             "The network has healed. Nothing has been chosen yet.",
             "n4 and n5 are cut off from the majority.",
             "n4 can't get a majority for x=2.",
-            "x=3 is chosen.",
         ],
     );
+    assert_committed(&said[4], HeadlineKind::Request, "x=3");
 }
 
 #[test]
 fn paxos_reports_each_action_after_a_value_is_chosen() {
+    let said = headlines("paxos", &["submit c1 set x=1", SPLIT, TO_MINORITY, "heal"]);
+    assert_committed(&said[0], HeadlineKind::Request, "x=1");
     assert_beginnings(
-        &headlines("paxos", &["submit c1 set x=1", SPLIT, TO_MINORITY, "heal"]),
+        &said[1..],
         &[
-            "x=1 is chosen.",
             "n4 and n5 are cut off from the majority. x=1 is still chosen.",
             "x=2 failed. x=1 is already chosen.",
             "The network has healed. x=1 is still chosen.",
@@ -118,13 +124,14 @@ const TO_OLD_LEADER: &str = "submit c1 -> n1 set x=2";
 
 #[test]
 fn with_two_leaders_each_write_s_fate_is_the_title() {
-    for (protocol, success) in [("raft", "x=3 is committed."), ("multi-paxos", "x=3 is chosen.")] {
-        let failure = (TO_OLD_LEADER, "n1 can't get a majority for x=2.");
-        let success = (TO_MAJORITY, success);
-
-        for [first, second] in [[failure, success], [success, failure]] {
-            let said = headlines(protocol, &[&TWO_LEADERS[..], &[first.0, second.0]].concat());
-            assert_beginnings(&said[1..], &["Two leaders, but only n3 can", first.1, second.1]);
+    for protocol in ["raft", "multi-paxos"] {
+        for (writes, failure, success) in
+            [([TO_OLD_LEADER, TO_MAJORITY], 2, 3), ([TO_MAJORITY, TO_OLD_LEADER], 3, 2)]
+        {
+            let said = headlines(protocol, &[TWO_LEADERS, writes].concat());
+            assert_title(&said[1], HeadlineKind::TwoLeaders, &["n3"]);
+            assert_beginnings(&said[failure..=failure], &["n1 can't get a majority for x=2."]);
+            assert_committed(&said[success], HeadlineKind::TwoLeaders, "x=3");
         }
 
         let said = headlines(protocol, &[&TWO_LEADERS[..], &["crash n4", TO_MAJORITY]].concat());
@@ -136,21 +143,18 @@ fn with_two_leaders_each_write_s_fate_is_the_title() {
 fn multi_paxos_says_that_a_stranded_write_is_undecided_until_its_slot_is_used() {
     let said = headlines("multi-paxos", &[&TWO_LEADERS[..], &[TO_OLD_LEADER, "heal", TO_MAJORITY]].concat());
     assert_beginnings(
-        &said[3..],
+        &said[3..4],
         &[
             "x=2 is still undecided. It's on 2 of 5 servers, and the leader, n3, hasn't proposed anything for \
              slot 1. n1 stepped down",
-            "x=3 survived. x=2 was discarded.",
         ],
     );
+    assert_title(&said[4], HeadlineKind::Truncated, &["x=3", "x=2"]);
 
     let writes = [TO_OLD_LEADER, "submit c1 -> n1 set y=4", TO_MAJORITY, "heal"];
     let said = headlines("multi-paxos", &[&TWO_LEADERS[..], &writes].concat());
-    assert!(
-        said[5].starts_with("x=3 survived.") && said[5].ends_with("y=4 is still undecided."),
-        "{}",
-        said[5]
-    );
+    assert_title(&said[5], HeadlineKind::Truncated, &["x=3", "x=2"]);
+    assert!(text(&said[5]).ends_with("y=4 is still undecided."), "{:?}", said[5]);
 }
 
 #[test]
@@ -158,10 +162,8 @@ fn a_surviving_write_that_a_later_leader_inherited_is_not_credited_to_its_copies
     let inherited =
         format!("hold messages AppendEntriesReply *->n3\n{TO_MAJORITY}\nrun 100ms\nfire n4 election");
     let said = headlines("raft", &[&TWO_LEADERS[..], &[TO_OLD_LEADER, &inherited, "heal"]].concat());
-    assert_beginnings(
-        &said[4..],
-        &["x=3 survived. x=2 was discarded. x=3 was committed along with an entry from a later term."],
-    );
+    assert_title(&said[4], HeadlineKind::Truncated, &["x=3", "x=2"]);
+    assert_eq!(text_of(&said[4].sentences[0]), "x=3 was committed along with an entry from a later term.");
 }
 
 #[test]
@@ -169,6 +171,6 @@ fn long_commands_keep_their_values_apart() {
     let stranded = "submit c1 -> n4 set config/cluster/leader=node-b";
     let committed = "submit c2 -> n3 set config/cluster/leader=node-c";
     let said = headlines("zab", &[SPLIT, stranded, committed]);
-    assert!(said[1].contains("config/c…eader=node-b"), "{}", said[1]);
-    assert!(said[2].contains("config/c…eader=node-c"), "{}", said[2]);
+    assert!(text(&said[1]).contains("config/c…eader=node-b"), "{:?}", said[1]);
+    assert!(text(&said[2]).contains("config/c…eader=node-c"), "{:?}", said[2]);
 }

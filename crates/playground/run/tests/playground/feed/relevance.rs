@@ -1,8 +1,8 @@
 //! Checks that the headline, the feed and "Why?" leave out old news and unrelated faults.
 
 use super::decisions::why;
-use super::{headline, played, text_of};
-use playground::{KeyEventKind, Run};
+use super::{assert_title, headline, played, text_of};
+use playground::{HeadlineKind, KeyEventKind, Run};
 
 /// Returns the rows of a kind, oldest first.
 fn rows(run: &mut dyn Run, kind: KeyEventKind) -> Vec<String> {
@@ -16,8 +16,9 @@ fn a_re_elected_leader_is_not_said_to_have_stepped_down() {
         "raft\nseed 16\noption election-timeout-max 1200ms\nauto-retry off",
         "run 1500ms\npartition follower.1 | leader follower.2\nsubmit c1 -> leader set x=1\nrun 3s\nheal\nrun 3s",
     );
+    assert_title(&run.feed(0, 0).headline, HeadlineKind::Steady, &["n2", "7"]);
     let said = headline(run.as_mut());
-    assert!(said.starts_with("n2 is the leader of term 7.") && !said.contains("stepped down"), "{said}");
+    assert!(!said.contains("stepped down"), "{said}");
 }
 
 #[test]
@@ -122,8 +123,9 @@ fn the_headline_only_asks_for_an_option_that_is_off() {
 #[test]
 fn the_headline_does_not_ask_for_a_disk_or_a_cluster_size_that_the_run_has() {
     let asks = |settings: &str, script: &str| {
-        let said = headline(played(settings, &format!("{script}\nrun 10ms")).as_mut());
-        assert!(said.contains("hasn't made a difference yet"), "{said}");
+        let mut run = played(settings, &format!("{script}\nrun 10ms"));
+        let said = headline(run.as_mut());
+        assert_eq!(run.feed(0, 0).headline.dormant.len(), 1, "{said}");
         said.contains("Try it with")
     };
 

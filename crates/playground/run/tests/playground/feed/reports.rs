@@ -1,8 +1,8 @@
 //! Checks that the narrator reports what happened, in runs where the usual explanation would be false.
 
 use super::decisions::why;
-use super::{headline, played, text_of};
-use playground::{KeyEventKind, Run};
+use super::{assert_title, headline, played, text_of};
+use playground::{HeadlineKind, KeyEventKind, Run};
 
 const RAFT: &str = "raft\noption election-timeout-max 1200ms";
 const MULTI_PAXOS: &str = "multi-paxos\noption election-timeout-max 1200ms";
@@ -55,7 +55,8 @@ fn taking_and_receiving_a_snapshot_are_reported() {
         assert_says(&headline(sandbox(protocol, script).as_mut()), "n5 took a snapshot.", "is told");
 
         let mut run = sandbox(protocol, &format!("{script}\nrestart n1\nrun 1s"));
-        assert_says(&headline(run.as_mut()), "n1 has caught up. It received n5's snapshot.", "took");
+        assert_title(&run.feed(0, 0).headline, HeadlineKind::Steady, &["n1"]);
+        assert_says(&headline(run.as_mut()), "It received n5's snapshot.", "took");
     }
 }
 
