@@ -87,7 +87,9 @@ describe.each(ROUNDS)("%s, round %i", (_, n, round, subject) => {
     const shown = describePicture(withFailure(ending.picture));
     const narration = story.map(({ says }) => says).join(" ");
 
-    expect(`${shown} ${narration}`.match(NAMES)).toEqual(expect.arrayContaining(round.failure.match(NAMES) ?? []));
+    expect(`${shown} ${narration}`.match(NAMES)).toEqual(
+      expect.arrayContaining(round.failure.match(NAMES) ?? []),
+    );
     expect(phrasesOf(round.failure).filter((one) => phrasesOf(ending.text).includes(one))).toEqual([]);
   });
 
