@@ -189,7 +189,11 @@ test("a playing sandbox only announces results, even with the focus on the playh
 
   await playbackButton(page, "Pause").click();
   await settled(page);
-  expect(await heard()).toEqual([expect.stringMatching(new RegExp(`^Paused\\. .*${follower} is down`))]);
+  const { sentences } = await currentHeadline(page);
+  const aboutFollower = sentences.find((sentence) => sentence.includes(follower));
+  const announced = await heard();
+  expect(announced).toEqual([expect.stringMatching(/^Paused\. /)]);
+  expect(announced[0]).toContain(aboutFollower);
   await expect(playhead(page)).not.toHaveAttribute("aria-valuetext", position);
 });
 

@@ -47,7 +47,7 @@ pub(crate) fn headline(run: &mut dyn Run) -> String {
     format!("{} {}", headline.title, text_of(&headline.body))
 }
 
-/// Returns the servers, clients, values and numbers in a text, which rewording it doesn't change.
+/// Returns the servers, clients, values and numbers in a sentence, which rewording it doesn't change.
 pub(crate) fn mentions(text: &str) -> Vec<&str> {
     let words = text.split([' ', '\'']).map(|word| word.trim_end_matches([',', '.', ':']));
     words.filter(|word| word.contains(|letter: char| letter.is_ascii_digit())).collect()
