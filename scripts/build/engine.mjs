@@ -30,9 +30,6 @@ export const ENGINE_NAMES = /** @type {EngineName[]} */ (Object.keys(CRATES));
 
 const OUT = at("www", "wasm");
 
-/** @type {BuildOptions} */
-const DEV_BUILD = { profile: "dev-wasm", optimise: false };
-
 /** Merges identical code at the end of branches. A second round finds what the first made identical. */
 const FOLD = ["--code-folding", "--merge-blocks", "--remove-unused-brs", "--vacuum"];
 
@@ -95,10 +92,16 @@ export async function buildEngines(names = ENGINE_NAMES, options = {}) {
   await Promise.all(names.map((name) => install(name, profile, optimise, tools)));
 }
 
-/** Builds the engines for a test runner that is started directly. With PLAYGROUND_DEV, they are `npm run dev`'s. */
+/**
+ * Builds the engines for a test runner that is started directly. With PLAYGROUND_DEV, it shares the build of
+ * `npm run dev`, and only builds the main engine unless the variable is `all`.
+ */
 export function buildTestEngines() {
-  const options = process.env.PLAYGROUND_DEV ? DEV_BUILD : {};
-  return buildEngines(ENGINE_NAMES, options);
+  const { PLAYGROUND_DEV } = process.env;
+  if (!PLAYGROUND_DEV) return buildEngines();
+
+  const names = ENGINE_NAMES.filter((name) => name === "engine" || PLAYGROUND_DEV === "all");
+  return buildEngines(names, { profile: "dev-wasm", optimise: false });
 }
 
 /**
