@@ -295,7 +295,11 @@ impl Logs {
 
     /// Takes the file's next line. It's cleaned first, so that no filter or quotation sees its colour codes.
     fn take(&mut self, backlog: &mut Backlog, number: usize, raw: &str) {
-        let text = files::clean(raw, &mut |wrapping| {
+        // Docker's JSON files spell the escape character out. One that is escaped twice is left for `unwrap`.
+        let is_spelled_out = raw.contains(r"\u001b[") && !raw.contains(r"\\u001b[");
+        let unescaped = is_spelled_out.then(|| raw.replace(r"\u001b[", "\u{1b}["));
+
+        let text = files::clean(unescaped.as_deref().unwrap_or(raw), &mut |wrapping| {
             if let Some(part) = self.parts.last_mut() {
                 part.notes.count(wrapping);
             }

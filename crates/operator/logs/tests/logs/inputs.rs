@@ -81,6 +81,10 @@ fn colour_codes_and_non_breaking_spaces_change_neither_the_answer_nor_its_quotat
     for altered in [log.replace("INF", "\u{1b}[32mINF\u{1b}[0m"), log.replace(' ', "\u{a0}")] {
         assert_eq!(state(&altered), state(log), "{altered}");
     }
+
+    let in_dockers_file = |line| format!(r#"{{"log":"{line}\n","stream":"stderr"}}"#);
+    let wrapped = log.lines().map(in_dockers_file).collect::<Vec<_>>().join("\n");
+    assert_eq!(state(&wrapped.replace("INF", r"\u001b[32mINF\u001b[0m")), state(&wrapped));
 }
 
 #[test]
