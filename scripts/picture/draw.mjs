@@ -3,9 +3,9 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { resolveRuleLink } from "../../www/content/rule-link.js";
+import { fragmentOf } from "../../www/content/story-address.js";
 import { animationOf, pictureOf } from "../../www/package/cli/picture.js";
 import { FACES, fileOf, Rasteriser } from "../../www/package/cli/raster.js";
-import { fragmentOf } from "../../www/playground/embed/inline.js";
 import { loadEngine } from "../build/engine.mjs";
 import * as stories from "../build/rule-stories.mjs";
 import { at, UserError } from "../tools.mjs";

@@ -1,10 +1,11 @@
 // Generates 404.html, which static hosts serve for unknown URLs. Without it, some hosts return index.html
 // instead, even when the request is for a script.
 
-import { copyFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { at } from "../tools.mjs";
 import { page } from "./pages.mjs";
+import { STORY_OF_PAGE } from "./story-of-page.mjs";
 
 /** The script that forwards an altered address of a lesson or a rule. */
 const FORWARDER = "not-found.js";
@@ -24,5 +25,7 @@ export function writeNotFound(site) {
       <p class="open"><a class="go" href="${root}">Open the playground</a></p>
     </main>`;
   writeFileSync(path.join(site.out, about.file), page(about, body, root, site, [FORWARDER]));
-  copyFileSync(at("scripts", "site", "files", FORWARDER), path.join(site.out, FORWARDER));
+
+  const forwarder = readFileSync(at("scripts", "site", "files", FORWARDER), "utf8");
+  writeFileSync(path.join(site.out, FORWARDER), STORY_OF_PAGE + forwarder);
 }

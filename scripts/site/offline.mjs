@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { at, hashOf, urlPath } from "../tools.mjs";
+import { STORY_OF_PAGE } from "./story-of-page.mjs";
 
 const WORKER = "offline-worker.js";
 const STARTER = "offline.js";
@@ -30,8 +31,9 @@ export function addOfflineSupport({ out }) {
   }
   const precached = files.filter((file) => !CACHED_ON_DEMAND.test(file)).sort();
   const contents = precached.map((file) => readFileSync(path.join(out, file)));
+  const worker = STORY_OF_PAGE + source(WORKER);
   // A changed worker starts with a new cache too, so that it doesn't inherit an earlier one's mistakes.
-  const version = hashOf(source(WORKER), ...contents).slice(0, 12);
+  const version = hashOf(worker, ...contents).slice(0, 12);
   const list = `globalThis.precache = ${JSON.stringify({ version, files: ["./", ...precached] }, null, 2)};\n\n`;
-  writeFileSync(path.join(out, WORKER), list + source(WORKER));
+  writeFileSync(path.join(out, WORKER), list + worker);
 }

@@ -1,6 +1,6 @@
 // The service worker that makes the site work offline. Files under assets/ have a content hash in their names
 // and are served from the cache. Everything else is fetched from the network first, with the cache as a
-// fallback. The site build prepends the definition of `globalThis.precache`.
+// fallback. The site build prepends the definitions of `globalThis.precache` and `globalThis.storyOfPage`.
 //
 // Each version of the site has its own cache, whose pages always match its scripts. An update takes over at
 // once, but earlier caches stay for as long as an open tab might load one of their scripts.
@@ -10,9 +10,6 @@ const CACHE = CACHE_PREFIX + globalThis.precache.version;
 
 /** The engine and the interpreter for users' programs, which are only cached for visitors who use them. */
 const FOR_PROGRAMS = /\/assets\/(program_bg|emscripten-module)-[^/]*\.wasm$/;
-
-/** Matches the URL of a rule's question, and captures its story's short link and any step. */
-const QUESTION = /\/(rules\/[\w-]+\/[\w-]+)(?:\.html)?(?:\?[^#]*)?(?:#(\d*).*)?$/;
 
 /** Hosts let browsers reuse a page for minutes, by which time it may name scripts that no longer exist. */
 const REVALIDATE = { cache: "no-cache" };
@@ -140,9 +137,9 @@ async function networkFirst(event) {
     if (cached) return cached;
 
     // The questions' pages are too large to precache, but the playground has their stories.
-    const [, story, step] = QUESTION.exec(request.url) ?? [];
-    if (!story) throw error;
-    return Response.redirect(`${registration.scope}#${story}${step ? `/${step}` : ""}`);
+    const story = globalThis.storyOfPage(request.url.replace(registration.scope, "/"));
+    if (!story || request.mode !== "navigate") throw error;
+    return Response.redirect(`${registration.scope}#${story}`);
   }
 }
 

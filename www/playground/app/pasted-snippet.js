@@ -1,6 +1,6 @@
 // Finds a figure's embed code in pasted text, so that its author can edit the figure again.
 
-import { fragmentOf } from "../embed/inline.js";
+import { fragmentOf, namesRun } from "../../content/story-address.js";
 
 /** Matches a figure's iframe or element. An element that isn't closed has no content, because prose may mention it. */
 const FIGURE = /<iframe\s[^<]*embed\.html[^<]*|<(consensus-playground)[\s>](?:(?:(?!<\1).)*?<\/\1|[^<]*)/gis;
@@ -33,6 +33,7 @@ export function figureIn(pasted) {
 
     const [, text] = INLINE.exec(figure) ?? [];
     if (text) return { run: { text }, attributes };
+    if (!src && namesRun(address)) return { run: { link: fragmentOf(address) }, attributes };
   }
   return null;
 }

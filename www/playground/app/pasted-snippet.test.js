@@ -66,4 +66,9 @@ test("anything else is pasted as usual", () => {
 test("a figure that links to a lesson's own page opens that lesson", () => {
   const figure = '<consensus-playground link="https://example.org/lessons/make-n3-lead#3">';
   expect(figureIn(figure).run).toEqual({ link: "make-n3-lead/3" });
+
+  const anchor = '<a href="https://example.org/lessons/make-n3-lead.html">A puzzle</a>';
+  expect(figureIn(`<consensus-playground>${anchor}</consensus-playground>`).run).toEqual({
+    link: "make-n3-lead",
+  });
 });

@@ -2,6 +2,8 @@
 // altered the text on its way to the page. For example, a blank line ends an HTML block in Markdown, and what
 // follows becomes a paragraph or a code block.
 
+import { fragmentOf, namesRun } from "../../content/story-address.js";
+
 /** @import { Source } from "../../engine/remote-run.js" */
 
 /** The elements that can hold a scenario separately from other text. */
@@ -29,15 +31,6 @@ const ENTITIES = { "&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&amp;
  */
 const TYPOGRAPHIC = { "“": "”", "„": "“", "«": "»" };
 
-/** Matches the rest of an address: punctuation, which a browser may have escaped, or other people's parameters. */
-const ENDING = /(?:%[\dA-F]{2}|[^\w%=])*?(?:[?&:][^#]*)?$/.source;
-/** Matches the URL of a lesson's or a rule's own page. Some hosts drop `.html`, and the fragment is only a step. */
-const STORY_PAGE = new RegExp(
-  /^[^#]*\/(?:lessons\/([\w-]+)|(rules\/[\w-]+\/[\w-]+))(?:\.html)?(?:\?[^#]*)?(?:#(\d+))?/.source + ENDING,
-);
-/** Matches a lesson's or a rule's short link. */
-const SHORT_LINK = new RegExp(/^([a-z][a-z\d/-]*[a-z\d])/.source + ENDING);
-
 /**
  * Returns the scenario inside a figure, as text or a playground link, or null if there is none.
  * @param {Element} element
@@ -47,22 +40,24 @@ export function inlineSource(element) {
   const held = [...element.querySelectorAll(HOLDERS)].map(textOf);
   const script = element.querySelector("script[type='text/plain']");
   const text = plainText(held.find((one) => BEGINNING.test(one)) ?? textOf(script ?? element));
-  const link = element.querySelector("a[href*='#']")?.getAttribute("href");
-  if (link && !BEGINNING.test(text)) return { link: fragmentOf(link) };
+  const link = BEGINNING.test(text) ? undefined : linkIn(element, text, script);
+  if (link) return { link: fragmentOf(link) };
   return text ? { text } : null;
 }
 
 /**
- * Returns the part of a URL after the #, or the whole string if it has no #. Any address of a lesson or a rule
- * becomes its short link. Links to runs are left as they are, because the engine repairs those.
- * @param {string} link
+ * Returns the address of the first link in a figure that leads to a run.
+ * @param {Element} element
+ * @param {string} text the figure's text, which may be a scenario without its first line
+ * @param {Element | null} script
  */
-export function fragmentOf(link) {
-  const [, lesson, rule, step] = STORY_PAGE.exec(link) ?? [];
-  if (lesson || rule) return (lesson ?? rule) + (step ? `/${step}` : "");
+function linkIn(element, text, script) {
+  const addresses = [...element.querySelectorAll("a")].map((anchor) => anchor.getAttribute("href") ?? "");
 
-  const fragment = String(link).replace(/^[^#]*#/, "");
-  return SHORT_LINK.exec(fragment)?.[1] ?? fragment;
+  // A scenario may mention a lesson's page, in a link beside its script or in a caption that Markdown has linked.
+  const isMention = (/** @type {string} */ address) =>
+    Boolean(script) || text.match(QUOTED)?.some((quoted) => quoted.includes(address));
+  return addresses.find((address) => address.includes("#") || (namesRun(address) && !isMention(address)));
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fragmentOf, inlineSource, plainText } from "./inline.js";
+import { inlineSource, plainText } from "./inline.js";
 
 const scenario = 'consensus 1\nprotocol raft\n\ncaption "a -> b & c"\n\nsubmit c1 -> n1 set x=1';
 
@@ -101,27 +101,21 @@ test("a link inside a figure is its scenario; an empty figure has none", () => {
   const link = element("A", ["A split vote"], "https://playground.example/#1abc");
   expect(inlineSource(element("CONSENSUS-PLAYGROUND", ["\n", link]))).toEqual({ link: "1abc" });
   expect(inlineSource(element("CONSENSUS-PLAYGROUND", [" \n "]))).toBe(null);
-  const links = ["1abc", "#1abc", "https://playground.example/#1abc"];
-  expect(links.map(fragmentOf)).toEqual(["1abc", "1abc", "1abc"]);
 });
 
-test.each([
-  ["lessons/why-paxos-is-safe", "why-paxos-is-safe"],
-  ["rules/raft/up-to-date-log", "rules/raft/up-to-date-log"],
-])("every form of the address of %s becomes its short link", (page, short) => {
-  const site = "https://example.com/a/";
-  const pages = ["", ".html", "?fbclid=x", ".html?utm_source=x&id=1"].map((rest) => site + page + rest);
-  const starts = [...pages, `${site}#${short}`, short];
-  const steps = [...pages.map((address) => `${address}#3`), `${site}?id=1#${short}/3`, `${short}/3`];
+const LESSON_PAGE = "https://playground.example/lessons/make-n3-lead.html";
 
-  for (const ending of ["", ".", ").", "/", "”", "%E2%80%9D", "?utm_source=x", "&id=1", ":~:text=n1"]) {
-    for (const start of starts) expect(fragmentOf(start + ending), start + ending).toBe(short);
-    for (const step of steps) expect(fragmentOf(step + ending), step + ending).toBe(`${short}/3`);
-  }
-});
+test.each([LESSON_PAGE, `https://mail.example/out?url=${encodeURIComponent(LESSON_PAGE)}`])(
+  "a link to %s opens the lesson, even after a link to another site",
+  (address) => {
+    const links = [element("A", ["Raft"], "https://raft.example/"), element("A", ["A puzzle"], address)];
+    expect(inlineSource(element("CONSENSUS-PLAYGROUND", links))).toEqual({ link: "make-n3-lead" });
+  },
+);
 
-test("a run's link is left for the engine to repair, even if the site is in a folder called lessons", () => {
-  const links = ["1727Zx-a).", "a-crash.1727Zx?id=1", "a-cr\nash.1727Zx", "text4=%0A", "program1=a"];
-  for (const site of ["/", "/lessons/play", "/lessons/play/?late", "/lessons/embed.html?theme=dark"])
-    for (const link of links) expect(fragmentOf(`https://example.com${site}#${link}`)).toBe(link);
+test("a scenario isn't replaced by a lesson that it mentions", () => {
+  const link = element("A", [LESSON_PAGE], LESSON_PAGE);
+  const sourceOf = (...children) => inlineSource(element("CONSENSUS-PLAYGROUND", children));
+  expect(sourceOf('caption "See ', link, '"')).toEqual({ text: `caption "See ${LESSON_PAGE}"` });
+  expect(sourceOf(element("SCRIPT", ["servers 5"]), link)).toEqual({ text: "servers 5" });
 });
