@@ -26,9 +26,14 @@ pub(crate) struct Link<'a> {
 }
 
 impl Link<'_> {
-    /// Returns true for a hashtag or for the address of another site.
+    /// Returns true for a hashtag, or for the address of another site or of a lesson's own page.
     pub(crate) fn is_unrelated(&self) -> bool {
-        !self.is_attempt && matches!(Address::parse(self.text), Ok(Address::Unknown(_)))
+        !self.is_attempt
+            && match Address::parse(self.text) {
+                Ok(Address::Unknown(_)) => true,
+                Ok(Address::Lesson { .. } | Address::Rule(_)) => !self.text.contains('#'),
+                _ => false,
+            }
     }
 }
 

@@ -4,7 +4,7 @@
 //! of them means the same in the others. Printing an address gives the fragment as the page would write it.
 
 use super::envelope::Envelope;
-use super::{LinkError, PROTOCOLS, pasted};
+use super::{LinkError, PROTOCOLS, pasted, story_page};
 use crate::limits;
 use std::fmt;
 
@@ -65,7 +65,7 @@ pub enum GameStart {
 
 impl Address {
     /// Parses a URL or its fragment, ignoring the punctuation, escapes, line breaks and redirects that other
-    /// programs add to links.
+    /// programs add to links. The URL of a lesson's or a rule's own page means the same as its short link.
     ///
     /// # Errors
     /// Returns [`LinkError::Newer`] for a later edition of a game. A run's version is checked when it opens.
@@ -86,7 +86,7 @@ impl Address {
 
         let text = pasted::unwrapped(&restored).to_ascii_lowercase();
         let address = game(&text)?.or_else(|| plan(&text)).or_else(|| rule(&text)).or_else(|| lesson(&text));
-        Ok(address.unwrap_or_else(|| Address::Unknown(code(&restored))))
+        Ok(address.or_else(|| page(link)).unwrap_or_else(|| Address::Unknown(code(&restored))))
     }
 }
 
@@ -188,6 +188,11 @@ fn plan(text: &str) -> Option<Address> {
     let rest = text.strip_prefix("plan").filter(|rest| is_after_name(rest))?;
     let (own, _) = split_while(rest.strip_prefix('/').unwrap_or_default(), |c| !"&?|\"<>)]~".contains(c));
     Some(Address::Plan(own.trim_end_matches(|c: char| !c.is_alphanumeric()).to_owned()))
+}
+
+fn page(link: &str) -> Option<Address> {
+    let short = story_page::short_link(link)?.to_ascii_lowercase();
+    rule(&short).or_else(|| lesson(&short))
 }
 
 fn rule(text: &str) -> Option<Address> {

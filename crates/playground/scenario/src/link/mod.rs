@@ -36,6 +36,7 @@ mod prose;
 mod range;
 mod settings;
 mod slug;
+mod story_page;
 
 pub use address::{Address, GameStart};
 pub use envelope::short;

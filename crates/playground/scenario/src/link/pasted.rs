@@ -18,14 +18,13 @@ pub(super) fn fragment(pasted: &str) -> &str {
     }
 
     let url = pasted.find("://").map_or(pasted, |start| &pasted[start..]);
-    if let Some(protected) = url.strip_prefix("://urldefense.com/v3/__") {
-        // Proofpoint replaces the `#` with `*`, and appends its own data after `__;`.
-        let original = protected.split("__;").next().unwrap_or_default();
+    if let Some(original) = behind_proofpoint(url) {
         return original.split_once(['*', '#']).map_or("", |(_, fragment)| fragment);
     }
 
     if let Some((_, fragment)) = url.split_once('#').or_else(|| pasted.split_once('#')) {
-        return without_opening(fragment);
+        // A browser appends `:~:text=` to highlight some words, which would pass for scenario text.
+        return if fragment.starts_with(":~:") { "" } else { without_opening(fragment) };
     }
 
     // A redirect has the whole URL as a query parameter, so the next `&` ends it.
@@ -35,6 +34,19 @@ pub(super) fn fragment(pasted: &str) -> &str {
 
     let is_url = pasted.split_whitespace().next().is_some_and(|word| word.contains("://"));
     if is_url { "" } else { pasted }
+}
+
+/// Restores the characters of a whole URL, given from its `://` on. A redirect then has its target in plain text.
+pub(super) fn restored_url(url: &str) -> String {
+    let url =
+        behind_proofpoint(url).map_or_else(|| url.to_owned(), |original| original.replacen('*', "#", 1));
+    // A hashtag in a parameter's value doesn't start a fragment.
+    unwrapped(&restored(&url.replace("=%23", "=")))
+}
+
+/// Returns the URL inside Proofpoint's redirect, which replaces the `#` with `*` and appends its own data after `__;`.
+fn behind_proofpoint(url: &str) -> Option<&str> {
+    url.strip_prefix("://urldefense.com/v3/__")?.split("__;").next()
 }
 
 /// Removes the brackets, quotes and spaces before a link.

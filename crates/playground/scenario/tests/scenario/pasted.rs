@@ -86,6 +86,19 @@ fn every_kind_of_link_is_restored() {
 }
 
 #[test]
+fn every_address_in_the_shared_table_names_its_story() {
+    let table = include_str!("../../../../../tests/data/addresses.txt");
+    for line in table.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        let (expected, link) = line.split_once(' ').expect("a line has two columns");
+        let story = match Address::parse(link.trim()) {
+            Ok(story @ (Address::Lesson { .. } | Address::Rule(_))) => story.to_string(),
+            _ => "-".to_owned(),
+        };
+        assert_eq!(story, expected, "{link}");
+    }
+}
+
+#[test]
 fn scenario_text_is_restored() {
     let fragment = link::text_fragment(TEXT);
     let expected = link::from_fragment(&fragment, &specs).expect("the text is valid");
