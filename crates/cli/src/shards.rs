@@ -1,10 +1,11 @@
 //! `consensus explore --shard` and `--merge`: split a search into independent shards and combine their
 //! results.
 
-use crate::input::read_chunks;
+use crate::input::{name_of, read_chunks};
 use crate::output::{print, print_json, print_stderr};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::fmt::Display;
 use std::str::FromStr;
 
 /// One of `of` shards, numbered from 1.
@@ -43,9 +44,10 @@ impl Shards {
             return Ok(());
         }
 
-        let (Some(number), Some(of)) = (value["shard"][0].as_u64(), value["shard"][1].as_u64()) else {
+        let [number, of] = [0, 1].map(|index| value["shard"][index].as_u64().unwrap_or_default());
+        if !(1..=of).contains(&number) || !value["runs"].is_u64() {
             return Err("this isn't output from `consensus explore --shard`".to_owned());
-        };
+        }
 
         if self.shards.is_empty() {
             (self.search, self.of) = (value["search"].clone(), of);
@@ -83,7 +85,8 @@ impl Shards {
 /// Combines the shards' results. Returns true if all shards are present and none found a violation.
 ///
 /// # Errors
-/// Fails if a file can't be read or isn't shard output, or if shards are missing and no violation was found.
+/// Fails if a file can't be read or isn't shard output, if there are no results at all, or if shards are missing
+/// and no violation was found.
 pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
     let mut shards = Shards::default();
     for file in files {
@@ -99,6 +102,14 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
         }
     }
 
+    // Only a result says how many shards there are, so without any, none would count as missing.
+    if shards.shards.is_empty() {
+        return Err(format!(
+            "no shard results in {}; check the errors from `consensus explore --shard`",
+            first_few(files.iter().map(|file| name_of(file)))
+        ));
+    }
+
     let best = shards.best();
     let missing = shards.missing();
     let seed = &shards.search["seed"];
@@ -110,7 +121,7 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
             "no violations found in {tried}, but {} of {} shards are missing: {}",
             missing.len(),
             shards.of,
-            first_few(&missing)
+            first_few(missing.iter())
         ));
     }
 
@@ -137,8 +148,9 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
     Ok(best.is_none())
 }
 
-/// Formats the first ten numbers of a list.
-fn first_few(numbers: &[u64]) -> String {
-    let named: Vec<String> = numbers.iter().take(10).map(u64::to_string).collect();
-    named.join(", ") + if numbers.len() > 10 { ", …" } else { "" }
+/// Formats the first ten items of a list.
+fn first_few(items: impl ExactSizeIterator<Item = impl Display>) -> String {
+    let rest = if items.len() > 10 { ", …" } else { "" };
+    let named: Vec<String> = items.take(10).map(|item| item.to_string()).collect();
+    named.join(", ") + rest
 }

@@ -535,6 +535,19 @@ fn merged_shards_match_the_unsharded_search() {
 }
 
 #[test]
+fn merging_needs_the_result_of_a_shard() {
+    let inputs = [
+        ("{\"stand\":\"searching\",\"runs\":5}\n", "no shard results in standard input"),
+        ("{\"shard\":[0,0],\"runs\":0}\n", "-:1: this isn't output from"),
+        ("{\"shard\":[1,1]}\n", "-:1: this isn't output from"),
+    ];
+    for (input, error) in inputs {
+        let (code, out, err) = run_on(&["explore", "--merge", "-", "--json"], input);
+        assert!(code == 2 && out.is_empty() && err.starts_with(error), "{input}: {code} {out}{err}");
+    }
+}
+
+#[test]
 fn extra_rules_are_only_listed_on_request() {
     let lists = |words: &[&str]| run(words).1.contains("paxos all-must-accept (extra)");
     assert_eq!((lists(&["rules", "paxos"]), lists(&["rules", "paxos", "--all"])), (false, true));
