@@ -24,7 +24,7 @@ pub(crate) struct Arguments {
     puzzle: String,
     /// Names or student numbers, or a class list as a .csv, .tsv or .txt file (`-` for standard input)
     #[arg(value_name = "STUDENT", required = true, value_hint = clap::ValueHint::FilePath)]
-    students: Vec<String>,
+    pub(crate) students: Vec<String>,
     /// A phrase that the students don't know. The same phrase always gives the same variants
     #[arg(long, value_name = "PHRASE", value_parser = NonEmptyStringValueParser::new())]
     secret: String,

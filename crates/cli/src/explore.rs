@@ -52,7 +52,7 @@ pub(crate) struct Arguments {
     shard: Option<Shard>,
     /// Combine the results printed by --shard
     #[arg(long, help_heading = RANDOM, value_name = "FILE", num_args = 1.., conflicts_with_all = ["what", "shard"])]
-    merge: Vec<String>,
+    pub(crate) merge: Vec<String>,
     #[command(flatten)]
     exhaustive: ExhaustiveArguments,
 }

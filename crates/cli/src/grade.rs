@@ -2,7 +2,7 @@
 
 use crate::course::{self, open_puzzle};
 use crate::examples;
-use crate::input::{expand_wildcards, is_list, name_of, open, read, read_text, run_in};
+use crate::input::{is_list, name_of, open, read, read_text, run_in};
 use crate::output::{print, print_stderr};
 use crate::spelling::{first_name_first, is_similar};
 use crate::unused;
@@ -29,7 +29,7 @@ pub(crate) struct Arguments {
     puzzle: String,
     /// Links, or a list of names and links as a .csv, .tsv or .txt file (`-` for standard input)
     #[arg(value_name = "LINK", required = true, value_hint = clap::ValueHint::FilePath)]
-    links: Vec<String>,
+    pub(crate) links: Vec<String>,
     /// The phrase that you passed to `consensus assign`. Each student must then solve their own variant
     #[arg(long, value_name = "PHRASE", value_parser = NonEmptyStringValueParser::new())]
     secret: Option<String>,
@@ -227,7 +227,7 @@ fn read_list(Arguments { links, column, .. }: &Arguments, task: &Task) -> Result
     let recognise = |text: &str| task.solution_in(text);
     let mut all = List::default();
     let mut has_list = false;
-    for argument in &expand_wildcards(links) {
+    for argument in links {
         match is_list(argument).then(|| read_text(argument)).transpose()? {
             Some((kind, text)) if kind != Kind::Scenario || argument == "-" => {
                 let List { rows, doubt, skipped, .. } =

@@ -11,29 +11,6 @@ use std::path::Path;
 /// The maximum size of a scenario, a plan or a class list, in bytes.
 const MAX_BYTES: u64 = 4_000_000;
 
-/// Expands each `*` in the arguments, because the shells of Windows don't. An argument that names a file, or
-/// that matches nothing, is returned as it is.
-pub(crate) fn expand_wildcards(arguments: &[String]) -> Vec<String> {
-    let expand = |argument: &String| {
-        let is_pattern = argument.contains('*') && !Path::new(argument).exists();
-        let matches = if is_pattern { matches_of(argument) } else { Vec::new() };
-        if matches.is_empty() { vec![argument.clone()] } else { matches }
-    };
-    arguments.iter().flat_map(expand).collect()
-}
-
-/// Returns the paths that match, in order. Only `*` is special, and as in a shell, it skips hidden files.
-fn matches_of(pattern: &str) -> Vec<String> {
-    let literals: Vec<String> = pattern.split('*').map(glob::Pattern::escape).collect();
-    let paths = glob::glob(&literals.join("*")).into_iter().flatten().flatten();
-
-    // The library's own option for hidden files panics if a folder has a name in it that isn't UTF-8.
-    let is_hidden =
-        |path: &Path| path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
-    let wanted = paths.filter(|path| !is_hidden(path) || is_hidden(Path::new(pattern)));
-    wanted.map(|path| path.display().to_string()).collect()
-}
-
 /// Opens the argument as a file if one exists with that name, and as a link otherwise.
 ///
 /// # Errors

@@ -35,6 +35,7 @@ mod spelling;
 mod trace;
 mod unused;
 mod verify;
+mod wildcards;
 
 use clap::error::{ContextKind, ContextValue};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
@@ -103,6 +104,28 @@ enum Command {
     Completions(completions::Arguments),
 }
 
+impl Command {
+    /// Returns the command's list of files, if it takes one.
+    fn files_mut(&mut self) -> Option<&mut Vec<String>> {
+        match self {
+            Command::Verify(arguments) => Some(&mut arguments.files),
+            Command::Explore(arguments) => Some(&mut arguments.merge),
+            Command::Assign(arguments) => Some(&mut arguments.students),
+            Command::Grade(arguments) => Some(&mut arguments.links),
+            Command::Trace(arguments) => Some(&mut arguments.files),
+            Command::Run(_)
+            | Command::Link(_)
+            | Command::Text(_)
+            | Command::Compare(_)
+            | Command::Plan(_)
+            | Command::Rules(_)
+            | Command::Options(_)
+            | Command::History(_)
+            | Command::Completions(_) => None,
+        }
+    }
+}
+
 /// The commands that only the npm package has, because they need JavaScript.
 const NPM_COMMANDS: [&str; 3] = ["attack", "picture", "preview"];
 
@@ -122,8 +145,12 @@ fn main() -> ExitCode {
             .try_get_matches_from(std::env::args_os().map(|word| escape_controls(&word.to_string_lossy())))
             .unwrap_or_else(|error| with_number_tip(error).exit())
     });
-    let program = Program::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+    let mut program = Program::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     unused::warn_about_arguments(&Program::command(), &matches);
+
+    if let Some(files) = program.command.files_mut() {
+        *files = wildcards::expand_wildcards(files);
+    }
 
     let result = match &program.command {
         Command::Run(arguments) => run::run(arguments),

@@ -1,7 +1,7 @@
 //! `consensus trace`: diagnoses a real cluster from its logs, and checks them against Raft's invariants.
 
 use crate::examples;
-use crate::input::{expand_wildcards, read_chunks, wrong_kind_error};
+use crate::input::{read_chunks, wrong_kind_error};
 use crate::output::{print_json, print_prose};
 use crate::progress::Progress;
 use files::Kind;
@@ -20,7 +20,7 @@ use std::process::ExitCode;
 pub(crate) struct Arguments {
     /// The servers' log files, rotated or not, or a combined log, in any common format
     #[arg(value_name = "FILE", required = true, value_hint = clap::ValueHint::FilePath)]
-    files: Vec<String>,
+    pub(crate) files: Vec<String>,
     /// The Raft group to analyse, if the logs cover several
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     group: Option<String>,
@@ -45,13 +45,13 @@ fn beginning(file: &str) -> Option<Vec<u8>> {
 /// # Errors
 /// If a file can't be read, or no line is recognised.
 pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
-    let files = expand_wildcards(&arguments.files);
+    let files = &arguments.files;
     let progress = Progress::new(&format!("reading {}", files.join(", ")));
     let mut logs = Logs::new(arguments.group.as_deref());
 
     // If nothing is recognised, the first chunk may show that the file is meant for another command.
     let mut first_chunk = Vec::new();
-    for file in &files {
+    for file in files {
         logs.preview(file, &beginning(file).unwrap_or_default());
     }
 

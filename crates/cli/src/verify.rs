@@ -1,7 +1,7 @@
 //! `consensus verify`: runs scenarios as tests and reports which of them pass.
 
 use crate::examples;
-use crate::input::{expand_wildcards, read};
+use crate::input::read;
 use crate::output::{BAD, GOOD, PLAIN, WARNING, print, print_stderr, print_styled};
 use crate::report;
 use playground::{Remark, Verified};
@@ -19,14 +19,13 @@ use std::process::ExitCode;
 pub(crate) struct Arguments {
     /// Files, or `-` for standard input
     #[arg(value_name = "FILE", required = true, value_hint = clap::ValueHint::FilePath)]
-    files: Vec<String>,
+    pub(crate) files: Vec<String>,
 }
 
 /// Verifies each file and returns the worst exit code. An unreadable file doesn't stop the others being
 /// checked.
 pub(crate) fn verify(arguments: &Arguments) -> ExitCode {
-    let files = expand_wildcards(&arguments.files);
-    ExitCode::from(files.iter().map(|file| verify_file(file)).max().unwrap_or_default())
+    ExitCode::from(arguments.files.iter().map(|file| verify_file(file)).max().unwrap_or_default())
 }
 
 fn verify_file(file: &str) -> u8 {

@@ -22,7 +22,7 @@ pub(crate) fn consensus(arguments: &[&str]) -> Command {
 }
 
 /// Returns the exit code, standard output and standard error.
-fn captured(output: &Output) -> (i32, String, String) {
+pub(crate) fn captured(output: &Output) -> (i32, String, String) {
     let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).expect("the output is UTF-8");
     (output.status.code().expect("the process wasn't killed"), text(&output.stdout), text(&output.stderr))
 }

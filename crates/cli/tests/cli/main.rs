@@ -6,5 +6,6 @@ mod classes;
 mod compare;
 mod consensus;
 mod explore;
+mod file_lists;
 mod plan;
 mod trace;

@@ -41,19 +41,6 @@ fn the_diagnosis_can_be_printed_as_json() {
 }
 
 #[test]
-fn a_wildcard_works_in_a_shell_that_doesnt_expand_it() {
-    let (code, out, err) = run(&["trace", "www/operator/logs/quorum-*/*.log"]);
-    assert_eq!((code, err.as_str()), (0, ""));
-    assert!(["etcd-1.log", "etcd-2.log", "etcd-3.log"].iter().all(|name| out.contains(name)), "{out}");
-
-    let (code, out, _) = run(&["verify", "www/content/starts/*paxos.scenario"]);
-    assert_eq!((code, out.lines().count()), (0, 2), "{out}");
-
-    let (code, _, err) = run(&["trace", "www/operator/logs/*.absent"]);
-    assert_eq!((code, err.trim()), (2, "www/operator/logs/*.absent: no such file"));
-}
-
-#[test]
 fn unchecked_invariants_are_only_listed_on_request() {
     let file = format!("{FOLDER}/server-1.log");
     let is_listed = |arguments: &[&str]| run(arguments).1.contains("Invariants not checked");
