@@ -6,13 +6,13 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { attack } from "../workshop/cli/attack.js";
-import { expandWildcards } from "../workshop/cli/paths.js";
 import { programScenario } from "../workshop/cli/program-scenario.js";
 import { loadEngine } from "./cli/engines.js";
 import { read } from "./cli/files.js";
 import { messageOf, printError } from "./cli/output.js";
 import { FACES, fileOf, Rasteriser } from "./cli/raster.js";
 import { link, open, verify } from "./cli/scenarios.js";
+import { expandWildcards } from "./cli/wildcards.js";
 
 const USAGE = `usage:
   consensus-playground verify FILE...              run scenarios; exit 1 if an expectation fails

@@ -1,6 +1,6 @@
 // Reads scenarios and programs, however an editor or operating system has saved them.
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { decodeText } from "../../views/panel/editor/decode-text.js";
 
 const REASONS = {
@@ -27,6 +27,9 @@ export class FileError extends Error {
  * @param {{ line: number, column: number }} position
  */
 export const location = (file, { line, column }) => [file, line, line && column].filter(Boolean).join(":");
+
+/** @param {string} file */
+export const isFolder = (file) => existsSync(file) && statSync(file).isDirectory();
 
 /** @param {string} file */
 export function read(file) {

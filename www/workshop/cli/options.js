@@ -3,10 +3,10 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
+import { expandWildcards } from "../../package/cli/wildcards.js";
 import { DEFAULT_SCHEDULES, DEFAULT_SEED } from "../program/coordinator.js";
 import { WORKSHOP_STAGES } from "../program/stages.js";
 import { stagesOf } from "./grade.js";
-import { expandWildcards } from "./paths.js";
 import { STAGE_KEYS } from "./program-scenario.js";
 
 /** @import { Settings } from "./grade.js" */

@@ -1,9 +1,8 @@
-// Finds the files that the arguments of `attack` refer to: those that match a wildcard, and the one to grade in a
-// student's folder.
+// Finds the file to grade in an argument of `attack`, which may be a student's folder.
 
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { read } from "../../package/cli/files.js";
+import { isFolder, read } from "../../package/cli/files.js";
 
 /** Folders that tools add next to a student's work. */
 const NOT_WORK = /^(\.|node_modules$|__MACOSX$)/;
@@ -17,45 +16,6 @@ const MAX_LISTED = 3;
 
 /** @param {string} file */
 export const isScript = (file) => /\.[cm]?[jt]s$/i.test(file);
-
-/** @param {string} file */
-function isFolder(file) {
-  return existsSync(file) && statSync(file).isDirectory();
-}
-
-/**
- * Expands each `*` in a path, because the shells of Windows don't. An argument that matches nothing, such as a
- * link, is returned as it is.
- * @param {string} argument
- * @returns {string[]}
- */
-export function expandWildcards(argument) {
-  if (!argument.includes("*") || existsSync(argument)) return [argument];
-
-  const matches = matchesOf(argument);
-  return matches.length > 0 ? matches : [argument];
-}
-
-/**
- * @param {string} pattern
- * @returns {string[]}
- */
-function matchesOf(pattern) {
-  if (!pattern.includes("*")) return existsSync(pattern) ? [pattern] : [];
-
-  const literals = path
-    .basename(pattern)
-    .split("*")
-    .map((literal) => literal.replace(/\W/g, "\\$&"));
-  const name = new RegExp(`^(?!\\.)${literals.join(".*")}$`);
-  const matchesIn = (/** @type {string} */ folder) =>
-    readdirSync(folder)
-      .filter((entry) => name.test(entry))
-      .sort()
-      .map((entry) => path.join(folder, entry));
-
-  return matchesOf(path.dirname(pattern)).filter(isFolder).flatMap(matchesIn);
-}
 
 /**
  * Returns the file itself, or the submission in a folder. Throws an error that says what to do if there isn't
