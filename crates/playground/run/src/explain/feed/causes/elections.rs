@@ -6,8 +6,9 @@ use crate::explain::feed::rows::names;
 use crate::explain::feed::sentence::say;
 use crate::play::action_text::timer_name;
 use crate::play::journal::{Count, Happening, KeyEvent, RunPosition, Start, StepDown, Style, UserAction};
-use protocol::{Family, NodeId, NodeSet, Term, Topic, Verdict};
+use protocol::{Family, Firing, NodeId, NodeSet, Term, Topic, Verdict};
 use sim::{Fate, MessageRow, What};
+use std::cmp::Reverse;
 
 impl<'a> Why<'a> {
     pub(super) fn campaign(&mut self, node: NodeId, start: Start) {
@@ -82,29 +83,51 @@ impl<'a> Why<'a> {
         })
     }
 
-    /// Explains why the servers agreed on a leader, with the reasons for which they last changed their votes.
+    /// Explains why the servers agreed on a leader, with the comparisons that decided their votes.
     fn won_the_vote(&mut self, node: NodeId, votes: Count) {
-        let Narrator { spec, session, .. } = self.narrator;
         let template = "{0} counted the votes of {1}, and {2} is a majority.";
         self.add(self.event.moment, say(template, &[&node, &votes.voters().listed(), &votes]));
 
         let is_own_election = |event: &&KeyEvent| matches!(event.what, Happening::Campaigned { node: other, .. } if other == node);
         let start = self.history().find(is_own_election).map_or(0, |event| event.moment.position);
-        let mut unexplained = votes.voters().without(node);
-        for event in (start..self.event.moment.position).rev() {
-            for fired @ (voter, firing) in session.trace.firings_of(event) {
-                let is_switch = spec.is_about(firing.rule, Topic::BetterVote)
-                    && firing.verdict == Verdict::Held
-                    && firing.field("candidate") == Some(node);
-                if is_switch && unexplained.has(*voter) {
-                    unexplained = unexplained.without(*voter);
-                    self.add_firing(event, fired);
-                }
-            }
-            if unexplained.is_empty() {
-                break;
+        let others = votes.voters().without(node);
+        let mut changes: Vec<_> =
+            others.iter().filter_map(|voter| self.decisive_change(voter, node, start)).collect();
+
+        // There may not be room for every voter, and an id only breaks ties.
+        protocol::sort_by_key(&mut changes, |(event, (_, firing))| {
+            (tied_with(firing).is_some(), Reverse(*event))
+        });
+        changes.into_iter().for_each(|(event, fired)| self.add_firing(event, fired));
+    }
+
+    /// Returns the change of vote that best explains why a voter backs the winner. If its last changes only broke ties,
+    /// that is an earlier one in which a better log made it give up on another candidate.
+    fn decisive_change(
+        &self,
+        voter: NodeId,
+        winner: NodeId,
+        start: u32,
+    ) -> Option<(u32, &'a (NodeId, Firing))> {
+        let Narrator { spec, session, .. } = self.narrator;
+        let events = (start..self.event.moment.position).rev();
+        let firings =
+            events.flat_map(|event| session.trace.firings_of(event).iter().map(move |fired| (event, fired)));
+        let mut changes = firings.filter(|(_, (node, firing))| {
+            *node == voter && firing.verdict == Verdict::Held && spec.is_about(firing.rule, Topic::BetterVote)
+        });
+
+        let last = changes.find(|(_, (_, firing))| firing.field("candidate") == Some(winner))?;
+        let mut change = last;
+        while let Some(previous) = tied_with(&change.1.1) {
+            // A voter starts with its own vote, so any change before that belongs to an earlier election.
+            let earlier = (previous != voter).then(|| changes.next()).flatten();
+            match earlier.filter(|(_, (_, firing))| firing.field("candidate") == Some(previous)) {
+                Some(earlier) => change = earlier,
+                None => return Some(last),
             }
         }
+        Some(change)
     }
 
     pub(super) fn split_vote(&mut self, term: Term, votes: &[(NodeId, Count)]) {
@@ -250,6 +273,11 @@ impl<'a> Why<'a> {
             self.note_in_general("With pre-vote, a server that times out first asks whether it could win.");
         }
     }
+}
+
+/// Returns the candidate that lost a voter only because of its id.
+fn tied_with(change: &Firing) -> Option<NodeId> {
+    change.field("previous")
 }
 
 /// Whether a server began to wait for a leader in this event, without having heard from one.
