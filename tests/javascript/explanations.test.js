@@ -39,14 +39,14 @@ test.each([
   ["stranded-and-retried", /has committed c1's retry of x=1/],
   ["members-is-on-0-of-4", /reaches only 0 of 4 servers\. It can't commit its own removal\./],
   ["ra-251", /n2 gave up on handing over to n3\./],
-  ["follower-never-proposed", /^c1 doesn't know the outcome\.(?!.*majority)/],
+  ["follower-never-proposed", /^c1 timed out(?!.*majority)/],
 ])("the headline of %s matches %s", (name, expected) => {
   const { title, body } = played(name).feed(0, 0).headline;
   expect(`${title} ${plainText(body)}`).toMatch(expected);
 });
 
 test.each([
-  ["rule-notice", "stepped-down", "n5", /^It saw term 2 .* retries a command\.$/],
+  ["rule-notice", "stepped-down", "n5", /^It learned of term 2 .* retries a command\.$/],
   ["add-is-abandoned", "steady", "n4", /n2 gave up on adding n4, which stays a learner\./],
   ["zab-never-proposed", "request", "x=2", /n5 turned x=1 away\./],
   ["inherited-write", "request", "x=1", /^n2 committed x=1 at index 2, along with(?!.* of 5)/],

@@ -58,7 +58,7 @@ async function react({ player, reaction }, act) {
     reaction.lastFrameAt = 0;
     reaction.follow(player.frame, FRAME_MS);
   }
-  return { line, ms, text: reaction.text };
+  return { line, ms, text: reaction.text, harm: player.frame.harm };
 }
 
 test("every action's result is described within 8 seconds, and usually within 6", async () => {
@@ -74,7 +74,10 @@ test("every action's result is described within 8 seconds, and usually within 6"
   const waits = results.map(({ ms }) => ms).sort((a, b) => a - b);
   expect(waits.at(-1), table).toBeLessThanOrEqual(MAX_MS);
   expect(waits[waits.length >> 1], table).toBeLessThanOrEqual(MEDIAN_MS);
-  expect(table, "with every rule on, nothing is lost").not.toContain("lost");
+  expect(
+    results.filter(({ harm }) => harm),
+    "with every rule on, nothing is lost",
+  ).toEqual([]);
 });
 
 test("skipping ahead reaches the action's result, and pausing interrupts the skip", async () => {

@@ -431,6 +431,7 @@ impl<'a> Scene<'a> {
             let [early, late] = [one, other].map(|witness| witness.era.unwrap_or_default());
             let term = spec.term;
             let quorum = self.cluster.quorums().noun();
+            let second = if first == second { "accepted a different request" } else { &second };
             format!("One {quorum} accepted {first} in {term} {early}, and another {second} in {term} {late}.")
         } else if spec.has_leader {
             "Two different commands took the same position in the log.".to_owned()

@@ -140,7 +140,7 @@ fn an_isolated_follower_returns_with_a_higher_term_and_deposes_the_leader() {
 
         let (frame, feed) = experiment.at(experiment.find(KeyEventKind::SteppedDown, "n5 stepped down"));
         assert!(leaders(&frame).is_empty(), "{protocol}");
-        assert_title(&feed.headline, HeadlineKind::SteppedDown, &["n5"]);
+        assert_title(&feed.headline, HeadlineKind::SteppedDown, &["n4", "n5"]);
         let row = feed.events.iter().find(|event| event.kind == KeyEventKind::SteppedDown).expect("the row");
         let why = experiment.run.causes(row.id).expect("a key event");
         assert_eq!(why.note.contains("pre-vote"), protocol == "raft");

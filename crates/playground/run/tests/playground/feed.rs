@@ -11,6 +11,7 @@ mod recovery;
 mod relevance;
 mod reports;
 mod rule_off;
+mod writes;
 
 use crate::random::Random;
 use playground::frame::{CellView, Frame, NodeFrame};
@@ -102,9 +103,13 @@ fn reports_step_down(headline: &HeadlineView, new: &[&KeyEventView], name: &str)
     let mut rows = new.iter().filter(|event| event.kind == KeyEventKind::SteppedDown);
     let is_about_it = |text: &str| mentions(text) == [name];
 
+    // A returning server that has deposed the leader is named first.
+    let is_disruption = |text: &String| matches!(mentions(text)[..], [_, leader] if leader == name);
+
     rows.any(|row| sentences.contains(&text_of(&row.sentence)))
+        || sentences.iter().any(is_disruption)
         || match headline.kind {
-            HeadlineKind::SteppedDown => is_about_it(&headline.title),
+            HeadlineKind::SteppedDown => mentions(&headline.title).last() == Some(&name),
             HeadlineKind::Truncated => {
                 headline.title.split(". ").chain(sentences.iter().map(String::as_str)).any(is_about_it)
             }

@@ -97,7 +97,7 @@ fn a_leader_keeps_a_small_group_working_but_a_majority_cannot_replace_it() {
     assert_eq!(led.frame().meter.who, "A quorum is connected: n1 and n2 are up and can reach each other.");
     let working = led.feed(0, 0).headline;
     assert_eq!(working.kind, HeadlineKind::Steady);
-    assert!(working.sentences.iter().any(|sentence| mentions(&text_of(sentence)) == ["n1", "2", "5"]));
+    assert!(working.sentences.iter().any(|sentence| mentions(&text_of(sentence)) == ["n1", "1.1", "2", "5"]));
 
     let mut stalled = played(&settings, &format!("{LED}\ncrash n1\ncrash n2\nrun 1s\nexpect not leader"));
     assert!(!stalled.frame().meter.connected);

@@ -7,9 +7,14 @@
 //! `Draft::cluster` chooses the subject, and each submodule has the sentences for one subject. A method that
 //! is named after a subject sets the title, and one that starts with `add_` only extends the body.
 
+mod answers;
+mod commits;
 mod decree;
 mod discard;
+mod disks;
+mod disruption;
 mod election;
+mod faults;
 mod lag;
 mod leaders;
 mod membership;
@@ -22,12 +27,12 @@ mod violation;
 
 use super::Narrator;
 use super::rows::names;
-use super::sentence::{Sentence, Value, append, say, text_of, unemphasised};
+use super::sentence::{Sentence, Value, append, plain, say, text_of, unemphasised};
 use super::views::{HeadlineKind, HeadlineView};
 use crate::explain::rules::has_needed_setup;
 use crate::frame::ImpactView;
-use crate::play::journal::{Entry, Happening, KeyEvent, Retry, ServerState, Style};
-use protocol::{NodeId, NodeSet, RoleKind};
+use crate::play::journal::{Entry, Happening, KeyEvent, Retry, ServerState, Style, UserAction};
+use protocol::{Content, NodeId, NodeSet, RoleKind};
 use sim::Outcome;
 
 /// The number of characters that fit in the two lines below the title.
@@ -37,7 +42,8 @@ const MAX_EVENTS: usize = 500;
 
 pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> HeadlineView {
     let latest: Vec<&KeyEvent> = narrator.journal.events.iter().rev().take(MAX_EVENTS).collect();
-    let is_action = |event: &&KeyEvent| matches!(event.what, Happening::Acted(_));
+    // A figure switches retries along with the user's own action, which is the one to answer.
+    let is_action = |event: &&KeyEvent| matches!(&event.what, Happening::Acted(action) if *action != UserAction::SwitchRetries);
     // The news is whatever has happened since the last action.
     let news = &latest[..latest.iter().position(is_action).unwrap_or(latest.len())];
 
@@ -50,6 +56,7 @@ pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> H
         hint: "",
         body: Vec::new(),
         reported: Vec::new(),
+        named: NodeSet::default(),
     };
 
     let limit = narrator.session.ends_here();
@@ -93,6 +100,8 @@ struct Draft<'a> {
     body: Vec<(Sentence, bool)>,
     /// The IDs of the key events that the draft already reports.
     reported: Vec<usize>,
+    /// The servers that the draft has already said are down, paused or cut off.
+    named: NodeSet,
 }
 
 impl<'a> Draft<'a> {
@@ -177,9 +186,10 @@ impl<'a> Draft<'a> {
         let leaders = self.with_role(RoleKind::Leading);
 
         // What has just changed comes first: a discarded entry, a write that a heal has left undecided, and then a
-        // step-down.
+        // step-down. The no-ops that are discarded in the elections after a disruption are only a side effect.
         if let Some(event) = self.newest(is_discard)
             && let Happening::Discarded(discard) = &event.what
+            && (discard.entry.content != Content::Noop || self.disruption().is_none())
         {
             self.reported.push(event.id);
             if !self.discarded_write(discard) {
@@ -199,7 +209,10 @@ impl<'a> Draft<'a> {
             && let Happening::SteppedDown { node, reason, .. } = event.what
         {
             self.reported.push(event.id);
-            self.step_down(node, reason);
+            match self.disruption().filter(|disruption| disruption.step_down.id == event.id) {
+                Some(disruption) => self.disrupted(disruption),
+                None => self.step_down(node, reason),
+            }
             return match leaders.first() {
                 _ if self.narrator.journal.is_stalled => self.add_stall(),
                 Some(leader) => self.add_leader(leader),
@@ -243,6 +256,8 @@ impl<'a> Draft<'a> {
 
     /// Adds the latest change of leader, discarded entry and retry, unless the draft already reports them.
     fn add_news(&mut self) {
+        self.add_disruption();
+
         // A step-down stays, because it explains why a former leader discards entries.
         if let Some(event) = self.newest(is_leader_change).filter(|_| self.narrator.spec.has_leader)
             && !(matches!(event.what, Happening::Elected { .. }) && self.is_old_news(event))
@@ -320,7 +335,7 @@ impl<'a> Draft<'a> {
         let mut body = Sentence::new();
         for sentence in &sentences {
             if !body.is_empty() {
-                append(&mut body, " ".part());
+                append(&mut body, plain(" "));
             }
             sentence.iter().for_each(|part| append(&mut body, part.clone()));
         }

@@ -6,6 +6,8 @@
 
 mod causes;
 mod headline;
+mod labels;
+mod requests;
 mod rows;
 mod sentence;
 mod views;
@@ -21,7 +23,7 @@ use crate::play::journal::{CommitStatus, Entry, Journal, KeyEvent, Style};
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
 use protocol::{Answer, Index, ProtocolSpec, Term, Topic};
-use sentence::{Chip, Tense};
+use sentence::Tense;
 
 /// How many events past the cursor are computed to find out how long a feed stays valid.
 const LOOK_AHEAD: u32 = 128;
@@ -74,15 +76,6 @@ impl<'a> Narrator<'a> {
 
     fn commit_status(&self, entry: &Entry) -> CommitStatus {
         entry.commit_status(&self.runner.checker, self.spec.slots, self.position)
-    }
-
-    fn chip<'e>(&self, entry: &'e Entry) -> Chip<'e> {
-        let state = match self.commit_status(entry) {
-            CommitStatus::Committed => EntryState::Committed,
-            CommitStatus::Conflicts => EntryState::Conflicts,
-            CommitStatus::Open => EntryState::Uncommitted,
-        };
-        Chip(&entry.content, state)
     }
 
     /// Returns the option that would bring the rule about a topic into use, unless the run already has it.

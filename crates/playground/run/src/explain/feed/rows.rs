@@ -2,7 +2,7 @@
 //! caption differ.
 
 use super::Narrator;
-use super::sentence::{Chip, Sentence, Tense, Value, op_label, say, say_in, shortened, text_of};
+use super::sentence::{Sentence, Tense, Value, say, say_in, text_of};
 use super::views::{EntryState, KeyEventKind, KeyEventView};
 use crate::explain::event::EventSummary;
 use crate::explain::words::{answer_text, capitalise};
@@ -39,6 +39,7 @@ impl<'a> Narrator<'a> {
                 .or(command.map(|command| ContentKind::of_op(command.op()))),
             index: entry.map(|entry| entry.index),
             attempt: if let Happening::Retried { attempt, .. } = event.what { Some(attempt) } else { None },
+            is_rule_effect: matches!(event.what, Happening::Departed { .. }),
         }
     }
 
@@ -191,10 +192,10 @@ impl<'a> Narrator<'a> {
     fn action(&self, event: &KeyEvent, action: &UserAction) -> Sentence {
         match action {
             UserAction::Submit { client, op, is_queued: true, .. } => {
-                say("{0} is queued, because {1} is still busy.", &[&op_label(op), client])
+                say("{0} is queued, because {1} is still busy.", &[&self.op_label(op), client])
             }
             UserAction::Submit { client, to: Some(to), op, .. } => {
-                say("{0} submitted {1} to {2}.", &[client, &op_label(op), to])
+                say("{0} submitted {1} to {2}.", &[client, &self.op_label(op), to])
             }
             UserAction::Snapshot(node, index) => self.say(
                 "{0} [took|takes] a snapshot, which [replaced|replaces] its log up to {1}.",
@@ -398,7 +399,7 @@ impl<'a> Narrator<'a> {
         };
 
         let more = if count > 1 { format!(" and {} more", count - 1) } else { String::new() };
-        let chip = Chip(&entry.content, EntryState::Discarded);
+        let chip = self.chip_as(&entry.content, EntryState::Discarded);
         self.say(template, &[&node, &chip, &self.index(from), &more, &self.index(entry.index)])
     }
 
@@ -436,7 +437,7 @@ impl<'a> Narrator<'a> {
         };
         self.say(
             template,
-            &[&command.client(), &op_label(command.op()), &server, &short_answer(command, outcome)],
+            &[&command.client(), &self.op_label(command.op()), &server, &self.short_answer(command, outcome)],
         )
     }
 
@@ -453,7 +454,7 @@ impl<'a> Narrator<'a> {
             2 => "{0} *[got|gets] {1}'s answer* after retrying: {2}. The command was applied twice.",
             _ => "{0} *[got|gets] {1}'s answer* after retrying: {2}. The command was applied {3} times.",
         };
-        self.say(template, &[&command.client(), &server, &short_answer(command, outcome), &executions])
+        self.say(template, &[&command.client(), &server, &self.short_answer(command, outcome), &executions])
     }
 
     fn retried(&self, command: &Command, [from, to]: [NodeId; 2], attempt: u32, reason: Retry) -> Sentence {
@@ -501,12 +502,12 @@ impl<'a> Narrator<'a> {
     pub(super) fn stall_verb(&self) -> &'static str {
         self.in_general("stalled").unwrap_or("lost its quorum")
     }
-}
 
-/// Formats an outcome as its client sees it, with any long key or value shortened.
-fn short_answer(command: &Command, outcome: &Outcome) -> String {
-    let answer = answer_text(command.op(), outcome);
-    answer.split(' ').map(|word| shortened(word.to_owned())).collect::<Vec<_>>().join(" ")
+    /// Formats an outcome as its client sees it, with any long key or value shortened.
+    fn short_answer(&self, command: &Command, outcome: &Outcome) -> String {
+        let answer = answer_text(command.op(), outcome);
+        answer.split(' ').map(|word| self.shortened(word)).collect::<Vec<_>>().join(" ")
+    }
 }
 
 /// Lists a few servers by name, or counts them if there are many.
@@ -514,7 +515,7 @@ pub(super) fn names(servers: NodeSet) -> String {
     if servers.len() > 4 { format!("{} servers", servers.len()) } else { servers.listed() }
 }
 
-fn entry_of(what: &Happening) -> Option<&Entry> {
+pub(super) fn entry_of(what: &Happening) -> Option<&Entry> {
     match what {
         Happening::Recovered { entry, .. }
         | Happening::CannotCommit { entry, .. }
@@ -544,6 +545,8 @@ fn targets(action: &UserAction) -> NodeSet {
         UserAction::Cut { from, to } | UserAction::Restore(from, to) => {
             NodeSet::of([*from, *to].into_iter().filter_map(server_of))
         }
-        UserAction::Heal | UserAction::Snapshot(..) | UserAction::Other => NodeSet::default(),
+        UserAction::Heal | UserAction::Snapshot(..) | UserAction::SwitchRetries | UserAction::Other => {
+            NodeSet::default()
+        }
     }
 }

@@ -2,36 +2,33 @@
 //!
 //! Only templates contain markup. Values are never parsed, so a command can contain any character.
 
-use super::views::{EntryState, SentencePart};
-use crate::explain::words::saved;
-use protocol::{Content, Op};
+use super::views::SentencePart;
 use std::fmt;
-
-/// How many characters a long command keeps at its start and at its end, where its value is.
-const KEPT_AT_START: usize = 8;
-const KEPT_AT_END: usize = 12;
 
 pub(super) type Sentence = Vec<SentencePart>;
 
 /// A value that can fill a gap in a template.
 pub(super) trait Value {
-    fn part(&self) -> SentencePart;
+    fn parts(&self) -> Sentence;
 }
 
 impl<T: fmt::Display> Value for T {
-    fn part(&self) -> SentencePart {
-        SentencePart::Plain { text: self.to_string() }
+    fn parts(&self) -> Sentence {
+        vec![plain(&self.to_string())]
     }
 }
 
-/// A log entry, which the page draws like a cell of the log.
-pub(super) struct Chip<'a>(pub(super) &'a Content, pub(super) EntryState);
+/// A piece of a sentence that may contain log entries.
+pub(super) struct Phrase(pub(super) Sentence);
 
-impl Value for Chip<'_> {
-    fn part(&self) -> SentencePart {
-        let Chip(content, state) = *self;
-        SentencePart::Entry { text: content_label(content), state }
+impl Value for Phrase {
+    fn parts(&self) -> Sentence {
+        self.0.clone()
     }
+}
+
+pub(super) fn plain(text: &str) -> SentencePart {
+    SentencePart::Plain { text: text.to_owned() }
 }
 
 /// Fills in a template. `{0}` to `{9}` are replaced by the values, and text between asterisks is emphasised.
@@ -68,11 +65,11 @@ fn fill(template: &str, values: &[&dyn Value]) -> Sentence {
 
         let mut rest = span;
         while let Some((before, after)) = rest.split_once('{') {
-            add(before.part());
-            add(values[usize::from(after.as_bytes()[0] - b'0')].part());
+            add(plain(before));
+            values[usize::from(after.as_bytes()[0] - b'0')].parts().into_iter().for_each(&mut add);
             rest = &after[2..];
         }
-        add(rest.part());
+        add(plain(rest));
     }
     sentence
 }
@@ -96,34 +93,11 @@ pub(super) fn text_of(sentence: &[SentencePart]) -> String {
 
 /// Removes the emphasis from a sentence.
 pub(super) fn unemphasised(sentence: Sentence) -> Sentence {
-    let mut plain = Sentence::new();
+    let mut result = Sentence::new();
     for part in sentence {
         let part =
             if let SentencePart::Emphasis { text } = part { SentencePart::Plain { text } } else { part };
-        append(&mut plain, part);
+        append(&mut result, part);
     }
-    plain
-}
-
-/// Returns a short name for an operation: `x=1` for a write, and otherwise the command itself.
-pub(super) fn op_label(op: &Op) -> String {
-    shortened(saved(op).unwrap_or_else(|| op.to_string()))
-}
-
-/// Leaves out the middle of a long command, because commands mostly differ at their ends.
-pub(super) fn shortened(text: String) -> String {
-    let mut offsets = text.char_indices().map(|(offset, _)| offset);
-    match (offsets.nth(KEPT_AT_START), offsets.nth_back(KEPT_AT_END - 1), offsets.next()) {
-        (Some(from), Some(to), Some(_)) => format!("{}…{}", &text[..from], &text[to..]),
-        _ => text,
-    }
-}
-
-pub(super) fn content_label(content: &Content) -> String {
-    match content {
-        Content::Noop => "no-op".to_owned(),
-        Content::Command(command) => op_label(command.op()),
-        Content::Members(members) => format!("members {}", members.brief()),
-        Content::Register(client) => format!("register {client}"),
-    }
+    result
 }

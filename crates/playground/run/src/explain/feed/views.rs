@@ -126,6 +126,10 @@ pub struct KeyEventView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub attempt: Option<u32>,
+    /// True for the first effect of a switched rule. Its kind is `action`, although nobody performed it.
+    #[serde(rename = "isRuleEffect", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
+    pub is_rule_effect: bool,
 }
 
 /// The subject of a headline, from the most important to the least.

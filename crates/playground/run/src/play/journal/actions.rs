@@ -3,7 +3,7 @@
 use super::event::{Abandoned, Happening, UserAction};
 use super::{Context, Journal};
 use crate::play::cluster::{Cluster, Server};
-use protocol::{Fact, NodeId, NodeSet, Verdict};
+use protocol::{Fact, NodeId, NodeSet, RoleKind, Verdict};
 use sim::{Action, Addr, Place};
 
 impl Journal {
@@ -14,6 +14,11 @@ impl Journal {
         }
         if matches!(action, Action::Change { .. } | Action::Transfer { .. }) {
             self.abandoned = None;
+        }
+
+        if !matches!(action, Action::Deliver(_) | Action::AutoRetry(_)) {
+            let leader = self.with_role(RoleKind::Leading).first().copied();
+            self.incumbent = leader.filter(|leader| !self.lacks_quorum(leader)).map(|leader| leader.id);
         }
 
         // In manual mode, deliveries take the place of time passing.
@@ -60,6 +65,7 @@ fn resolved(cx: &Context<'_>, action: &Action) -> Option<UserAction> {
         Action::Resume(_) => UserAction::Resume(cx.node()?),
         Action::Partition(_) => UserAction::Partition(smaller_side(cx.cluster)),
         Action::Heal => UserAction::Heal,
+        Action::AutoRetry(_) => UserAction::SwitchRetries,
         Action::Cut { from, to, .. } => UserAction::Cut { from: addr(from)?, to: addr(to)? },
         Action::Mend { a, b } => UserAction::Restore(addr(a)?, addr(b)?),
         Action::Fire { .. } => UserAction::Fire(cx.node()?),

@@ -173,9 +173,9 @@ pub(crate) struct Discard {
     pub(crate) node: NodeId,
     /// The index of the first entry.
     pub(crate) from: Index,
-    /// The number of entries, and how many of them are writes.
+    /// The number of entries, and those that are writes.
     pub(crate) count: usize,
-    pub(crate) writes: usize,
+    pub(crate) writes: Vec<Entry>,
     /// The most important entry, and the servers that have held it.
     pub(crate) entry: Entry,
     pub(crate) spread: Count,
@@ -221,6 +221,8 @@ pub(crate) enum UserAction {
     Fire(NodeId),
     /// The server took a snapshot up to this index.
     Snapshot(NodeId, Index),
+    /// Automatic retries were switched on or off.
+    SwitchRetries,
     /// Any other action.
     Other,
 }

@@ -229,7 +229,7 @@ impl Journal {
             node,
             from: first.index,
             count: gone.len(),
-            writes: gone.iter().filter_map(Entry::write).count(),
+            writes: gone.iter().filter(|entry| entry.write().is_some()).cloned().collect(),
             entry: entry.clone(),
             replacement: entry_at(&current, entry.index).cloned(),
             spread: self.spread(node, entry),

@@ -174,7 +174,7 @@ pub(crate) struct ServerState {
     /// The servers that last voted for this one, in a protocol where they agree on a leader first.
     supporters: NodeSet,
     /// The tail of the server's log, in index order.
-    log: Vec<Entry>,
+    pub(crate) log: Vec<Entry>,
     /// Set from when the server returns to the cluster until it has caught up.
     behind: Option<Behind>,
     /// Set while the leader reaches this server and has committed more.
@@ -231,6 +231,8 @@ pub(crate) struct Journal {
     pub(crate) dormant: RuleSet,
     /// The latest addition or handover, if the leader gave it up.
     pub(crate) abandoned: Option<Abandoned>,
+    /// The leader just before the last action, if it reached a quorum.
+    pub(crate) incumbent: Option<NodeId>,
     /// How long a server may stay behind the leader without progress before it counts as stuck.
     pub(crate) patience: Span,
     mandates: AppendOnlyList<Mandate>,
@@ -265,6 +267,7 @@ impl Journal {
             stuck: None,
             dormant: cluster.config().switched(),
             abandoned: None,
+            incumbent: None,
             patience: lag::lag_timeout(spec, cluster.config()),
             mandates: AppendOnlyList::default(),
             attempts: vec![Attempt::default(); cluster.clients().len()],
@@ -370,6 +373,8 @@ impl Journal {
         self.follow_meter(meter);
         self.note_violations(checker);
 
+        // A stalled cluster's headline counts the disks that have a write.
+        self.has_changed |= self.is_stalled && matches!(seen.what, Some(What::Wrote(..)));
         if std::mem::take(&mut self.has_changed) {
             self.changes.push(self.now.position);
         }

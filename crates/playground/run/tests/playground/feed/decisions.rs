@@ -55,9 +55,9 @@ fn the_headline_says_when_a_retry_has_overwritten_the_survivor() {
         said,
         [
             "x=2 survived, but c1's retry of x=1 overwrote it. x=2 reached a majority and was committed. \
-             The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
+             c1's first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
             "x=2 survived, but c1's retry of x=1 overwrote it. x=2 reached a majority and was chosen. \
-             The first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
+             c1's first x=1 reached only 2 of 5 and was discarded. n5 stepped down.",
             "x=2 survived, but c1's retry of x=1 overwrote it. x=2 reached a majority and was committed. \
              n5 turned x=1 away.",
             "x=2 survived the partition. x=2 reached a majority and was chosen. n5 couldn't get a \
@@ -81,7 +81,7 @@ fn a_zab_leader_is_said_to_step_down_at_once() {
     let mut run = played("zab\nservers 5\nseed 16", "run 1s\npartition n4 n5\nrun 50ms");
     let headline = run.feed(0, 0).headline;
     assert_title(&headline, HeadlineKind::SteppedDown, &["n5"]);
-    assert_eq!(text_of(&headline.body), "It lost contact with a majority. The majority needs a new leader.");
+    assert_eq!(text_of(&headline.body), "The majority needs a new leader.");
 }
 
 #[test]
@@ -175,6 +175,22 @@ fn a_zab_election_is_explained_by_what_the_voters_compared() {
             "adopt-a-better-vote"
         ]
     );
+}
+
+#[test]
+fn a_zab_election_that_a_zxid_decided_is_not_put_down_to_ids() {
+    // n4 lacks the last write. Depending on the seed, it may vote for n1 before it hears from n2.
+    let script = "crash n4\ncrash n5\nuntil leader within 3s\nrestart n4\nrestart n5\nrun 1s
+        hold messages n3->n4\nhold messages n3->n5\nsubmit c1 -> n3 set x=1\nrun 150ms\ncrash n3\ncrash n5
+        run 2s\nexpect leader == n2";
+    for seed in 1..=6 {
+        let answer =
+            why(played(&format!("zab\nservers 5\nseed {seed}"), script).as_mut(), KeyEventKind::Election);
+        assert!(
+            answer.iter().any(|cause| cause.starts_with("n4") && cause.contains("larger zxid")),
+            "{answer:?}"
+        );
+    }
 }
 
 #[test]

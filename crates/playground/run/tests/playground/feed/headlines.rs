@@ -4,7 +4,7 @@
 use super::claims::{is_running, node, values};
 use super::{leads, open, text_of};
 use crate::random::Random;
-use playground::frame::Frame;
+use playground::frame::{CellView, Frame};
 use playground::{FeedView, FrameLimits, KeyEventKind, Run};
 use std::collections::BTreeSet;
 
@@ -18,6 +18,19 @@ type Check = fn(&[&str], &Frame) -> bool;
 
 const CLAIMS: &[(&str, Check)] = &[
     ("The cluster has stalled.", |_, frame| !frame.meter.connected || is_reconfiguring(frame)),
+    ("The cluster is still stalled.", |_, frame| !frame.meter.connected || is_reconfiguring(frame)),
+    ("{} is safe on {} of {} disks.", |gaps, frame| {
+        let mut committed = frame.nodes.iter().flat_map(|node| &node.cells).filter(|cell| cell.chosen);
+        // The frame no longer has the write's index once every server has compacted it.
+        let Some(write) = committed.rfind(|cell| gaps[0].ends_with(&cell.chip)) else { return true };
+        let is_copy = |cell: &CellView| match cell.snapshot_from {
+            Some(_) => cell.index >= write.index,
+            None => cell.index == write.index && cell.chosen,
+        };
+        let disks =
+            frame.nodes.iter().filter(|node| node.cells.iter().any(|cell| cell.durable && is_copy(cell)));
+        [gaps[1], gaps[2]] == [disks.count(), frame.nodes.len()].map(|count| count.to_string())
+    }),
     ("The cluster is stuck.", |_, frame| frame.meter.stuck.is_some()),
     ("It has made no progress for at least 5 s, although {}.", |gaps, frame| {
         frame.meter.stuck.as_ref().is_some_and(|stuck| stuck.although == gaps[0])
@@ -64,11 +77,8 @@ fn check(run: &mut dyn Run, feed: &FeedView, name: &str) -> Vec<&'static str> {
 
     let has_rival_leaders = frame.nodes.iter().filter(|node| leads(node)).count() > 1;
     let is_stalled = !frame.meter.connected && !is_reconfiguring(&frame) && !has_rival_leaders;
-    assert!(!is_stalled || said.contains("has stalled"), "{place}");
-    assert!(
-        frame.meter.stuck.is_none() || said.contains("is stuck") || said.contains("has stalled"),
-        "{place}"
-    );
+    assert!(!is_stalled || said.contains(" stalled"), "{place}");
+    assert!(frame.meter.stuck.is_none() || said.contains("is stuck") || said.contains(" stalled"), "{place}");
 
     let new = feed.events.iter().filter(|event| event.position == frame.position);
     for event in new.filter(|event| event.kind == KeyEventKind::CaughtUp) {

@@ -1,4 +1,5 @@
-//! Checks that the headline after each step of the classic partition experiment is about that step.
+//! Checks that the headline after each step of the classic partition experiment is about that step. The
+//! shorter sequences are all in `tests/data/expected/openings`.
 
 use super::{assert_committed, assert_title, played, text_of};
 use playground::{HeadlineKind, HeadlineView};
@@ -45,39 +46,10 @@ fn a_minority_s_elections_do_not_hide_the_result_of_an_action() {
 }
 
 #[test]
-fn paxos_reports_each_action_before_a_value_is_chosen() {
-    let said = headlines("paxos", &[SPLIT, "heal", SPLIT, TO_MINORITY, TO_MAJORITY]);
-    assert_beginnings(
-        &said[..4],
-        &[
-            "n4 and n5 are cut off from the majority. Nothing has been chosen yet.",
-            "The network has healed. Nothing has been chosen yet.",
-            "n4 and n5 are cut off from the majority.",
-            "n4 can't get a majority for x=2.",
-        ],
-    );
-    assert_committed(&said[4], HeadlineKind::Request, "x=3");
-}
-
-#[test]
-fn paxos_reports_each_action_after_a_value_is_chosen() {
-    let said = headlines("paxos", &["submit c1 set x=1", SPLIT, TO_MINORITY, "heal"]);
-    assert_committed(&said[0], HeadlineKind::Request, "x=1");
-    assert_beginnings(
-        &said[1..],
-        &[
-            "n4 and n5 are cut off from the majority. x=1 is still chosen.",
-            "x=2 failed. x=1 is already chosen.",
-            "The network has healed. x=1 is still chosen.",
-        ],
-    );
-}
-
-#[test]
 fn a_paxos_proposer_only_seeks_a_majority_for_the_writes_that_reach_it() {
     let said =
         headlines("paxos", &[SPLIT, TO_MINORITY, "submit c1 -> n4 set x=4", "submit c2 -> n4 set x=5"]);
-    assert_beginnings(&said[2..], &["n4 can't get a majority for x=4.", "n4 is cut off from the majority."]);
+    assert_beginnings(&said[2..], &["n4 can't get a majority for x=4.", "c2 timed out waiting for n4."]);
 }
 
 #[test]
@@ -95,49 +67,9 @@ fn paxos_reports_a_write_that_times_out_after_a_value_is_chosen() {
     assert_beginnings(&said[3..], &["x=2 timed out. x=1 is already chosen."]);
 }
 
-#[test]
-fn nobody_is_cut_off_from_a_majority_that_does_not_exist() {
-    let said = headlines("paxos", &["submit c1 set x=1", "crash n1", SPLIT]);
-    assert_beginnings(&said[2..], &["n2, n3, n4 and n5 can't reach a majority. x=1 is still chosen."]);
-}
-
-#[test]
-fn in_a_stalled_cluster_each_write_s_fate_is_the_title() {
-    for (protocol, decided) in
-        [("raft", "committed"), ("paxos", "chosen"), ("multi-paxos", "chosen"), ("zab", "committed")]
-    {
-        let said = headlines(protocol, &["crash n1", SPLIT, TO_MINORITY, TO_MAJORITY, "crash n2"]);
-        assert_beginnings(
-            &said[2..],
-            &[
-                &format!("x=2 isn't {decided}. The cluster has stalled."),
-                &format!("x=3 isn't {decided}. The cluster has stalled."),
-                "The cluster has stalled.",
-            ],
-        );
-    }
-}
-
 /// Leaves n1 as the leader of a minority, and makes n3 that of the majority.
 const TWO_LEADERS: [&str; 2] = ["fire n1 election", "partition n1 n2 c1 | n3 n4 n5 c2\nfire n3 election"];
 const TO_OLD_LEADER: &str = "submit c1 -> n1 set x=2";
-
-#[test]
-fn with_two_leaders_each_write_s_fate_is_the_title() {
-    for protocol in ["raft", "multi-paxos"] {
-        for (writes, failure, success) in
-            [([TO_OLD_LEADER, TO_MAJORITY], 2, 3), ([TO_MAJORITY, TO_OLD_LEADER], 3, 2)]
-        {
-            let said = headlines(protocol, &[TWO_LEADERS, writes].concat());
-            assert_title(&said[1], HeadlineKind::TwoLeaders, &["n3"]);
-            assert_beginnings(&said[failure..=failure], &["n1 can't get a majority for x=2."]);
-            assert_committed(&said[success], HeadlineKind::TwoLeaders, "x=3");
-        }
-
-        let said = headlines(protocol, &[&TWO_LEADERS[..], &["crash n4", TO_MAJORITY]].concat());
-        assert_beginnings(&said[2..], &["Two leaders, but none can", "n3 can't get a majority for x=3."]);
-    }
-}
 
 #[test]
 fn multi_paxos_says_that_a_stranded_write_is_undecided_until_its_slot_is_used() {
@@ -164,13 +96,4 @@ fn a_surviving_write_that_a_later_leader_inherited_is_not_credited_to_its_copies
     let said = headlines("raft", &[&TWO_LEADERS[..], &[TO_OLD_LEADER, &inherited, "heal"]].concat());
     assert_title(&said[4], HeadlineKind::Truncated, &["x=3", "x=2"]);
     assert_eq!(text_of(&said[4].sentences[0]), "x=3 was committed along with an entry from a later term.");
-}
-
-#[test]
-fn long_commands_keep_their_values_apart() {
-    let stranded = "submit c1 -> n4 set config/cluster/leader=node-b";
-    let committed = "submit c2 -> n3 set config/cluster/leader=node-c";
-    let said = headlines("zab", &[SPLIT, stranded, committed]);
-    assert!(text(&said[1]).contains("config/c…eader=node-b"), "{:?}", said[1]);
-    assert!(text(&said[2]).contains("config/c…eader=node-c"), "{:?}", said[2]);
 }

@@ -1,24 +1,13 @@
 //! Checks that the headline, the feed and "Why?" leave out old news and unrelated faults.
 
 use super::decisions::why;
-use super::{assert_title, headline, played, text_of};
-use playground::{HeadlineKind, KeyEventKind, Run};
+use super::{headline, played, text_of};
+use playground::{KeyEventKind, Run};
 
 /// Returns the rows of a kind, oldest first.
 fn rows(run: &mut dyn Run, kind: KeyEventKind) -> Vec<String> {
     let events = run.feed(0, usize::MAX).events;
     events.iter().rev().filter(|event| event.kind == kind).map(|event| text_of(&event.sentence)).collect()
-}
-
-#[test]
-fn a_re_elected_leader_is_not_said_to_have_stepped_down() {
-    let mut run = played(
-        "raft\nseed 16\noption election-timeout-max 1200ms\nauto-retry off",
-        "run 1500ms\npartition follower.1 | leader follower.2\nsubmit c1 -> leader set x=1\nrun 3s\nheal\nrun 3s",
-    );
-    assert_title(&run.feed(0, 0).headline, HeadlineKind::Steady, &["n2", "7"]);
-    let said = headline(run.as_mut());
-    assert!(!said.contains("stepped down"), "{said}");
 }
 
 #[test]

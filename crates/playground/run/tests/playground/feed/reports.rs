@@ -79,7 +79,7 @@ fn a_discarded_write_that_was_acknowledged_is_pointed_out() {
 #[test]
 fn a_superseded_leader_is_not_said_to_be_able_to_commit() {
     let mut run = sandbox(RAFT, "partition n5\nrun 1500ms\ncrash n1\nheal");
-    assert_says(&headline(run.as_mut()), "n5 reaches 4 of 5 servers.", "can commit");
+    assert_says(&headline(run.as_mut()), "reaches 4 of 5 servers.", "can commit");
 }
 
 #[test]

@@ -29,13 +29,14 @@ const SCRIPTS: [&[(&str, u64)]; 3] = [
 const START: (&str, u64) = ("auto-retry off", 600);
 
 /// Wording that says what the unmodified protocol does, or what will happen.
-const GENERAL: [&str; 9] = [
+const GENERAL: [&str; 10] = [
     " will ",
     " won't ",
     "can commit",
     "can decide",
     "can't win",
-    "has stalled",
+    " stalled",
+    " is safe",
     "t needs ",
     "acknowledged",
     "are waiting for",

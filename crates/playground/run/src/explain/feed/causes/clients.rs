@@ -2,14 +2,14 @@
 
 use super::Why;
 use crate::explain::feed::Narrator;
-use crate::explain::feed::sentence::{op_label, say};
+use crate::explain::feed::sentence::say;
 use crate::explain::why::at;
 use crate::play::cluster::Server;
 use crate::play::journal::{Entry, Happening, Retry, RunPosition, Style, UserAction};
 use protocol::{Answer, Command, NodeId, NodeSet, Topic, Verdict};
-use sim::{Fate, Loss, MessageRow, Outcome};
+use sim::{Fate, Outcome};
 
-impl<'a> Why<'a> {
+impl Why<'_> {
     pub(super) fn retry(&mut self, command: &Command, server: NodeId, sent: RunPosition, reason: Retry) {
         match reason {
             Retry::Unknown => self.unknown(command, server, sent),
@@ -63,16 +63,15 @@ impl<'a> Why<'a> {
 
     /// Adds the sending of a request, unless the reply is a late one to an earlier attempt.
     fn request(&mut self, command: &Command, server: NodeId, sent: RunPosition) {
-        if self.request_sent_at(sent).is_some_and(|row| row.to + 1 == server.0) {
+        if self.narrator.request_sent_at(sent).is_some_and(|row| row.to + 1 == server.0) {
             self.add(
                 sent,
-                say("{0} sent {1} to {2}.", &[&command.client(), &op_label(command.op()), &server]),
+                say(
+                    "{0} sent {1} to {2}.",
+                    &[&command.client(), &self.narrator.op_label(command.op()), &server],
+                ),
             );
         }
-    }
-
-    fn request_sent_at(&self, sent: RunPosition) -> Option<&'a MessageRow> {
-        self.messages().find(|row| row.sent_in + 1 == sent.position)
     }
 
     /// Returns the event in which a server sent the last reply that a command's client has received from it.
@@ -126,7 +125,7 @@ impl<'a> Why<'a> {
     fn unknown(&mut self, command: &Command, server: NodeId, sent: RunPosition) {
         let template = "{0} couldn't tell whether {1} would take effect.";
         let moment = self.reply_event(command, server).map_or(self.event.moment, |event| self.after(event));
-        self.add(moment, say(template, &[&server, &op_label(command.op())]));
+        self.add(moment, say(template, &[&server, &self.narrator.op_label(command.op())]));
 
         let mut since = self.history().take_while(|event| event.moment.position > sent.position);
         let step_down = since.find(|event| {
@@ -161,20 +160,12 @@ impl<'a> Why<'a> {
         self.add(self.event.moment, say("{0} had no result after {1}.", &[&command.client(), &timeout]));
         self.note_in_general("A client that times out can't know whether its command took effect.");
 
-        if let Some((moment, Fate::Lost(loss))) = self.request_sent_at(sent).and_then(|row| self.end_of(row))
-        {
-            let template = match loss {
-                Loss::Cut | Loss::Closed => "The request was lost, because the link to {0} was cut.",
-                Loss::Down => "The request was lost, because {0} was down.",
-                Loss::Dropped | Loss::Chance => "The request was lost on its way to {0}.",
-            };
-            return self.add(moment, say(template, &[&server]));
+        if let Some((moment, loss)) = self.narrator.lost_request(server, sent) {
+            return self.add(moment, loss);
         }
 
         // Whatever happened to a server after it had replied is beside the point.
-        let client = self.narrator.session.trace.servers + command.client().0 - 1;
-        let mut since = self.messages().take_while(|row| row.sent_in >= sent.position);
-        if !since.any(|row| row.from + 1 == server.0 && row.to == client) {
+        if self.narrator.reply_since(server, command.client(), sent).is_none() {
             self.request(command, server, sent);
             self.obstacle(command, server, sent);
         }

@@ -1,8 +1,7 @@
 //! The headline for single-decree Paxos, which has no leader and only one value to choose.
 
 use super::Draft;
-use crate::explain::feed::sentence::op_label;
-use crate::explain::feed::views::HeadlineKind;
+use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{Count, Entry, Happening, KeyEvent};
 use protocol::{NodeSet, RoleKind};
 use sim::Outcome;
@@ -42,13 +41,14 @@ impl Draft<'_> {
             }
         } else if let Some(candidate) = self.candidate() {
             self.campaign(candidate);
-        } else if self.stranded_write() {
+        } else if self.stranded_write() || self.unanswered_request() {
             self.detail("Nothing has been chosen yet.", &[]);
+        } else if self.fault_or_repair(None) {
+            self.state("Nothing has been chosen yet.", &[]);
+            self.add_absent(None);
         } else if let Some(server) = preparing.first() {
             self.cut_off(HeadlineKind::Election, NodeSet::of([server.id]));
             self.add_reach(server);
-        } else if self.split() || self.healed() {
-            self.state("Nothing has been chosen yet.", &[]);
         } else if !self.request() {
             self.title(HeadlineKind::Steady, "Nothing has been chosen yet.", &[]);
             let template = if is_safe {
@@ -63,9 +63,18 @@ impl Draft<'_> {
         }
     }
 
+    /// Makes a request that has ended without a result the title. Returns false if there is none.
+    fn unanswered_request(&mut self) -> bool {
+        let Some(event) = self.newest(is_answer) else { return false };
+        let Happening::Answered { command, outcome, .. } = &event.what else { return false };
+        self.answer(event, command, outcome);
+        true
+    }
+
     fn choice(&mut self, entry: &Entry, quorum: &Count, is_safe: bool) {
-        self.committed(HeadlineKind::Request, entry);
-        self.add_quorum("{0} {1} enough to choose it in {2}.", *quorum, self.narrator.term(entry.term));
+        if self.committed(HeadlineKind::Request, entry, None) {
+            self.add_quorum("{0} {1} enough to choose it in {2}.", *quorum, self.narrator.term(entry.term));
+        }
 
         if is_safe {
             self.detail_in_general("No other value may be chosen.", &[]);
@@ -80,11 +89,17 @@ impl Draft<'_> {
 
     /// Describes what an action has led to when a value was already chosen. Returns false if there is nothing to say.
     fn after_choice(&mut self, chosen: &Entry) -> bool {
-        let chip = self.narrator.chip(chosen);
+        let narrator = self.narrator;
+        let chip_beside = |rival| match chosen.write() {
+            Some(write) => narrator.chip_beside(write, narrator.state_of(chosen), rival),
+            None => narrator.chip(chosen),
+        };
+
         let answer = self.newest(is_answer);
-        if self.stranded_write() || answer.is_none() && (self.split() || self.healed()) {
-            self.state("{0} is still chosen.", &[&chip]);
+        if self.stranded_write() || answer.is_none() && self.fault_or_repair(None) {
+            self.state("{0} is still chosen.", &[&chip_beside(self.submitted_write())]);
             self.detail_in_general("No other value may be chosen.", &[]);
+            self.add_absent(None);
             return true;
         }
 
@@ -97,9 +112,14 @@ impl Draft<'_> {
             _ => return false,
         };
 
-        let label = op_label(command.op());
-        self.title(HeadlineKind::Request, "{0} {1}. {2} is already chosen.", &[&label, &fate, &chip]);
-        self.report(event, true);
+        let write = narrator.chip_beside(command, EntryState::Uncommitted, chosen.write());
+        let template = "{0} {1}. {2} is already chosen.";
+        self.title(HeadlineKind::Request, template, &[&write, &fate, &chip_beside(Some(command))]);
+
+        match outcome {
+            Outcome::Unknown => self.add_missing_answer(event),
+            _ => self.report(event, true),
+        }
         true
     }
 }

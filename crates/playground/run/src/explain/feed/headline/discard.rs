@@ -2,21 +2,46 @@
 
 use super::Draft;
 use crate::explain::feed::rows::names;
-use crate::explain::feed::sentence::Chip;
+use crate::explain::feed::sentence::Phrase;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{CommitStatus, Discard, Entry, Happening};
-use protocol::NodeSet;
+use crate::play::journal::{CommitStatus, Discard, Entry, Happening, KeyEvent};
+use protocol::{Command, NodeSet};
 
-impl Draft<'_> {
+impl<'a> Draft<'a> {
+    /// Returns the writes that have been discarded since the last action and aren't committed, in the order of the log.
+    pub(super) fn lost_writes(&self) -> Vec<&'a Entry> {
+        let discarded = self.news.iter().flat_map(|event| match &event.what {
+            Happening::Discarded(discard) => &discard.writes[..],
+            _ => &[],
+        });
+        let mut lost: Vec<&Entry> = discarded.collect();
+
+        // Each server that had a write discards its own copy, and a retry may have put it at another index.
+        let request = |entry: &&Entry| entry.write().map(|write| (write.client(), write.seq()));
+        protocol::sort_by_key(&mut lost, request);
+        lost.dedup_by_key(|entry| request(entry));
+
+        lost.retain(|entry| entry.write().is_some_and(|write| !self.is_committed(write)));
+        protocol::sort_by_key(&mut lost, |entry| entry.index);
+        lost
+    }
+
+    pub(super) fn discarded_chips(&self, entries: &[&Entry], rival: Option<&Command>) -> Phrase {
+        let writes: Vec<&Command> = entries.iter().filter_map(|entry| entry.write()).collect();
+        self.narrator.chips(&writes, EntryState::Discarded, rival)
+    }
+
     /// Describes a discarded entry that has no rival write to be compared with.
     pub(super) fn discard(&mut self, Discard { entry, spread, .. }: &Discard) {
         let narrator = self.narrator;
-        let step_down = self.news.iter().find(
-            |event| matches!(event.what, Happening::SteppedDown { node, led: true, .. } if node == entry.author),
-        );
-        let remaining = narrator.journal.holders(entry);
         let status = narrator.commit_status(entry);
+        let lost = self.lost_writes();
+        if lost.len() > 1 && status != CommitStatus::Committed {
+            return self.discarded_writes(entry, &lost);
+        }
 
+        let step_down = self.step_down_of(entry);
+        let remaining = narrator.journal.holders(entry);
         let template = match step_down {
             _ if !remaining.is_empty() => "A copy of {1} was discarded.",
             Some(_) => "{0} stepped down. Its {2} was discarded.",
@@ -27,10 +52,9 @@ impl Draft<'_> {
         }
 
         let noun = if entry.write().is_some() { "write" } else { "entry" };
-        let chip = Chip(&entry.content, EntryState::Discarded);
-        let Chip(_, current_state) = narrator.chip(entry);
-        let state = if remaining.is_empty() { EntryState::Discarded } else { current_state };
-        self.title(HeadlineKind::Truncated, template, &[&entry.author, &Chip(&entry.content, state), &noun]);
+        let chip = narrator.chip_as(&entry.content, EntryState::Discarded);
+        let copy = if remaining.is_empty() { &chip } else { &narrator.chip(entry) };
+        self.title(HeadlineKind::Truncated, template, &[&entry.author, copy, &noun]);
 
         let droppers = self.news.iter().filter_map(|event| match &event.what {
             Happening::Discarded(other) if other.entry.is_same(entry, narrator.spec.slots) => {
@@ -62,6 +86,32 @@ impl Draft<'_> {
 
         self.add_holders(entry);
         entry.write().into_iter().for_each(|write| self.add_client(write));
+    }
+
+    /// Describes several discarded writes. `entry` is the most important one in the latest discard.
+    fn discarded_writes(&mut self, entry: &Entry, lost: &[&Entry]) {
+        let narrator = self.narrator;
+        let is_gone = lost.iter().all(|entry| narrator.journal.holders(entry).is_empty());
+        let is_own = lost.iter().all(|other| other.author == entry.author);
+        let step_down = self.step_down_of(entry).filter(|_| is_gone && is_own);
+
+        let template = match step_down {
+            Some(_) => "{0} stepped down. Its {1} writes were discarded.",
+            None if is_gone => "{1} writes were discarded.",
+            None => "{1} writes are being discarded.",
+        };
+        self.title(HeadlineKind::Truncated, template, &[&entry.author, &lost.len()]);
+        self.reported.extend(step_down.map(|event| event.id));
+
+        self.state("{0} were never {1}.", &[&self.discarded_chips(lost, None), &narrator.decided()]);
+        entry.write().into_iter().for_each(|write| self.add_client(write));
+    }
+
+    /// Returns the event in which the leader that created an entry has stepped down since the last action.
+    fn step_down_of(&self, entry: &Entry) -> Option<&'a KeyEvent> {
+        self.news.iter().copied().find(
+            |event| matches!(event.what, Happening::SteppedDown { node, led: true, .. } if node == entry.author),
+        )
     }
 
     /// Names the servers that haven't discarded an entry yet.

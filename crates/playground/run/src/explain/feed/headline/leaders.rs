@@ -1,8 +1,9 @@
 //! The headline's sentences about who leads: one leader, several at once, or one that has stepped down.
 
-use super::{Draft, is_leader_change, is_write};
+use super::network::is_cut;
+use super::{Draft, is_leader_change};
 use crate::explain::feed::views::HeadlineKind;
-use crate::play::journal::{Happening, KeyEvent, ServerState, StepDown, Style};
+use crate::play::journal::{Count, Entry, Happening, KeyEvent, ServerState, StepDown, Style};
 use protocol::{NodeId, NodeSet, RoleKind};
 
 impl Draft<'_> {
@@ -13,65 +14,86 @@ impl Draft<'_> {
             self.hint = "Submit a write, click a server for its menu, or drag across the links to partition the network.";
         }
 
-        let news = self.news;
-        let is_recovery = |event: &&&KeyEvent| match &event.what {
-            Happening::Recovered { entry, .. } => entry.term == leader.term(),
-            _ => false,
-        };
-        news.iter().rev().filter(is_recovery).take(2).for_each(|event| self.report(event, false));
-
-        let election = news
-            .iter()
-            .find(|event| matches!(event.what, Happening::Elected { node, term, .. } if (node, term) == (leader.id, leader.term())));
-        if let Some(Happening::Elected { votes, .. }) = election.map(|event| &event.what) {
-            self.name_leader(leader.id);
-            match self.narrator.style {
-                Style::Syncs => {
-                    // Such a leader steps down as soon as it's cut off, so it never shows up as a second leader.
-                    let is_step_down = |what: &Happening| {
-                        matches!(what, Happening::SteppedDown { led: true, reason: StepDown::NoQuorum, .. })
-                    };
-                    if let Some(Happening::SteppedDown { node, .. }) =
-                        self.newest(is_step_down).map(|event| &event.what)
-                        && *node != leader.id
-                    {
-                        self.state("{0} lost its majority and stepped down.", &[node]);
-                    }
-                    self.detail_in_general("A majority has acknowledged {0}'s history.", &[&leader.id])
-                }
-                _ => self
-                    .detail("{0} won with {1}.", &[&leader.id, &votes.support(self.narrator.spec.support)]),
+        let election = self.news.iter().find_map(|event| match event.what {
+            Happening::Elected { node, term, votes } if (node, term) == (leader.id, leader.term()) => {
+                Some(votes)
             }
-            self.add_inherited_write(leader);
-        } else if let Some(rival) = self.candidate().filter(|rival| rival.term() > leader.term()) {
+            _ => None,
+        });
+        let rival = self.candidate().filter(|rival| rival.term() > leader.term());
+        let (verb, reach) = (leader.contact().verb(), leader.reached().share());
+
+        if let Some(votes) = election {
+            self.new_leader(leader, votes);
+        } else if let Some(rival) = rival {
             self.add_split_vote(rival);
             self.detail(
                 "{0} is in {1} and wants to take over.",
                 &[&rival.id, &self.narrator.term(rival.term())],
             );
+        } else if self.fault_or_repair(Some(leader)) {
+            self.state("{0} leads {1} and {2} {3}.", &[&leader.id, &term, &verb, &reach]);
         } else {
-            if self.healed() {
-                self.add_leader(leader);
-            }
-            self.detail("{0} {1} {2}.", &[&leader.id, &leader.contact().verb(), &leader.reached().share()]);
+            self.detail("{0} {1} {2}.", &[&leader.id, &verb, &reach]);
         }
+    }
+
+    /// Describes how a leader has been elected since the last action.
+    fn new_leader(&mut self, leader: &ServerState, votes: Count) {
+        let narrator = self.narrator;
+        let support = votes.support(narrator.spec.support);
+        self.name_leader(leader.id);
+
+        let disruption = self.disruption();
+        if let Some(disruption) = disruption {
+            self.disrupted(disruption);
+            let template = if disruption.leader == leader.id {
+                "{0} stepped down, but has won {1} with {2}."
+            } else {
+                "{0} has won {1} with {2}."
+            };
+            self.state(template, &[&leader.id, &narrator.term(leader.term()), &support]);
+        }
+
+        let is_recovery = |event: &&&KeyEvent| match &event.what {
+            Happening::Recovered { entry, .. } => entry.term == leader.term(),
+            _ => false,
+        };
+        self.news.iter().rev().filter(is_recovery).take(2).for_each(|event| self.report(event, false));
+
+        match narrator.style {
+            _ if disruption.is_some() => {}
+            Style::Syncs => self.add_synchronization(leader),
+            _ => self.detail("{0} won with {1}.", &[&leader.id, &support]),
+        }
+        self.add_inherited_write(leader);
+    }
+
+    /// Says how a leader took over in a protocol where it synchronizes its followers first.
+    fn add_synchronization(&mut self, leader: &ServerState) {
+        // Such a leader steps down as soon as it's cut off, so it never shows up as a second leader.
+        let is_step_down = |what: &Happening| {
+            matches!(what, Happening::SteppedDown { led: true, reason: StepDown::NoQuorum, .. })
+        };
+        if let Some(Happening::SteppedDown { node, .. }) = self.newest(is_step_down).map(|event| &event.what)
+            && *node != leader.id
+        {
+            self.state("{0} lost its majority and stepped down.", &[node]);
+        }
+        self.detail_in_general("A majority has acknowledged {0}'s history.", &[&leader.id]);
     }
 
     /// Says that a new leader has the last write that an earlier one committed.
     fn add_inherited_write(&mut self, leader: &ServerState) {
         let narrator = self.narrator;
-        let last_write = self.latest.iter().find_map(|event| match &event.what {
-            Happening::Committed { entry, .. } if entry.write().is_some() => Some(entry),
-            _ => None,
-        });
         // A leader that had to recover entries has already said so.
         let has_recovered = self.newest(|what| matches!(what, Happening::Recovered { .. })).is_some();
 
-        if let Some(entry) = last_write.filter(|_| !has_recovered)
-            && entry.term < leader.term()
-            && narrator.journal.holders(entry).has(leader.id)
+        if let Some(last) = self.last_write().filter(|_| !has_recovered)
+            && last.entry.term < leader.term()
+            && narrator.journal.holders(last.entry).has(leader.id)
         {
-            self.detail("{0} is still there.", &[&narrator.chip(entry)]);
+            self.detail("{0} is still there.", &[&narrator.chip(last.entry)]);
         }
     }
 
@@ -80,7 +102,8 @@ impl Draft<'_> {
         let narrator = self.narrator;
         let term = narrator.term(leader.term());
         self.name_leader(leader.id);
-        let write = self.latest.iter().find(|event| is_write(&event.what));
+        // A stalled cluster's headline has a sentence of its own about that write.
+        let write = self.last_write().filter(|_| !narrator.journal.is_stalled).map(|last| last.event);
         match write.map(|event| &event.what) {
             Some(Happening::Committed { entry, is_retry, .. }) if entry.term == leader.term() => {
                 let retried = entry.content.command().filter(|_| *is_retry);
@@ -107,18 +130,30 @@ impl Draft<'_> {
             }
             _ => is_leader_change(what),
         };
+        // A crash that leaves both leaders as they were would otherwise get no answer.
+        let is_unchanged = self.newest(is_leader_change).is_none()
+            && !self.lacks_quorum(newest)
+            && !self.last_action().is_some_and(is_cut);
+
         match self.newest(is_news).map(|event| &event.what) {
-            Some(Happening::Committed { entry, .. }) => self.committed(HeadlineKind::TwoLeaders, entry),
+            Some(Happening::Committed { entry, .. }) => {
+                let stranded = self.pending_entry(stale.id).and_then(Entry::write);
+                self.committed(HeadlineKind::TwoLeaders, entry, stranded);
+            }
+            _ if is_unchanged && self.fault(HeadlineKind::TwoLeaders, Some(newest)) => {}
             Some(Happening::CannotCommit { node, entry, .. })
                 if self.lacks_quorum(self.narrator.journal.server(*node)) =>
             {
-                self.no_quorum_for(HeadlineKind::TwoLeaders, *node, self.narrator.chip(entry));
+                self.no_quorum_for(HeadlineKind::TwoLeaders, *node, &self.narrator.chip(entry));
             }
             _ => self.rivalry(newest, count),
         }
 
         self.add_stale_leader(stale);
         self.add_leader(newest);
+        if self.narrator.journal.is_stalled {
+            self.add_disks();
+        }
     }
 
     /// Sets a title that says which of several leaders can commit.
@@ -169,17 +204,16 @@ impl Draft<'_> {
 
     pub(super) fn step_down(&mut self, node: NodeId, reason: StepDown) {
         let narrator = self.narrator;
-        self.title(HeadlineKind::SteppedDown, "{0} stepped down.", &[&node]);
-        match reason {
-            StepDown::NewerTerm(term, from) => {
-                self.state(
-                    "It saw {0} from {1}, which is newer than its own.",
-                    &[&narrator.term(term), &from],
-                );
-            }
-            StepDown::NoQuorum => self.state("It lost contact with a majority.", &[]),
-            StepDown::Removed => self.state("It had committed its own removal.", &[]),
-            StepDown::Learned | StepDown::Other => {}
+        let template = match reason {
+            StepDown::NewerTerm(..) => "{0} saw a newer {1} and stepped down.",
+            StepDown::NoQuorum => "{0} lost its majority and stepped down.",
+            StepDown::Removed => "{0} committed its own removal and stepped down.",
+            StepDown::Learned | StepDown::Other => "{0} stepped down.",
+        };
+        self.title(HeadlineKind::SteppedDown, template, &[&node, &narrator.spec.term]);
+
+        if let StepDown::NewerTerm(term, from) = reason {
+            self.state("It learned of {0} from {1}.", &[&narrator.term(term), &from]);
         }
     }
 }

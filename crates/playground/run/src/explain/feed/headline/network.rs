@@ -2,14 +2,14 @@
 //! minority, and its healing.
 
 use super::Draft;
-use crate::explain::feed::sentence::Chip;
+use crate::explain::feed::sentence::Phrase;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{Happening, KeyEvent, Retry, Style, UserAction};
-use protocol::{Command, Content, NodeId, NodeSet};
-use sim::{Fate, Operation, Outcome};
+use crate::play::journal::{Happening, KeyEvent, Retry, ServerState, Style, UserAction};
+use protocol::{Command, NodeId, NodeSet};
+use sim::{Fate, Operation};
 
 /// What a server without a quorum did with a client's write.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Handling {
     Proposed,
     TurnedAway,
@@ -21,8 +21,13 @@ impl<'a> Draft<'a> {
         self.latest.get(self.news.len()).copied()
     }
 
+    /// Returns the write that the last action submitted.
+    pub(super) fn submitted_write(&self) -> Option<&'a Command> {
+        Some(self.submitted_in(self.last_action()?)?.0)
+    }
+
     /// Makes the servers that the last action has cut off the title. Returns false if there are none.
-    pub(super) fn split(&mut self) -> bool {
+    fn split(&mut self) -> bool {
         let journal = self.narrator.journal;
         let has_cut = self.last_action().is_some_and(is_cut);
         let stranded = journal.servers.iter().filter(|server| server.is_running && self.lacks_quorum(server));
@@ -36,14 +41,25 @@ impl<'a> Draft<'a> {
         true
     }
 
-    /// Makes the healed network the title. Returns false unless that was the last action.
-    pub(super) fn healed(&mut self) -> bool {
-        let is_heal =
-            self.last_action().is_some_and(|event| matches!(event.what, Happening::Acted(UserAction::Heal)));
-        if is_heal {
-            self.title(HeadlineKind::Steady, "The network has healed.", &[]);
-        }
-        is_heal
+    /// Makes the links that the last action has restored the title. Returns false if it didn't restore any.
+    fn healed(&mut self) -> bool {
+        let is_whole = self.narrator.runner.cluster.cuts().is_empty();
+        let template =
+            match self.last_action().map(|event| &event.what) {
+                Some(Happening::Acted(
+                    UserAction::Heal | UserAction::Restore(..) | UserAction::Partition(_),
+                )) if is_whole => "The network has healed.",
+                Some(Happening::Acted(UserAction::Restore(..))) => "A link works again.",
+                _ => return false,
+            };
+        self.title(HeadlineKind::Steady, template, &[]);
+        true
+    }
+
+    /// Makes the last action the title if it was a fault or a repair. `leader` must reach a quorum. Returns false for
+    /// any other action.
+    pub(super) fn fault_or_repair(&mut self, leader: Option<&ServerState>) -> bool {
+        self.split() || self.healed() || self.fault(HeadlineKind::Steady, leader) || self.returned()
     }
 
     /// Returns what a server did with a write while its client waited. It's `None` if the server only passed the client
@@ -93,13 +109,15 @@ impl<'a> Draft<'a> {
         // A client that reaches the other side may have got its write through there.
         let server = narrator.journal.server(to);
         let is_stranded = server.is_running && self.lacks_quorum(server) && !self.is_committed(write);
-        if !is_stranded || !matches!(self.outcome_of(write), Some(Outcome::Unknown)) {
+        if !is_stranded || !self.is_in_doubt(write) {
             return false;
         }
 
-        let chip = Chip(&Content::Command(write.clone()), EntryState::Uncommitted);
+        // Paxos goes on to name the value that is chosen.
+        let chosen = self.last_write().filter(|_| narrator.style == Style::Decree);
+        let chip = narrator.chip_beside(write, EntryState::Uncommitted, chosen.map(|chosen| chosen.write));
         match self.handling(to, write) {
-            Some(Handling::Proposed) => self.no_quorum_for(HeadlineKind::Request, to, chip),
+            Some(Handling::Proposed) => self.no_quorum_for(HeadlineKind::Request, to, &chip),
             Some(Handling::TurnedAway) => {
                 self.title(HeadlineKind::Request, "{0} turned {1} away.", &[&to, &chip])
             }
@@ -111,8 +129,8 @@ impl<'a> Draft<'a> {
     }
 
     /// Sets the title for a write that a server has proposed, but can't get to a quorum.
-    pub(super) fn no_quorum_for(&mut self, kind: HeadlineKind, server: NodeId, write: Chip<'_>) {
-        self.title(kind, "{0} can't get a {1} for {2}.", &[&server, &self.narrator.quorum(), &write]);
+    pub(super) fn no_quorum_for(&mut self, kind: HeadlineKind, server: NodeId, write: &Phrase) {
+        self.title(kind, "{0} can't get a {1} for {2}.", &[&server, &self.narrator.quorum(), write]);
     }
 }
 

@@ -1,15 +1,14 @@
 //! The headline for a cluster with a working leader: what it is replicating, and what its clients know.
 
+use super::network::is_cut;
 use super::{Draft, is_leader_change, is_write};
-use crate::explain::feed::sentence::Chip;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{
     CatchUp, CommitStatus, Count, Entry, Happening, KeyEvent, ServerState, UserAction,
 };
-use protocol::{Command, Content, Span};
-use sim::{Operation, Outcome};
+use protocol::{Command, NodeId, Span};
 
-/// How long a result stays the title before a minority's election may replace it. Those never end, so they would
+/// How long an action or its result stays the title before a minority's election may replace it. Those never end, so they would
 /// otherwise hide every result at once.
 const RESULT_STAYS_FOR: Span = Span::ms(1000);
 
@@ -36,10 +35,7 @@ impl<'a> Draft<'a> {
         // A new leader matters more than the servers that catch up with it.
         let is_minor = |what: &Happening| is_elected && matches!(what, Happening::CaughtUp { .. });
         let result = self.news.iter().find(|event| is_news(&event.what) && !is_minor(&event.what));
-        let attempt = self.newest(|what| matches!(what, Happening::CannotWin { .. })).filter(|attempt| {
-            result.is_none_or(|result| attempt.moment.at > result.moment.at + RESULT_STAYS_FOR)
-        });
-        let event = blocked.copied().or(attempt).or(result.copied());
+        let event = blocked.copied().or(self.hopeless_election(result.copied())).or(result.copied());
 
         let pending = self.pending_entry(leader.id).filter(|entry| entry.content.command().is_some());
         let is_newer =
@@ -72,12 +68,27 @@ impl<'a> Draft<'a> {
         }
     }
 
+    /// Returns the latest election of a server that can't reach a quorum, unless it would hide something newer that the
+    /// user has done, or its `result`.
+    fn hopeless_election(&self, result: Option<&KeyEvent>) -> Option<&'a KeyEvent> {
+        let (election, node) = self.news.iter().find_map(|event| {
+            let node = candidate_in(&event.what)?;
+            self.lacks_quorum(self.narrator.journal.server(node)).then_some((*event, node))
+        })?;
+
+        let is_cause = |action: &&KeyEvent| is_cut(action) || self.returned_server() == Some(node);
+        let shown = result.or(self.last_action().filter(|action| !is_cause(action)));
+        shown.is_none_or(|shown| election.moment.at > shown.moment.at + RESULT_STAYS_FOR).then_some(election)
+    }
+
     /// Makes an event the title. Returns false if it doesn't deserve one.
     fn title_from_event(&mut self, leader: &ServerState, event: &KeyEvent) -> bool {
         let narrator = self.narrator;
         match &event.what {
             Happening::Committed { entry, quorum, on_disk, is_retry, is_inherited, .. } => {
-                self.committed(HeadlineKind::Request, entry);
+                if !self.committed(HeadlineKind::Request, entry, None) {
+                    return true;
+                }
 
                 let template = if narrator.spec.slots {
                     Some("{0} {1} enough to choose it for {2}.")
@@ -91,7 +102,7 @@ impl<'a> Draft<'a> {
                     self.reported.push(event.id);
                 }
                 self.report(event, true);
-                self.add_acknowledgement(entry);
+                entry.content.command().into_iter().for_each(|command| self.add_acknowledgement(command));
             }
             Happening::CaughtUp { node, index, behind, how: CatchUp::Complete } => {
                 self.title(HeadlineKind::Steady, "{0} has caught up.", &[node]);
@@ -101,14 +112,11 @@ impl<'a> Draft<'a> {
                 self.state("It has everything up to {0}.", &[&narrator.index(*index)]);
                 self.add_leader(leader);
             }
-            Happening::CannotWin { node, .. } if self.lacks_quorum(narrator.journal.server(*node)) => {
+            Happening::Campaigned { node, .. } | Happening::CannotWin { node, .. } => {
                 self.cannot_win(narrator.journal.server(*node), leader);
             }
             Happening::Answered { command, outcome, .. }
-            | Happening::RetrySucceeded { command, outcome, .. } => {
-                self.title(HeadlineKind::Request, answer_title(outcome), &[&command.client()]);
-                self.report(event, true);
-            }
+            | Happening::RetrySucceeded { command, outcome, .. } => self.answer(event, command, outcome),
             Happening::FromEarlierTerm { node, entry, .. }
                 if narrator.commit_status(entry) == CommitStatus::Open =>
             {
@@ -128,9 +136,17 @@ impl<'a> Draft<'a> {
         true
     }
 
-    /// Sets the title for an entry that has been committed or chosen.
-    pub(super) fn committed(&mut self, kind: HeadlineKind, entry: &Entry) {
-        self.title(kind, "{0} is {1}.", &[&self.narrator.chip(entry), &self.narrator.decided()]);
+    /// Sets the title for an entry that has been committed or chosen, told apart from any `rival` on screen. Returns false
+    /// if the title says instead that its command was refused.
+    pub(super) fn committed(&mut self, kind: HeadlineKind, entry: &Entry, rival: Option<&Command>) -> bool {
+        let narrator = self.narrator;
+        let chip = match entry.write() {
+            Some(write) if self.refusal(kind, write) => return false,
+            Some(write) => narrator.chip_beside(write, narrator.state_of(entry), rival),
+            None => narrator.chip(entry),
+        };
+        self.title(kind, "{0} is {1}.", &[&chip, &narrator.decided()]);
+        true
     }
 
     /// Adds the count that decided an entry, and the index or ballot that it was for. The template has to call the count
@@ -142,19 +158,19 @@ impl<'a> Draft<'a> {
 
     fn cannot_win(&mut self, server: &ServerState, leader: &ServerState) {
         let narrator = self.narrator;
-        let template =
-            narrator.in_general("{0} is trying again, but can't win.").unwrap_or("{0} is trying to win.");
+        let template = if leader.reach.has(server.id) {
+            "{0} is trying to get elected."
+        } else {
+            "{0} is cut off, so it's trying to get elected."
+        };
         self.title(HeadlineKind::Election, template, &[&server.id]);
 
-        let template = if server.term() > leader.term() {
-            "It {2} only {0}, and it's already in {1}."
-        } else {
-            "It {2} only {0}."
-        };
-        self.state(
-            template,
-            &[&server.reached().share(), &narrator.term(server.term()), &server.contact().verb()],
-        );
+        let template =
+            narrator.in_general("It can't win, because it {0} only {1}.").unwrap_or("It {0} only {1}.");
+        self.state(template, &[&server.contact().verb(), &server.reached().share()]);
+        if server.term() > leader.term() {
+            self.state("It's already in {0}.", &[&narrator.term(server.term())]);
+        }
         self.add_leader(leader);
     }
 
@@ -169,27 +185,6 @@ impl<'a> Draft<'a> {
         true
     }
 
-    /// Returns what a command's client knows about its outcome.
-    pub(super) fn outcome_of(&self, command: &Command) -> Option<&'a Outcome> {
-        Some(&self.operation_of(command)?.outcome)
-    }
-
-    pub(super) fn operation_of(&self, command: &Command) -> Option<&'a Operation> {
-        let client = self.narrator.runner.cluster.clients().get(command.client().slot())?;
-        client.operations.get((command.seq() as usize).checked_sub(1)?)
-    }
-
-    /// Says whether the client that sent an entry's command knows that it succeeded.
-    fn add_acknowledgement(&mut self, entry: &Entry) {
-        let Some(command) = entry.content.command() else { return };
-        match self.outcome_of(command) {
-            Some(Outcome::Done(_)) => self.detail("{0} has its reply.", &[&command.client()]),
-            Some(Outcome::Pending) => self.detail("{0} doesn't know yet.", &[&command.client()]),
-            Some(Outcome::Unknown) => self.detail("{0} gave up, so it doesn't know.", &[&command.client()]),
-            _ => {}
-        }
-    }
-
     /// Makes the request that was just submitted the title. Returns false if there is none in progress.
     pub(super) fn request(&mut self) -> bool {
         let action = self.last_action().map(|event| &event.what);
@@ -200,7 +195,7 @@ impl<'a> Draft<'a> {
         };
 
         let op = operation.command.op();
-        let chip = Chip(&Content::Command(operation.command.clone()), EntryState::Uncommitted);
+        let chip = self.narrator.chip_beside(&operation.command, EntryState::Uncommitted, None);
         self.title(HeadlineKind::Request, "{0} has sent {1} and is waiting.", &[client, &chip]);
 
         if op.writes() {
@@ -214,11 +209,8 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// Returns the title for an operation's outcome. Its placeholder is the client.
-fn answer_title(outcome: &Outcome) -> &'static str {
-    match outcome {
-        Outcome::Done(_) => "{0} has its answer.",
-        Outcome::Failed => "{0}'s request failed.",
-        Outcome::Unknown | Outcome::Pending => "{0} doesn't know the outcome.",
-    }
+/// Returns the server that started an election in an event.
+fn candidate_in(what: &Happening) -> Option<NodeId> {
+    let (Happening::Campaigned { node, .. } | Happening::CannotWin { node, .. }) = what else { return None };
+    Some(*node)
 }

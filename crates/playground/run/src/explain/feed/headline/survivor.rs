@@ -5,88 +5,84 @@
 //! then the headline says that too.
 
 use super::Draft;
+use super::commits::Commit;
 use super::network::{Handling, is_cut};
-use crate::explain::feed::sentence::Chip;
+use crate::explain::feed::sentence::Phrase;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{CommitStatus, Discard, Entry, Happening, KeyEvent, StepDown, UserAction};
-use protocol::{Command, Content, NodeId, Op};
+use crate::play::journal::{CommitStatus, Discard, Happening, KeyEvent, StepDown, UserAction};
+use protocol::{Command, NodeId, Op};
 use sim::Outcome;
 
-/// A committed write.
-#[derive(Clone, Copy)]
-struct Commit<'a> {
-    event: &'a KeyEvent,
-    entry: &'a Entry,
-    op: &'a Op,
-    is_inherited: bool,
-}
-
-impl<'a> Commit<'a> {
-    fn of(event: &'a KeyEvent) -> Option<Commit<'a>> {
-        let Happening::Committed { entry, is_inherited, .. } = &event.what else { return None };
-        Some(Commit { event, entry, op: entry.write()?.op(), is_inherited: *is_inherited })
-    }
-}
-
 impl<'a> Draft<'a> {
-    /// Returns the latest committed writes, newest first.
-    fn commits(&self) -> impl Iterator<Item = Commit<'a>> + use<'a> {
-        self.latest.iter().copied().filter_map(Commit::of)
-    }
-
-    fn commit_of(&self, request: &Command) -> Option<Commit<'a>> {
-        self.commits().find(|commit| commit.entry.is_for(request))
-    }
-
-    pub(super) fn is_committed(&self, request: &Command) -> bool {
-        self.commit_of(request).is_some()
-    }
-
     /// Returns the newest matching commit of another write, preferably one to the same key.
     fn rival(&self, loser: &Command, is_wanted: &dyn Fn(&Commit<'a>) -> bool) -> Option<Commit<'a>> {
-        let rivals = || self.commits().filter(|commit| !commit.entry.is_for(loser) && is_wanted(commit));
-        rivals().find(|rival| rival.op.key() == loser.op().key()).or_else(|| rivals().next())
+        let is_rival = |commit: &Commit<'a>| {
+            !commit.entry.is_for(loser) && !self.is_refused(commit.write) && is_wanted(commit)
+        };
+        let rivals = || self.commits().filter(is_rival);
+        rivals().find(|rival| rival.write.op().key() == loser.op().key()).or_else(|| rivals().next())
+    }
+
+    /// Returns the chip of the write that has won, told apart from the loser's.
+    fn winner_chip(&self, winner: Commit<'_>, loser: &Command) -> Phrase {
+        self.narrator.chip_beside(winner.write, self.narrator.state_of(winner.entry), Some(loser))
     }
 
     /// Compares a discarded write with the one that was committed instead. Returns false if there is none.
     pub(super) fn discarded_write(&mut self, discard: &Discard) -> bool {
         let narrator = self.narrator;
-        let Discard { entry, spread, writes, .. } = discard;
+        let Discard { entry, spread, .. } = discard;
         let Some(loser) = entry.write().filter(|_| narrator.commit_status(entry) == CommitStatus::Conflicts)
         else {
             return false;
         };
 
-        let lost = Chip(&entry.content, EntryState::Discarded);
-        let winner = self.rival(loser, &|commit| commit.entry.index >= entry.index);
-        let is_gone = narrator.journal.holders(entry).is_empty();
+        let retry = self.commit_of(loser);
+        // What was committed after a retry never competed with the first attempt.
+        let is_rival = |commit: &Commit<'_>| {
+            commit.entry.index >= entry.index
+                && retry.is_none_or(|retry| commit.entry.index < retry.entry.index)
+        };
+        let winner = self.rival(loser, &is_rival);
+        let rival = winner.map(|winner| winner.write);
+        let lost = self.lost_writes();
 
-        match (winner, self.commit_of(loser)) {
+        match (winner, retry) {
             (_, Some(retry)) => self.retried(HeadlineKind::Truncated, winner, retry),
             (Some(winner), None) => {
-                let template = match (*writes > 1, is_gone) {
+                let is_gone = lost.iter().all(|entry| narrator.journal.holders(entry).is_empty());
+                let template = match (lost.len() > 1, is_gone) {
                     (false, true) => "{0} survived. {1} was discarded.",
                     (false, false) => "{0} survived. {1} is being discarded.",
-                    (true, true) => "{0} survived. {1} and {2} more were discarded.",
-                    (true, false) => "{0} survived. {1} and {2} more are being discarded.",
+                    (true, true) => "{0} survived. {1} were discarded.",
+                    (true, false) => "{0} survived. {1} are being discarded.",
                 };
+                let namesake =
+                    lost.iter().filter_map(|entry| entry.write()).find(|one| one.op() == winner.write.op());
+                let survivor = self.winner_chip(winner, namesake.unwrap_or(loser));
                 self.title(
                     HeadlineKind::Truncated,
                     template,
-                    &[&narrator.chip(winner.entry), &lost, &(writes - 1)],
+                    &[&survivor, &self.discarded_chips(&lost, rival)],
                 );
             }
             (None, None) => return false,
         }
-        winner.into_iter().for_each(|winner| self.add_winner(winner));
+        winner.into_iter().for_each(|winner| self.add_winner(winner, loser));
 
-        let template = match (self.commit_of(loser).is_some(), spread.is_quorum()) {
-            (true, false) => "The first {0} reached only {1} and was discarded.",
-            (true, true) => "The first {0} reached {1}, but was never {2}.",
+        let template = match (retry.is_some(), spread.is_quorum()) {
+            (true, false) => "{3}'s first {0} reached only {1} and was discarded.",
+            (true, true) => "{3}'s first {0} reached {1}, but was never {2}.",
             (false, false) => "{0} reached only {1}.",
             (false, true) => "{0} reached {1}, but was never {2}.",
         };
-        self.state(template, &[&lost, spread, &narrator.decided()]);
+        let chip = narrator.chip_beside(loser, EntryState::Discarded, rival.filter(|_| retry.is_none()));
+        self.state(template, &[&chip, spread, &narrator.decided(), &loser.client()]);
+
+        if retry.is_some() && !lost.is_empty() {
+            let template = if lost.len() > 1 { "{0} were discarded too." } else { "{0} was discarded too." };
+            self.state(template, &[&self.discarded_chips(&lost, Some(loser))]);
+        }
 
         self.add_holders(entry);
         self.add_client(loser);
@@ -100,12 +96,13 @@ impl<'a> Draft<'a> {
         let narrator = self.narrator;
         let Some((partition, heal)) = self.healed_partition() else { return false };
 
-        let mut submitted = partition.iter().filter_map(|event| self.submitted_in(event));
+        let submitted = partition.iter().rev().filter_map(|event| self.submitted_in(event));
         let is_left_behind = |(write, to): &(&Command, NodeId)| {
             self.commit_of(write).is_none_or(|commit| commit.event.id > heal.id)
                 && partition.iter().any(|event| is_stranded(&event.what, *to))
         };
-        let Some((loser, server)) = submitted.find(is_left_behind) else { return false };
+        let left_behind: Vec<(&Command, NodeId)> = submitted.filter(is_left_behind).collect();
+        let Some(&(loser, _)) = left_behind.last() else { return false };
 
         let during = |commit: &Commit<'_>| partition.iter().any(|event| event.id == commit.event.id);
         let Some(winner) = self.rival(loser, &during) else { return false };
@@ -121,25 +118,30 @@ impl<'a> Draft<'a> {
             None => {
                 let was_partition = narrator.session.was_partitioned_before(heal.moment.position);
                 let template = if was_partition { "{0} survived the partition." } else { "{0} survived." };
-                self.title(HeadlineKind::Request, template, &[&narrator.chip(winner.entry)]);
+                self.title(HeadlineKind::Request, template, &[&self.winner_chip(winner, loser)]);
             }
         }
-        self.add_winner(winner);
-
-        if let Some(handling) = self.handling(server, loser) {
-            let template = match handling {
-                Handling::Proposed => "{0} couldn't get a {2} for {1}.",
-                Handling::TurnedAway => "{0} turned {1} away.",
-            };
-            let state = if retry.is_some() { EntryState::Committed } else { EntryState::Uncommitted };
-            self.state(
-                template,
-                &[&server, &Chip(&Content::Command(loser.clone()), state), &narrator.quorum()],
-            );
-        }
-
+        self.add_winner(winner, loser);
+        self.add_handling(&left_behind, winner);
         self.add_client(loser);
         true
+    }
+
+    /// Says what a minority's server did with the last of some writes, and with the others that fared alike.
+    fn add_handling(&mut self, submitted: &[(&Command, NodeId)], winner: Commit<'_>) {
+        let fate =
+            |&(write, to): &(&Command, NodeId)| (to, self.handling(to, write), self.is_committed(write));
+        let Some(last @ (server, Some(handling), is_committed)) = submitted.last().map(fate) else { return };
+        let writes: Vec<&Command> =
+            submitted.iter().filter(|one| fate(one) == last).map(|(write, _)| *write).collect();
+
+        let template = match handling {
+            Handling::Proposed => "{0} couldn't get a {2} for {1}.",
+            Handling::TurnedAway => "{0} turned {1} away.",
+        };
+        let state = if is_committed { EntryState::Committed } else { EntryState::Uncommitted };
+        let chips = self.narrator.chips(&writes, state, Some(winner.write));
+        self.state(template, &[&server, &chips, &self.narrator.quorum()]);
     }
 
     /// If the last action ended a partition, returns the key events during it, newest first, and that action.
@@ -163,7 +165,7 @@ impl<'a> Draft<'a> {
     /// Sets the title for a loser whose client has since got it committed.
     fn retried(&mut self, kind: HeadlineKind, winner: Option<Commit<'_>>, retry: Commit<'_>) {
         let narrator = self.narrator;
-        let Some(write) = retry.entry.write() else { return };
+        let write = retry.write;
         // The network or a server may have kept the first request, without the client sending another.
         let is_retry = self.operation_of(write).is_some_and(|operation| operation.tries > 1);
         let whose = format!("{}'s{}", write.client(), if is_retry { " retry of" } else { "" });
@@ -174,37 +176,37 @@ impl<'a> Draft<'a> {
             return self.title(kind, "{0} {1} is {2}.", &[&whose, &chip, &narrator.decided()]);
         };
 
-        let overwrites = matches!(retry.op, Op::Set { .. })
-            && retry.op.key() == winner.op.key()
+        let overwrites = matches!(write.op(), Op::Set { .. })
+            && write.op().key() == winner.write.op().key()
             && retry.entry.index > winner.entry.index;
         let template = if overwrites {
             "{0} survived, but {1} {2} overwrote it."
         } else {
             "{0} survived, and so did {1} {2}."
         };
-        self.title(kind, template, &[&narrator.chip(winner.entry), &whose, &chip]);
+        self.title(kind, template, &[&self.winner_chip(winner, write), &whose, &chip]);
     }
 
     /// Gives the winner's quorum as a fact and not as the reason, because a majority alone doesn't commit an entry. It
     /// has no count, because the loser's servers have their copies by now.
-    fn add_winner(&mut self, winner: Commit<'_>) {
+    fn add_winner(&mut self, winner: Commit<'_>, loser: &Command) {
         let narrator = self.narrator;
         let template = if winner.is_inherited {
             "{0} was {1} along with an entry from a later term."
         } else {
             narrator.in_general("{0} reached a {2} and was {1}.").unwrap_or("{0} was {1}.")
         };
-        self.state(template, &[&narrator.chip(winner.entry), &narrator.decided(), &narrator.quorum()]);
+        self.state(template, &[&self.winner_chip(winner, loser), &narrator.decided(), &narrator.quorum()]);
     }
 
     /// Says what the loser's client knows.
     pub(super) fn add_client(&mut self, loser: &Command) {
         match self.outcome_of(loser) {
-            _ if self.commit_of(loser).is_some() => {}
+            _ if self.is_committed(loser) || self.is_refused(loser) => {}
             Some(Outcome::Done(_)) => {
                 self.state("{0} was told that its write had succeeded.", &[&loser.client()])
             }
-            Some(Outcome::Unknown) => self.detail("{0} doesn't know the outcome.", &[&loser.client()]),
+            _ if self.is_in_doubt(loser) => self.detail("{0} doesn't know the outcome.", &[&loser.client()]),
             Some(Outcome::Failed) => self.detail("{0}'s request failed.", &[&loser.client()]),
             _ => {}
         }

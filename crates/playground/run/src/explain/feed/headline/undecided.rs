@@ -3,12 +3,14 @@
 //! Nothing replaces such a write until the leader has a value of its own for the slot, so the logs keep differing.
 
 use super::{Draft, is_leader_change};
-use crate::explain::feed::views::HeadlineKind;
+use crate::explain::feed::sentence::Phrase;
+use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{CommitStatus, Entry, Happening, ServerState};
+use protocol::Command;
 
 impl<'a> Draft<'a> {
-    /// Returns such a write, if the last action was a heal and the cluster is down to one working leader.
-    fn undecided_write(&self, leaders: &[&ServerState]) -> Option<&'a Entry> {
+    /// Returns one server's such writes, if the last action was a heal and the cluster is down to one working leader.
+    fn undecided_writes(&self, leaders: &[&ServerState]) -> Option<Vec<&'a Entry>> {
         let narrator = self.narrator;
         let [leader] = leaders else { return None };
         if !narrator.spec.slots || self.lacks_quorum(leader) || self.healed_partition().is_none() {
@@ -16,37 +18,57 @@ impl<'a> Draft<'a> {
         }
 
         let last_used = leader.status?.last;
-        narrator.journal.servers.iter().filter_map(|server| self.pending_entry(server.id)).find(|entry| {
+        let is_undecided = |entry: &&Entry| {
             entry.index > last_used
                 && entry.term < leader.term()
                 && narrator.commit_status(entry) == CommitStatus::Open
                 && entry.write().is_some_and(|write| !self.is_committed(write))
-        })
+        };
+        let mut servers = narrator.journal.servers.iter();
+        let holder = servers.find(|server| self.pending_entry(server.id).filter(is_undecided).is_some())?;
+        Some(holder.log.iter().filter(is_undecided).collect())
     }
 
-    /// Makes an undecided write the title. Returns false if there is none.
+    fn undecided_chips(&self, entries: &[&Entry], rival: Option<&Command>) -> Phrase {
+        let writes: Vec<&Command> = entries.iter().filter_map(|entry| entry.write()).collect();
+        self.narrator.chips(&writes, EntryState::Uncommitted, rival)
+    }
+
+    /// Makes the undecided writes the title. Returns false if there are none.
     pub(super) fn undecided(&mut self, leaders: &[&ServerState]) -> bool {
         let narrator = self.narrator;
-        let Some(entry) = self.undecided_write(leaders) else { return false };
+        let Some(entries) = self.undecided_writes(leaders) else { return false };
 
         let kind = match self.newest(is_leader_change).map(|event| &event.what) {
             Some(Happening::SteppedDown { .. }) => HeadlineKind::SteppedDown,
             _ => HeadlineKind::Steady,
         };
-        self.title(kind, "{0} is still undecided.", &[&narrator.chip(entry)]);
+        self.title(kind, still_undecided(&entries), &[&self.undecided_chips(&entries, None)]);
 
-        let holders = leaders[0].copies(narrator.journal.holders(entry));
-        self.state(
-            "It's on {0}, and the leader, {1}, hasn't proposed anything for {2}.",
-            &[&holders.share(), &leaders[0].id, &narrator.index(entry.index)],
-        );
+        let leader = leaders[0];
+        match entries[..] {
+            [entry] => self.state(
+                "It's on {0}, and the leader, {1}, hasn't proposed anything for {2}.",
+                &[
+                    &leader.copies(narrator.journal.holders(entry)).share(),
+                    &leader.id,
+                    &narrator.index(entry.index),
+                ],
+            ),
+            _ => self.state("The leader, {0}, hasn't proposed anything for their slots.", &[&leader.id]),
+        }
         true
     }
 
-    /// Mentions an undecided write under a title about another one.
+    /// Mentions the undecided writes under a title about another one.
     pub(super) fn add_undecided(&mut self, leaders: &[&ServerState]) {
-        if let Some(entry) = self.undecided_write(leaders) {
-            self.state("{0} is still undecided.", &[&self.narrator.chip(entry)]);
+        if let Some(entries) = self.undecided_writes(leaders) {
+            let rival = self.last_write().map(|last| last.write);
+            self.state(still_undecided(&entries), &[&self.undecided_chips(&entries, rival)]);
         }
     }
+}
+
+fn still_undecided(entries: &[&Entry]) -> &'static str {
+    if entries.len() > 1 { "{0} are still undecided." } else { "{0} is still undecided." }
 }

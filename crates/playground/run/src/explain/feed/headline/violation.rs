@@ -1,7 +1,7 @@
 //! The headline for a violated invariant.
 
 use super::Draft;
-use crate::explain::feed::sentence::{Chip, Sentence, Value, append, content_label};
+use crate::explain::feed::sentence::{Sentence, append, plain};
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::frame::ImpactView;
 use crate::play::journal::{Discard, Happening};
@@ -33,18 +33,18 @@ impl Draft<'_> {
                 }
                 _ => None,
             });
-            let write =
-                entries.find(|entry| entry.write().is_some() && content_label(&entry.content) == label);
+            let write = entries
+                .find(|entry| entry.write().is_some() && narrator.content_label(&entry.content) == label);
 
-            let part = match write {
+            let parts = match write {
                 Some(entry) if narrator.journal.is_gone(entry) => {
-                    Chip(&entry.content, EntryState::Discarded).part()
+                    narrator.chip_as(&entry.content, EntryState::Discarded).0
                 }
-                Some(entry) => narrator.chip(entry).part(),
-                None => label.part(),
+                Some(entry) => narrator.chip(entry).0,
+                None => vec![plain(label)],
             };
-            append(&mut sentence, part);
-            append(&mut sentence, (&word[label.len()..]).part());
+            parts.into_iter().for_each(|part| append(&mut sentence, part));
+            append(&mut sentence, plain(&word[label.len()..]));
         }
         sentence
     }

@@ -1,0 +1,41 @@
+//! Looks up the writes that the latest key events have committed.
+
+use super::Draft;
+use crate::play::journal::{Entry, Happening, KeyEvent};
+use protocol::Command;
+
+/// A committed write.
+#[derive(Clone, Copy)]
+pub(super) struct Commit<'a> {
+    pub(super) event: &'a KeyEvent,
+    pub(super) entry: &'a Entry,
+    pub(super) write: &'a Command,
+    pub(super) is_inherited: bool,
+}
+
+impl<'a> Commit<'a> {
+    fn of(event: &'a KeyEvent) -> Option<Commit<'a>> {
+        let Happening::Committed { entry, is_inherited, .. } = &event.what else { return None };
+        Some(Commit { event, entry, write: entry.write()?, is_inherited: *is_inherited })
+    }
+}
+
+impl<'a> Draft<'a> {
+    /// Returns the latest committed writes, newest first.
+    pub(super) fn commits(&self) -> impl Iterator<Item = Commit<'a>> + use<'a> {
+        self.latest.iter().copied().filter_map(Commit::of)
+    }
+
+    /// Returns the last committed write that wasn't refused.
+    pub(super) fn last_write(&self) -> Option<Commit<'a>> {
+        self.commits().find(|commit| !self.is_refused(commit.write))
+    }
+
+    pub(super) fn commit_of(&self, request: &Command) -> Option<Commit<'a>> {
+        self.commits().find(|commit| commit.entry.is_for(request))
+    }
+
+    pub(super) fn is_committed(&self, request: &Command) -> bool {
+        self.commit_of(request).is_some()
+    }
+}

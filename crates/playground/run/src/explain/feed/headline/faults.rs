@@ -1,0 +1,62 @@
+//! The headline for a fault that the cluster has taken in its stride, and for a server that is back.
+
+use super::Draft;
+use crate::explain::feed::sentence::{Phrase, say};
+use crate::explain::feed::views::HeadlineKind;
+use crate::play::journal::{Happening, ServerState, UserAction};
+use protocol::{NodeId, NodeSet};
+
+impl Draft<'_> {
+    /// Makes the last action the title if it took away a server or a link. `leader` must reach a quorum. Returns false
+    /// for any other action.
+    pub(super) fn fault(&mut self, kind: HeadlineKind, leader: Option<&ServerState>) -> bool {
+        let Some(Happening::Acted(action)) = self.last_action().map(|event| &event.what) else {
+            return false;
+        };
+
+        let (template, servers) = match *action {
+            UserAction::Crash(node) => ("{0} is down", NodeSet::of([node])),
+            UserAction::Wipe(node) => ("{0} has lost its disk", NodeSet::of([node])),
+            UserAction::Pause(node) | UserAction::PauseFor(node, _)
+                if !self.narrator.journal.server(node).is_running =>
+            {
+                ("{0} is paused", NodeSet::of([node]))
+            }
+            UserAction::Cut { .. } => ("A link is cut", NodeSet::default()),
+            UserAction::Partition(_) => ("The network is split", NodeSet::default()),
+            _ => return false,
+        };
+        let fault = Phrase(say(template, &[&servers]));
+        self.named = servers;
+
+        let (kind, template) = match leader {
+            Some(_) => (kind, "{0}, but {2} still reaches a {1}."),
+            None if self.has_quorum() => (kind, "{0}, but a {1} is still connected."),
+            None => (HeadlineKind::NoQuorum, "{0}, and no server reaches a {1}."),
+        };
+        let leader = leader.map(|leader| leader.id).unwrap_or_default();
+        self.title(kind, template, &[&fault, &self.narrator.quorum(), &leader]);
+        true
+    }
+
+    /// Makes the server that the last action has brought back the title. Returns false if there is none.
+    pub(super) fn returned(&mut self) -> bool {
+        let Some(node) = self.returned_server() else { return false };
+
+        let is_cut_off = self.lacks_quorum(self.narrator.journal.server(node));
+        let template = if is_cut_off { "{0} is back, but it can't reach a {1}." } else { "{0} is back." };
+        self.title(HeadlineKind::Steady, template, &[&node, &self.narrator.quorum()]);
+        true
+    }
+
+    /// Returns the server that is running again as a result of the last action.
+    pub(super) fn returned_server(&self) -> Option<NodeId> {
+        let Happening::Acted(
+            UserAction::Restart(node) | UserAction::Resume(node) | UserAction::PauseFor(node, _),
+        ) = self.last_action()?.what
+        else {
+            return None;
+        };
+        self.narrator.journal.server(node).is_running.then_some(node)
+    }
+}
