@@ -1,9 +1,10 @@
 // Plays each of the user's actions to its result, and rests there. The result is found by simulating ahead, so it
 // doesn't depend on how long the user watches.
 
+import { WIDTHS } from "../../engine/window-format.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 
-/** @import { Feed, KeyEventKind } from "../../engine/types" */
+/** @import { Feed, KeyEventKind, TimelineWindow } from "../../engine/types" */
 /** @import { Cursor } from "../../views/player/cursor.js" */
 /** @import { Figure } from "./figure.js" */
 
@@ -83,18 +84,49 @@ export class Results {
 }
 
 /**
- * Returns the time at which the next few seconds' last result is complete, or null if they don't have one.
+ * Jumps to the next few seconds' last result, if they have one.
+ * @param {Cursor} cursor
+ */
+export async function skipToResult(cursor) {
+  const at = await findResult(cursor);
+  if (at !== null) await cursor.seekTime(at);
+}
+
+/**
+ * Returns the time at which the next few seconds' last result is complete, or null if they don't have one. It also waits
+ * for a server that changes its role later than that, such as a follower that times out or rejoins.
  * @param {Cursor} cursor
  */
 export async function findResult({ run, frame }) {
   const until = frame.at + HORIZON;
-  const [, feed] = await run.all([
-    ["ahead", [until]],
-    ["feed", [frame.position + ALL_AHEAD, MAX_EVENTS]],
-  ]);
+  const [window, feed] = /** @type {[TimelineWindow, Feed]} */ (
+    await run.all([
+      ["window", [frame.at, until, 1, "time"]],
+      ["feed", [frame.position + ALL_AHEAD, MAX_EVENTS]],
+    ])
+  );
 
-  const last = /** @type {Feed} */ (feed).later.find(({ at, kind }) => at <= until && RESULTS.includes(kind));
-  return last ? settledAfter(last.at) : null;
+  const last = feed.later.find(({ at, kind }) => at <= until && RESULTS.includes(kind));
+  const result = last ? settledAfter(last.at) : null;
+  const change = lastRoleChange(window);
+  return change > (result ?? settledAfter(frame.at)) ? settledAfter(change) : result;
+}
+
+/**
+ * Returns the time at which a server last changes its kind of role, or 0 if none does.
+ * @param {TimelineWindow} window
+ */
+function lastRoleChange({ lanes }) {
+  /** @type {Map<number, number>} */
+  const roles = new Map();
+  let latest = 0;
+
+  for (let row = 0; row < lanes.length; row += WIDTHS.lanes) {
+    const [server, from, , , role] = lanes.subarray(row);
+    if (role !== (roles.get(server) ?? role)) latest = Math.max(latest, from);
+    roles.set(server, role);
+  }
+  return latest;
 }
 
 /** @param {number} at */
