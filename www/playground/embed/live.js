@@ -9,8 +9,8 @@ import { leadersOf } from "../../engine/leaders.js";
 import { timerReleaseCalls } from "../../views/player/presenter.js";
 import { withClients } from "../sandbox/partitions.js";
 import { Stepper } from "../sandbox/stepper.js";
-import { findResult, Results } from "./results.js";
-import { actWithRetries, isPartition, retriesOff } from "./retries.js";
+import { Results, skipToResult } from "./results.js";
+import { actWithRetries, healsEarly, isPartition, retriesOff } from "./retries.js";
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -119,10 +119,7 @@ export class LiveFigure {
     await this.results.skip(cursor);
 
     const isUntouched = this.isBare && !this.figure.steps.hasLeftSteps;
-    if (!isUntouched || leadersOf(cursor.frame).length > 0) return;
-
-    const at = await findResult(cursor);
-    if (at !== null) await cursor.seekTime(at);
+    if (isUntouched && leadersOf(cursor.frame).length === 0) await skipToResult(cursor);
   }
 
   /**
@@ -140,6 +137,9 @@ export class LiveFigure {
     player.hold("action");
     try {
       if (calls.some(isPartition)) await this.#provideClients(cursor);
+      // A user who was stepping through the minority's write would otherwise let it through to the majority.
+      if (healsEarly(cursor, calls)) await skipToResult(cursor);
+
       const { frame, info } = cursor;
       const placed = [...retriesOff(frame, calls), ...withClients(frame, calls, info.seats)];
       await actWithRetries(cursor, [["narrate"], ...placed, ...timerReleaseCalls(frame)]);

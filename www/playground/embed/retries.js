@@ -1,7 +1,7 @@
 // Keeps a live figure's clients from retrying during the user's partition, because a retry would hide which write
 // survived. The switches are ordinary actions, so they follow the run when the user steps back or shares it.
 //
-// A switch precedes its action where it can, because the headline is about the last one.
+// Switching them on also affects the requests in progress, so they stay off until those have ended.
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -16,6 +16,8 @@ export const isPartition = ([method]) => method === "partition";
 const isHeal = ([method, args]) => (method === "act" ? args?.[0] : method) === "heal";
 /** @param {Frame} frame */
 const areOn = ({ clients }) => clients.some(({ retriesManually }) => !retriesManually);
+/** @param {Frame} frame */
+const isWaiting = ({ clients }) => clients.some(({ ops }) => ops.at(-1)?.outcome === "pending");
 
 /**
  * Returns the call that switches retries off, if the user is about to partition the network.
@@ -27,14 +29,25 @@ export function retriesOff(frame, calls) {
 }
 
 /**
- * Performs actions, and switches retries back on if they end the user's partition.
+ * True if the user is about to heal their partition while a client is still waiting for its result.
+ * @param {Cursor} cursor
+ * @param {Call[]} calls
+ */
+export function healsEarly(cursor, calls) {
+  return calls.some(isHeal) && isWaiting(cursor.frame) && areOffForPartition(cursor);
+}
+
+/**
+ * Performs actions, and switches retries back on once the user's partition is over and no client is waiting.
  * @param {Cursor} cursor
  * @param {Call[]} calls
  */
 export async function actWithRetries(cursor, calls) {
-  const before = calls.some(isHeal) && areOffForPartition(cursor) ? [SWITCH.on] : [];
-  await cursor.act(...before, ...calls);
-  if (cursor.frame.cuts.length === 0 && areOffForPartition(cursor)) await cursor.act(SWITCH.on);
+  const canRestore = () => !isWaiting(cursor.frame) && areOffForPartition(cursor);
+  const isOver = calls.some(isHeal) || (cursor.frame.cuts.length === 0 && !calls.some(isPartition));
+
+  await cursor.act(...(isOver && canRestore() ? [SWITCH.on] : []), ...calls);
+  if (cursor.frame.cuts.length === 0 && canRestore()) await cursor.act(SWITCH.on);
 }
 
 /**
