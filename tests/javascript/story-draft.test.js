@@ -14,6 +14,7 @@ import {
   storyText,
   withoutStory,
 } from "../../www/playground/share/story/script.js";
+import { sentencesOf } from "../../www/ui/format.js";
 import { storyMoments } from "../../www/views/pictures/story-moments.js";
 import { plainText } from "../../www/views/player/commands.js";
 import { MAX_STEPS } from "../../www/views/player/story/key-steps.js";
@@ -250,6 +251,37 @@ test.each([
     expect(caption.text).toContain([title, ...sentences.map(plainText)].join(" "));
   },
 );
+
+test("the story of each rule's run keeps the step in which that rule made a difference", async () => {
+  let effects = 0;
+  for (const { path, text } of scenarios("www/content/rules")) {
+    const run = Run.fromText(withoutStory(Run.fromText(text).text()));
+    run.seek(toScriptEnd(run));
+    const draft = await propose(run);
+    const effect = draft.events.find(({ isRuleEffect }) => isRuleEffect);
+    if (!effect) continue;
+
+    effects += 1;
+    const [firstSentence] = sentencesOf(effect.caption);
+    expect(captionsOf(draft).join(" "), path).toContain(firstSentence);
+  }
+  expect(effects).toBeGreaterThan(150);
+});
+
+test("with manual delivery, a story ends at the last action instead of at the client's timeout", async () => {
+  const script =
+    "auto-retry off; hold messages *; hold timers; submit c1 -> n1 set x=1; deliver ClientRequest c1->n1";
+  const { steps } = await propose(played("paxos", script));
+  expect(steps.map(({ at }) => at)).toEqual([0, 0]);
+});
+
+test("a story says whose write survives if both read alike", async () => {
+  const script = `clients 2; auto-retry off; fire n1 election; run 200ms; partition n1 c1; submit c1 -> n1 set k=v; run 2s
+    submit c2 -> leader set k=v; run 1s; heal`;
+  expect(captionsOf(await propose(played("raft", script))).at(-1)).toContain(
+    "c2's k=v is the write that survives.",
+  );
+});
 
 test("a Paxos cluster that loses its majority after choosing a value hasn't gone wrong", async () => {
   const script = "crash n2; crash n3; restart n2; submit c1 -> n1 set x=1; run 1s; crash n2";

@@ -1,7 +1,9 @@
 // The last step of a story whose run ends badly. Key events don't always show that: being stuck isn't an event, and an
 // invariant is often violated long before a write is lost.
 
-/** @import { Feed, Frame } from "../../../engine/types" */
+import { decidesOneValue } from "../../../engine/terms.js";
+
+/** @import { Feed, Frame, Info } from "../../../engine/types" */
 /** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
 
 const MAX_WORDS = 35;
@@ -10,15 +12,16 @@ const MAX_WORDS = 35;
  * Returns an event that says what went wrong in the headline's words, or null if the run ends well.
  * @param {Frame} frame the run's last moment
  * @param {Feed} feed the feed at that moment
+ * @param {Info} info
  * @returns {StoryEvent | null}
  */
-export function endingOf({ at, position, harm, meter }, { headline, events }) {
+export function endingOf({ at, position, harm, meter, chosen }, { headline, events }, info) {
   const ending = { at, position, servers: [], action: "", isEnding: true };
   if (harm) return { ...ending, kind: "violation", caption: captionOf(harm.harm, [harm.how, harm.clients]) };
 
-  // Once Paxos has chosen its value, it needs no majority, and the headline is about that request.
-  const hasStalled =
-    !meter.connected && headline.kind !== "request" && events.some(({ kind }) => kind === "stalled");
+  // Once Paxos has chosen its value, it needs no majority.
+  const hasFinished = decidesOneValue(info) && chosen.length > 0;
+  const hasStalled = !meter.connected && !hasFinished && events.some(({ kind }) => kind === "stalled");
   if (!meter.stuck && !hasStalled) return null;
 
   // The headline goes on to any switched rule that hasn't made a difference, which is advice for the author.

@@ -1,9 +1,23 @@
 // The tables from which Share proposes a story's steps. A shared story contains its steps, so these can change without
 // affecting anything that is published. A figure's automatic steps have frozen tables of their own.
 
-import { isWrite, keywordOf, StepChooser } from "../../../views/player/story/key-steps.js";
+import { isWrite, keywordOf, StepChooser, withActions } from "../../../views/player/story/key-steps.js";
 
+/** @import { KeyEvent, PastActionView } from "../../../engine/types" */
 /** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
+
+/**
+ * Returns a feed's events, oldest first, with the actions that they report. A rule's effect may have the position of
+ * the action that brought it about, but it isn't that action.
+ * @param {KeyEvent[]} events newest first
+ * @param {PastActionView[]} actions
+ * @returns {StoryEvent[]}
+ */
+export function storyEventsOf(events, actions) {
+  return withActions(events.toReversed(), actions).map((event) =>
+    event.isRuleEffect ? { ...event, action: "", info: undefined } : event,
+  );
+}
 
 /**
  * True for an action that happens to the cluster, rather than one that only drives the run.

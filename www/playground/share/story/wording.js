@@ -1,6 +1,7 @@
 // Proposes a step's caption: its event's own sentence, with at most one more that adds something.
 
 import { sentencesOf } from "../../../ui/format.js";
+import { plainText } from "../../../views/player/commands.js";
 import { keywordOf } from "../../../views/player/story/key-steps.js";
 import { isFault } from "./step-tables.js";
 
@@ -67,6 +68,10 @@ export function remarkOn({ kind }, { headline }) {
   if (kind === "elected" && headline.kind === "two-leaders") return headline.title;
   if (kind !== "truncated" || headline.kind !== "truncated") return "";
 
-  const [winner, loser] = headline.titleParts.filter((part) => part.kind === "entry");
-  return loser?.state === "discarded" ? `${winner.text} is the write that survives.` : "";
+  const { titleParts } = headline;
+  const [winner, loser] = titleParts.filter((part) => part.kind === "entry");
+  if (winner?.state !== "committed" || loser?.state !== "discarded") return "";
+
+  // The title starts with the winner's client if both writes read alike.
+  return `${plainText(titleParts.slice(0, titleParts.indexOf(winner) + 1))} is the write that survives.`;
 }
