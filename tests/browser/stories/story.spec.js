@@ -89,8 +89,8 @@ test("the mouse, Space, Enter and PageDown all advance the first story", { tag: 
   await playUntil(page, caption(page), "Your turn");
   await acceptWith(page, /^Crash n\d$/, press);
   const kept = { kind: "steady", entriesInBody: { "x=1": "committed" } };
-  const { sentences } = await playUntilHeadline(page, caption(page), kept);
-  await expect(caption(page)).toContainText(sentences.find((one) => one.includes("x=1")));
+  await playUntilHeadline(page, caption(page), kept);
+  await expect(caption(page)).toContainText("x=1 is safe");
 });
 
 test("a double click counts once, and the button keeps the focus", async ({ page }) => {

@@ -4,6 +4,7 @@
 
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { storedText, storeText } from "../../ui/storage.js";
+import { withChallenge } from "./challenge.js";
 import { HINT, INTRODUCTION } from "./first-screen-text.js";
 
 /** @import { Content } from "../../views/player/story/story-bar.js" */
@@ -54,6 +55,13 @@ export class FirstScreen {
     const { player, story, lesson, presenter } = this.page;
     const isInvited = lesson.isFirst && story.last?.pause?.does === "without";
     return isInvited && player.isWithoutRule && !presenter.reaction.text;
+  }
+
+  /** The headline of the user's own run, if there is one. In the first story, it answers the challenge. */
+  get headline() {
+    const { player, lesson, presenter } = this.page;
+    const headline = presenter.feed?.headline;
+    return headline && player.frame && lesson.isFirst ? withChallenge(headline, player.frame) : headline;
   }
 
   /** Remembers that the user has cut a link in the first story, and no longer needs the hint. */

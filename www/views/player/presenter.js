@@ -123,6 +123,11 @@ export class Presenter {
     return story.isFree && reaction.text !== "" && !reaction.seeksHarm;
   }
 
+  /** The feed whose headline the story bar shows, if any. */
+  get feed() {
+    return this.isNarrating ? FeedSource.of(this.player).latest : null;
+  }
+
   /** Fetches the headline if it is out of date, and then redraws. */
   refreshHeadline() {
     const { player } = this;
@@ -180,7 +185,7 @@ export class Presenter {
     if (!frame || !info) return null;
 
     const paused = player.state === "paused";
-    const feed = this.isNarrating && !context.offer ? FeedSource.of(player).latest : null;
+    const feed = context.offer ? null : this.feed;
     const here = {
       headline: feed?.headline,
       keyEvent: feed?.events[0],

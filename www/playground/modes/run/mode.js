@@ -48,6 +48,7 @@ export class RunMode {
       next,
       ending,
       title: info.title,
+      headline: offer ? null : firstScreen.headline,
     });
 
     if (!content) return null;

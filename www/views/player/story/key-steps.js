@@ -33,7 +33,7 @@ const ALWAYS_TOLD = MAX_STEPS / 2;
 /** @param {StoryEvent} event */
 export const keywordOf = ({ info }) => info?.kind ?? "";
 
-/** @param {StoryEvent} event */
+/** @param {Pick<StoryEvent, "content">} event */
 export const isWrite = ({ content = "noop" }) => !["noop", "register", "get", "sync"].includes(content);
 
 /** @type {(one: StoryEvent, other: StoryEvent) => boolean} */
