@@ -25,6 +25,7 @@ const SLOW = [
   "tests/javascript/frozen-steps.test.js",
   "tests/javascript/labels.test.js",
   "tests/javascript/methods/any-calls.test.js",
+  "tests/javascript/openings/*.test.js",
   "tests/javascript/own-run.test.js",
   "tests/javascript/player/long-run.test.js",
   "tests/javascript/quiz.test.js",
