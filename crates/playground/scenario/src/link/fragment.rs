@@ -5,7 +5,7 @@
 //! number means version 1, so a URL always replays the same run as when it was created.
 
 use super::pasted::{unescape, unwrapped};
-use super::{Address, Decoded, LinkError, decode};
+use super::{Address, Decoded, LinkError, decode, story_page};
 use crate::text::read_within;
 use crate::{ProtocolSpecs, Scenario, TextError, limits};
 use protocol::ENGINE;
@@ -72,6 +72,9 @@ pub fn from_fragment(fragment: &str, specs: &dyn ProtocolSpecs) -> Result<Fragme
         Address::Plan(_) => return Err(FragmentError::Plan),
         Address::Program(_) => return Err(FragmentError::Program),
         Address::Rule(_) => return Err(FragmentError::Rule),
+        Address::Lesson { .. } if story_page::short_link(fragment).is_some() => {
+            return Err(FragmentError::Link(LinkError::Empty));
+        }
         // A link that was truncated within its slug looks like a lesson's address.
         other => other.to_string(),
     };

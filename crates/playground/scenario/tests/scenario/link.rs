@@ -96,6 +96,7 @@ fn each_kind_of_invalid_link_has_its_own_error() {
         ("build-raft-1=2.", "this link opens a game, not a run"),
         ("plan/etcd", "this link opens a plan, not a run"),
         ("https://example.org/play/", "this link doesn't contain a scenario"),
+        ("https://example.org/lessons/a-lesson.html", "this link doesn't contain a scenario"),
         (&long, "this link has 40000 characters; the limit is 32768"),
         (&sealed("2", "1", "AAAA"), newer),
         (&sealed("1", "z", "AAAA"), newer),
