@@ -18,7 +18,7 @@ import { RunElement } from "../../../www/views/run/run-element.js";
 import { Run } from "../engines.js";
 import { connectTo, openPlayer } from "../player/open-player.js";
 
-/** Returns a toolbar that has its methods but is no element, which would need a document. */
+/** Returns a toolbar that has its methods but isn't an element, which would need a document. */
 function toolbarFor(owner) {
   return Object.setPrototypeOf({ owner, typed: null, side: null }, Toolbar.prototype);
 }

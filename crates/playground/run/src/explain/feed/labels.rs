@@ -11,8 +11,10 @@ use protocol::{Command, Content, Op};
 /// How many characters a long command keeps at its start and at its end, where its value is.
 const KEPT_AT_START: usize = 8;
 const KEPT_AT_END: usize = 12;
-/// How many key events are searched for commands that a shortened one could be mistaken for.
+/// How many key events are searched for commands that a shortened one could be mistaken for, and how many of those
+/// are compared with it. Two labels differ as long as one of the commands is among them.
 const MAX_EVENTS: usize = 500;
+const MAX_COMPARED: usize = 64;
 
 impl Narrator<'_> {
     /// Returns a log entry as the page draws it, like a cell of the log.
@@ -59,7 +61,7 @@ impl Narrator<'_> {
         }
     }
 
-    pub(super) fn content_label(&self, content: &Content) -> String {
+    fn content_label(&self, content: &Content) -> String {
         match content {
             Content::Noop => "no-op".to_owned(),
             Content::Command(command) => self.op_label(command.op()),
@@ -73,22 +75,22 @@ impl Narrator<'_> {
         self.shortened(&full_label(op))
     }
 
-    /// Leaves out the middle of a long text, but not what sets it apart from the run's recent commands.
+    /// Leaves out the middle of a long label, but not what sets it apart from the run's recent commands.
     pub(super) fn shortened(&self, text: &str) -> String {
         let past = self.journal.events.iter().rev().skip_while(|event| event.moment.position > self.position);
         let ops = past.take(MAX_EVENTS).filter_map(|event| match &event.what {
             Happening::Acted(UserAction::Submit { op, .. }) => Some(op),
             what => Some(entry_of(what)?.content.command()?.op()),
         });
-        shortened(text, ops.map(full_label))
+        shortened(text, ops.take(MAX_COMPARED).map(full_label))
     }
 }
 
-fn full_label(op: &Op) -> String {
+pub(super) fn full_label(op: &Op) -> String {
     saved(op).unwrap_or_else(|| op.to_string())
 }
 
-/// Keeps both ends of a text. If any of the others has the same ends, it also keeps the word in which they differ.
+/// Keeps both ends of a label. If any of the others has the same ends, it also keeps the word in which they differ.
 fn shortened(text: &str, others: impl Iterator<Item = String>) -> String {
     let mut offsets = text.char_indices().map(|(offset, _)| offset);
     let (Some(from), Some(to)) = (offsets.nth(KEPT_AT_START), offsets.nth_back(KEPT_AT_END - 1)) else {
@@ -105,7 +107,7 @@ fn shortened(text: &str, others: impl Iterator<Item = String>) -> String {
     }
 }
 
-/// Returns the offset just after the first word in which a text differs from another.
+/// Returns the offset just after the first word in which a label differs from another.
 fn end_of_difference(text: &str, other: &str) -> usize {
     let shared = text.chars().zip(other.chars()).take_while(|(own, theirs)| own == theirs).count();
     let mut rest = text.char_indices().skip(shared + 1);

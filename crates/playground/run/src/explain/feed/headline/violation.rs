@@ -1,6 +1,7 @@
 //! The headline for a violated invariant.
 
 use super::Draft;
+use crate::explain::feed::labels::full_label;
 use crate::explain::feed::sentence::{Sentence, append, plain};
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::frame::ImpactView;
@@ -33,8 +34,8 @@ impl Draft<'_> {
                 }
                 _ => None,
             });
-            let write = entries
-                .find(|entry| entry.write().is_some() && narrator.content_label(&entry.content) == label);
+            let write =
+                entries.find(|entry| entry.write().is_some_and(|write| full_label(write.op()) == label));
 
             let parts = match write {
                 Some(entry) if narrator.journal.is_gone(entry) => {
