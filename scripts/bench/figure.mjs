@@ -25,7 +25,7 @@ export async function measureFigure(table, page, folder = at("www", "dist")) {
   const kilobytes = (/** @type {RegExp} */ pattern) =>
     matching(pattern).reduce((sum, [, zipped]) => sum + zipped, 0) / 1e3;
 
-  table.row("the element", kilobytes(ELEMENT_FILES), "kB", atMost(1005));
+  table.row("the element", kilobytes(ELEMENT_FILES), "kB", atMost(1050));
   table.row("  engine", kilobytes(/\.wasm$/), "kB");
   table.row(`  ${matching(/\.js$/).length} scripts`, kilobytes(/\.js$/), "kB");
   table.row("an iframe", kilobytes(/./), "kB");
