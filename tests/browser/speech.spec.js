@@ -185,15 +185,14 @@ test("a playing sandbox only announces results, even with the focus on the playh
   const follower = leader === "n1" ? "n2" : "n1";
   await choose(page, server(page, follower), /^Crash/);
   await playOn(page);
-  expect(await heard()).not.toEqual([]);
+  expect(await heard()).toEqual([expect.stringContaining(follower)]);
 
   await playbackButton(page, "Pause").click();
   await settled(page);
   const { sentences } = await currentHeadline(page);
-  const aboutFollower = sentences.find((sentence) => sentence.includes(follower));
   const announced = await heard();
   expect(announced).toEqual([expect.stringMatching(/^Paused\. /)]);
-  expect(announced[0]).toContain(aboutFollower);
+  expect(announced[0]).toContain(sentences[0]);
   await expect(playhead(page)).not.toHaveAttribute("aria-valuetext", position);
 });
 

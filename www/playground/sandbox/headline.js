@@ -100,7 +100,7 @@ export class PlaygroundHeadline extends FeedElement {
     this.isMuted = false;
   }
 
-  /** Notes an action that leaves the title as it was, such as a follower's crash, which would otherwise go unheard. */
+  /** Notes an action that leaves the title as it was, such as slowing a disk, which would otherwise go unheard. */
   willUpdate() {
     if (!this.feed) return;
     const { headline, events, hasEarlier } = this.feed;
