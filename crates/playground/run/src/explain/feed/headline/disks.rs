@@ -1,7 +1,6 @@
 //! Says what has become of the last committed write, as far as the servers' disks show.
 
 use super::Draft;
-use crate::display::draw::ServerFacts;
 use crate::explain::feed::views::EntryState;
 use crate::play::cluster::Server;
 use crate::play::journal::{Count, Entry};
@@ -33,8 +32,10 @@ impl Draft<'_> {
 
     /// Whether a server's disk has a readable copy of an entry, or a snapshot that covers it.
     fn is_on_disk(&self, server: &dyn Server, entry: &Entry) -> bool {
-        let facts = ServerFacts::new(&*self.narrator.runner.cluster, server);
-        let stored = facts.running();
+        // A crashed server has no log in memory, so read the one that it would restart with.
+        let restarted =
+            if server.is_up() { None } else { self.narrator.runner.cluster.restarted(server.id()) };
+        let stored = restarted.as_deref().unwrap_or(server);
 
         let is_copy = |cell: &Cell| match cell.snapshot_from {
             Some(_) => cell.index >= entry.index,
