@@ -7,8 +7,10 @@ import { textWidth } from "./labels.js";
  * @typedef {{ from: number, front: string, back: string }} Cut
  */
 
-/** A second ellipsis takes the room of up to this many letters. */
-const ELLIPSIS_LETTERS = 3;
+/** Matches text in which every character is a letter of its own, so that it needs no segmenter. */
+const SIMPLE = /^[ -~]*$/;
+/** @type {Intl.Segmenter | undefined} */
+let segmenter;
 
 /**
  * Returns a label that fits a width. It loses its middle, because names and commands mostly differ at their ends. If
@@ -21,19 +23,58 @@ const ELLIPSIS_LETTERS = 3;
 export function shortened(text, room, size, others = []) {
   if (textWidth(text, size) <= room || text.length <= 3) return text;
 
-  const letters = [...text];
+  const cut =
+    ownCut(text, room, size, others) ?? ownCut(text, room, size, []) ?? cutsOf(lettersOf(text), 1)[0];
+  return cut ? labelOf(cut) : text;
+}
+
+/**
+ * Returns the least width, from `room` up, in which a shortened label can't be mistaken for any of the others. It is
+ * never more than the whole label needs.
+ * @param {string} text
+ * @param {number} room in pixels
+ * @param {number} size the font size
+ * @param {string[]} others
+ */
+export function roomToDiffer(text, room, size, others) {
+  const whole = textWidth(text, size);
+  let needed = room;
+  while (needed < whole && !ownCut(text, needed, size, others)) needed += size / 2;
+  return Math.min(needed, whole);
+}
+
+/**
+ * Returns the longest cut that fits a width and couldn't stand for another label, if there is one.
+ * @param {string} text
+ * @param {number} room
+ * @param {number} size
+ * @param {string[]} others
+ */
+function ownCut(text, room, size, others) {
+  const letters = lettersOf(text);
   const fits = (/** @type {Cut} */ cut) => textWidth(labelOf(cut), size) <= room;
-  let most = Math.max(1, Math.min(letters.length - 1, Math.floor(room / 4)));
+  let most = Math.min(letters.length - 1, Math.floor(room / 4));
   while (most > 1 && !fits(cutsOf(letters, most)[0])) most -= 1;
 
   const rivals = [...new Set(others)].filter((other) => other !== text);
-  const differences = rivals.map(([...rival]) => letters.findIndex((letter, n) => letter !== rival[n]));
-  for (let kept = most; kept > Math.max(0, most - ELLIPSIS_LETTERS - 1); kept -= 1) {
+  const differences = rivals.map(lettersOf).map((rival) => letters.findIndex((one, n) => one !== rival[n]));
+  for (let kept = most; kept > 0; kept -= 1) {
     const cuts = cutsOf(letters, kept, differences);
     const own = cuts.find((cut) => !rivals.some((rival) => couldStandFor(cut, rival)) && fits(cut));
-    if (own) return labelOf(own);
+    if (own) return own;
   }
-  return labelOf(cutsOf(letters, most)[0]);
+  return undefined;
+}
+
+/**
+ * Splits a text into the letters that a user sees, so that an emoji or an accented letter stays in one piece.
+ * @param {string} text
+ */
+function lettersOf(text) {
+  if (SIMPLE.test(text)) return text.split("");
+
+  segmenter ??= new Intl.Segmenter();
+  return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }
 
 /**

@@ -8,7 +8,26 @@ import { EMPTY, entryCell } from "./cells.js";
 /** @import { Input } from "./model.js" */
 /** @import { Row } from "./rows.js" */
 
-export const PROPOSAL_TITLES = ["promised", "accepted", "learned"];
+const TITLES = ["promised", "accepted", "learned"];
+/** The least width of the promises, the width of an accepted value's ballot, and the most for any column. In ems. */
+const WIDTH = { promise: 4.8, ballot: 2.5, max: 12 };
+
+/**
+ * Returns the columns, whose widths don't depend on the run. A promise is only a number, so it needs the least.
+ * @param {number} room in pixels
+ * @param {number} size the font size
+ */
+export function proposalColumns(room, size) {
+  const promised = Math.max(WIDTH.promise * size, room / 4);
+  const learned = (room - promised - WIDTH.ballot * size) / 2;
+  const widths = [promised, room - promised - learned, learned];
+  return TITLES.map((title, n) => ({
+    from: 1,
+    to: 1,
+    title,
+    width: Math.floor(Math.min(WIDTH.max * size, widths[n])),
+  }));
+}
 
 /**
  * @param {Row} row
@@ -16,15 +35,15 @@ export const PROPOSAL_TITLES = ["promised", "accepted", "learned"];
  * @returns {GridCell[]}
  */
 export function proposalCells({ node, cells, accepted, isSeen }, input) {
-  if (!isSeen) return PROPOSAL_TITLES.map(() => ({ kind: "unknown", text: "?", label: "unknown" }));
+  if (!isSeen) return TITLES.map(() => ({ kind: "unknown", text: "?", label: "unknown" }));
 
   /** @param {Cell} cell */
   const entry = (cell) => entryCell(cell, stateOfCopy(cell, node), node, input);
-  const promised = `${input.info.protocol.term} ${node.promised}`;
+  const label = `${input.info.protocol.term} ${node.promised}`;
   const held = cells.get(1);
 
   return [
-    node.promised ? { kind: "promise", flags: ["plain"], text: promised, label: promised } : EMPTY,
+    node.promised ? { kind: "promise", flags: ["plain"], text: node.promised, label } : EMPTY,
     accepted ? entry(accepted) : EMPTY,
     held?.committed && node.up ? { ...entry({ ...held, durable: true }), mark: "" } : EMPTY,
   ];
