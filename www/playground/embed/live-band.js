@@ -72,12 +72,12 @@ export function renderLiveControls(figure) {
   const { live, story, steps, player, shown } = figure;
   const label = steps.hasStory ? `Back to step ${Math.max(story.now, 0) + 1}` : "Start again";
   const startAgain = () => live.isAtStart || figure.input.startAgain();
-  // Without a caption, there is no corner for the label to move to when the row is too narrow for it.
+  // Without a caption, there is no margin for the label to move to when the row is too narrow for it.
   const text = shown.parts.has("caption") ? html`<b>${label}</b>` : nothing;
 
   return html`
     <playground-toolbar slot="toolbar" compact splits .owner=${live} .frame=${player.frame}></playground-toolbar>
-    <button class="out again ${steps.hasStory ? "to-step" : ""}" slot="out" aria-label=${label}
+    <button class="out again" slot="out" aria-label=${label}
       aria-disabled=${live.isAtStart} @click=${startAgain}>
       <svg viewBox="0 0 16 16" aria-hidden="true">${AGAIN}</svg>${text}
     </button>`;

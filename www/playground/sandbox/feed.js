@@ -26,6 +26,7 @@ const styles = css`
     overflow: hidden auto;
     scrollbar-width: thin;
     line-height: 1.45;
+    container: feed / size;
   }
   button {
     padding: 0;
@@ -148,7 +149,23 @@ const styles = css`
     padding: 7px 0;
     color: var(--dim);
   }
-  @container (width < 300px) {
+  /* Below a phone's logs there may only be room for the latest event, which mustn't be cut through a line. */
+  @container feed (height < 64px) {
+    .row > .moment > :last-child {
+      display: -webkit-box;
+      -webkit-box-orient: vertical;
+      -webkit-line-clamp: 2;
+      overflow: hidden;
+    }
+  }
+  @container feed (height < 42px) {
+    .row > .moment > :last-child {
+      display: block;
+      text-overflow: ellipsis;
+      white-space: nowrap;
+    }
+  }
+  @container panel (width < 300px) {
     .row > .moment > .time {
       display: none;
     }

@@ -24,7 +24,7 @@ export function shortened(text, room, size, others = []) {
   if (textWidth(text, size) <= room || text.length <= 3) return text;
 
   const cut =
-    ownCut(text, room, size, others) ?? ownCut(text, room, size, []) ?? cutsOf(lettersOf(text), 1)[0];
+    ownCut(text, room, size, others) ?? ownCut(text, room, size, []) ?? cutsOf(lettersOf(text), 1, [-1])[0];
   return cut ? labelOf(cut) : text;
 }
 
@@ -53,14 +53,20 @@ export function roomToDiffer(text, room, size, others) {
 function ownCut(text, room, size, others) {
   const letters = lettersOf(text);
   const fits = (/** @type {Cut} */ cut) => textWidth(labelOf(cut), size) <= room;
-  let most = Math.min(letters.length - 1, Math.floor(room / 4));
-  while (most > 1 && !fits(cutsOf(letters, most)[0])) most -= 1;
+  let most = 0;
+  while (most < letters.length - 1 && fits(cutOf(letters, most + 1, backsOf(letters, most + 1)[0])))
+    most += 1;
 
-  const rivals = [...new Set(others)].filter((other) => other !== text);
-  const differences = rivals.map(lettersOf).map((rival) => letters.findIndex((one, n) => one !== rival[n]));
+  const rivals = others.filter((other) => other !== text);
+  /** @param {Cut} cut */
+  const isOwn = (cut) => !rivals.some((rival) => couldStandFor(cut, rival)) && fits(cut);
+  /** @param {string[]} rival */
+  const differenceFrom = (rival) => letters.findIndex((letter, n) => letter !== rival[n]);
+
   for (let kept = most; kept > 0; kept -= 1) {
-    const cuts = cutsOf(letters, kept, differences);
-    const own = cuts.find((cut) => !rivals.some((rival) => couldStandFor(cut, rival)) && fits(cut));
+    const own =
+      cutsOf(letters, kept, [-1]).find(isOwn) ??
+      cutsOf(letters, kept, rivals.map(lettersOf).map(differenceFrom)).find(isOwn);
     if (own) return own;
   }
   return undefined;
@@ -81,27 +87,42 @@ function lettersOf(text) {
  * Returns the ways to keep some of a label's letters, the easiest to read first.
  * @param {string[]} letters
  * @param {number} kept
- * @param {number[]} [differences] the letters at which the front may end, instead of starting with the label
- * @returns {Cut[]}
+ * @param {number[]} ends the letters that the front must reach, even if it then can't start with the label. −1 for none
  */
-function cutsOf(letters, kept, differences = []) {
-  const half = Math.ceil(kept / 2);
-  const equals = letters.lastIndexOf("=");
-  const value = letters.length - 1 - equals;
+function cutsOf(letters, kept, ends) {
+  const backs = backsOf(letters, kept);
+  const cuts = [...new Set(ends)].flatMap((end) => backs.map((back) => cutOf(letters, kept, back, end)));
+  return cuts.filter(({ from }) => from + kept < letters.length);
+}
+
+/**
+ * Returns how many of the kept letters may come from a label's end, the easiest to read first.
+ * @param {string[]} letters
+ * @param {number} kept
+ */
+function backsOf(letters, kept) {
   // A list of pairs keeps a single piece, because `x=…=2` would seem to give x another key's value. Its start only
   // comes first if that includes a whole value.
-  const isList = letters.indexOf("=") < equals;
-  const pieces = kept < letters.indexOf(" ") ? [kept, 0] : [0, kept];
-  const backs = isList ? pieces : [value > half && value <= kept ? value : half, kept, 0, half];
+  const equals = letters.lastIndexOf("=");
+  if (letters.indexOf("=") < equals) return kept < letters.indexOf(" ") ? [kept, 0] : [0, kept];
 
-  return [...new Set([-1, ...differences])].flatMap((last) =>
-    backs.flatMap((back) => {
-      const length = kept - back;
-      const from = length && Math.max(0, last + 1 - length);
-      const [front, rest] = [letters.slice(from, from + length), letters.slice(letters.length - back)];
-      return from + kept < letters.length ? { from, front: front.join(""), back: rest.join("") } : [];
-    }),
-  );
+  const half = Math.ceil(kept / 2);
+  const value = letters.length - 1 - equals;
+  return [value > half && value <= kept ? value : half, kept, 0, half];
+}
+
+/**
+ * @param {string[]} letters
+ * @param {number} kept
+ * @param {number} back how many of those come from the end
+ * @param {number} [end] see `cutsOf`
+ * @returns {Cut}
+ */
+function cutOf(letters, kept, back, end = -1) {
+  const length = kept - back;
+  const from = length && Math.max(0, end + 1 - length);
+  const [front, rest] = [letters.slice(from, from + length), letters.slice(letters.length - back)];
+  return { from, front: front.join(""), back: rest.join("") };
 }
 
 /** @param {Cut} cut */

@@ -32,3 +32,9 @@ test("a list of pairs never joins one key to another's value", () => {
 test("a list keeps its end if its first value doesn't fit", () => {
   expect(shortened("balance=100 leader=node-b", 70, SIZE)).toBe("…r=node-b");
 });
+
+test("an emoji or an accented letter is never split", () => {
+  for (const letter of ["👩‍👩‍👧", "🇬🇧", "e\u0301"])
+    for (let room = 20; room < 140; room += 7)
+      expect(shortened(`k=${letter.repeat(20)}`, room, SIZE).replaceAll(letter, "")).toMatch(/^[k=…]+$/);
+});

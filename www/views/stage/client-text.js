@@ -26,22 +26,23 @@ export function currentOp(client) {
 }
 
 /**
- * Formats an operation and its outcome, such as `set x=1: saved` or `get x → 1: OK`.
+ * Formats an operation and its outcome, such as `set x=1: saved` or `get x → 1: OK`. A refusal speaks for itself.
  * @param {OpView} op
  */
 export function opText(op) {
+  if (op.replyKind === "refused") return operationText(op);
   return `${operationText(op)}: ${op.replyKind === "done" ? successOf(op) : WORDS[op.outcome]}`;
 }
 
 /**
- * Returns the sign for an operation's outcome. After a violation, and in a rule's story, an answer may be harmful
- * although the checker can't single it out, so none gets a tick.
+ * Returns the sign for an operation's outcome. A command that the store refused has failed. After a violation, and in
+ * a rule's story, an answer may be harmful although the checker can't single it out, so none gets a tick.
  * @param {OpView} op
  * @param {Pick<Frame, "harm">} frame
  * @param {Pick<Info, "struck">} info
  */
-function signOf({ isWrong, outcome }, { harm }, { struck }) {
-  if (isWrong) return SIGNS.failed;
+function signOf({ isWrong, outcome, replyKind }, { harm }, { struck }) {
+  if (isWrong || replyKind === "refused") return SIGNS.failed;
   return outcome === "ok" && (harm || struck) ? "" : SIGNS[outcome];
 }
 
@@ -60,9 +61,10 @@ export function answersOf(op) {
  * @param {OpView | undefined} op
  * @param {Frame} frame
  * @param {Pick<Info, "struck">} info
+ * @param {(reply: string) => string} [shorten] fits a long value into the card
  * @returns {string[]}
  */
-export function statesOf(op, frame, { struck }) {
+export function statesOf(op, frame, { struck }, shorten = (reply) => reply) {
   if (!op) return ["no requests yet", "idle"];
   const { outcome, replyKind, tries, isWrong } = op;
   const sign = signOf(op, frame, { struck });
@@ -77,7 +79,10 @@ export function statesOf(op, frame, { struck }) {
     // If replies only contradict each other, no single one can be called wrong.
     if (isWrong && frame.harm?.falseAnswers.length !== 0)
       return [`wrong: ${answer}`, `wrong: ${short}`, "wrong", sign];
-    return [`${answer} ${sign}`, `${short} ${sign}`, `→ ${op.reply} ${sign}`, sign || short];
+    if (replyKind === "refused") return [answer, op.reply, `refused ${sign}`, sign];
+
+    const reply = replyKind === "value" ? shorten(op.reply) : op.reply;
+    return [`${answer} ${sign}`, `${short} ${sign}`, `→ ${reply} ${sign}`, sign || short];
   }
 
   const done = `${successOf(op)} ${sign}`;

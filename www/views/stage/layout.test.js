@@ -28,7 +28,7 @@ function cluster(servers, groups = [], clients = 2) {
   const cuts = groups.flatMap((group, side) =>
     group.flatMap((to) => ["c1", "c2"].filter((_, n) => n !== side).map((from) => ({ from, to }))),
   );
-  const list = (names) => names.map((name) => ({ name }));
+  const list = (names) => names.map((name) => ({ name, ops: [] }));
   return { nodes: list(named("n", servers)), clients: list(named("c", clients)), groups, cuts };
 }
 
@@ -59,7 +59,8 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
       const inside = ({ x, y, w, h }) => x >= 0 && y >= 0 && x + w <= width && y + h <= height;
       expect(layout.taken.filter((box) => !inside(box))).toEqual([]);
       for (const name of named("c", clients)) {
-        const card = boxAt(layout.client, layout.positions.get(name));
+        const { x, y, w, h } = layout.cards.get(name);
+        const card = { x, y: y - 2, w, h: h + 4 };
         expect(
           layout.taken.filter((box) => overlap(card, box)),
           "only its own area",

@@ -3,7 +3,7 @@
 
 import { distance, lerp, padded, pointAt, pointsAlong, section } from "../draw/geometry.js";
 import { crossingAt } from "./border.js";
-import { discRadius, headOf, isServer, positionOf } from "./layout.js";
+import { boxOf, discRadius, headOf, isServer, positionOf } from "./layout.js";
 
 /** @import { Box, Curve, Point } from "../draw/geometry.js" */
 /** @import { Layout } from "./layout.js" */
@@ -105,7 +105,7 @@ function cheapest(choices, costOf) {
  * @param {Layout} layout
  */
 function lanesBetween(from, to, layout) {
-  const { width, height, centre, radius, client } = layout;
+  const { width, height, centre, radius } = layout;
   const [home, b] = [from, to].map((name) => positionOf(layout, name));
   const others = [...layout.positions.keys()].filter((name) => name !== from && name !== to);
   const obstacles = others.flatMap((name) => bodiesOf(name, layout));
@@ -116,7 +116,7 @@ function lanesBetween(from, to, layout) {
   const shifts = isServer(from) ? [0] : [0, 0.45, -0.45];
   const middles = BOWS.flatMap((bow) =>
     shifts.map((shift) => {
-      const a = { x: home.x + shift * client.w, y: home.y };
+      const a = { x: home.x + shift * boxOf(layout, from).w, y: home.y };
       const sides = [1, -1].map((side) => toRight(lerp(a, b, 0.5), a, b, side * bow * radius));
       const [inner, outer] = sides.sort((p, q) => distance(p, centre) - distance(q, centre));
       return { a, c: bow > 0 ? inner : outer, b };
@@ -172,9 +172,12 @@ function toRight({ x, y }, a, b, pixels) {
  * @returns {Body[]}
  */
 export function bodiesOf(name, layout, margin = 0) {
-  const { client, halo, term, log } = layout;
+  const { halo, term, log } = layout;
   const { x, y } = positionOf(layout, name);
-  if (!isServer(name)) return [{ x, y, dx: client.w / 2, dy: client.h / 2, r: CLEARANCE }];
+  if (!isServer(name)) {
+    const { w, h } = boxOf(layout, name);
+    return [{ x, y, dx: w / 2, dy: h / 2, r: CLEARANCE }];
+  }
 
   const attached = [term, log].flatMap((space) => {
     if (!space) return [];
