@@ -28,9 +28,9 @@ const STEP = 2;
  * @param {ClientFrame} client
  */
 export function textWidthsOf({ ops }) {
-  /** @param {string[]} texts */
-  const widest = (texts) =>
-    Math.min(TEXT.max, Math.max(TEXT.min, ...texts.map((text) => textWidth(text, TEXT_SCALE))));
+  /** @param {string[]} labels */
+  const widest = (labels) =>
+    Math.min(TEXT.max, Math.max(TEXT.min, ...labels.map((text) => textWidth(text, TEXT_SCALE))));
   const replies = ops.filter(({ replyKind }) => replyKind === "value" || replyKind === "refused");
   return [widest(ops.map(({ chip }) => chip)), widest(replies.map(({ reply }) => reply))];
 }
