@@ -54,6 +54,11 @@ function findClippedTexts() {
       getComputedStyle(element).visibility === "hidden";
     if (box.width === 0 || ancestors.some(isHidden)) return false;
 
+    // Below a phone's logs, an event may end in an ellipsis, because the Events tab has all of it.
+    const isAbridged = (element) =>
+      element.matches(".moment > *") && getComputedStyle(element).textOverflow === "ellipsis";
+    if (ancestors.some(isAbridged)) return false;
+
     const clips = (element) =>
       !["contents", "inline"].includes(getComputedStyle(element).display) &&
       getComputedStyle(element).overflow !== "visible";

@@ -156,12 +156,12 @@ const styles = css`
       -webkit-box-orient: vertical;
       -webkit-line-clamp: 2;
       overflow: hidden;
+      text-overflow: ellipsis;
     }
   }
   @container feed (height < 42px) {
     .row > .moment > :last-child {
       display: block;
-      text-overflow: ellipsis;
       white-space: nowrap;
     }
   }
