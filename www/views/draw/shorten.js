@@ -7,8 +7,10 @@ import { textWidth } from "./labels.js";
  * @typedef {{ from: number, front: string, back: string }} Cut
  */
 
-/** A second ellipsis takes the room of up to this many letters. */
-const ELLIPSIS_LETTERS = 3;
+/** Matches text in which every character is a letter of its own, so that it needs no segmenter. */
+const SIMPLE = /^[ -~]*$/;
+/** @type {Intl.Segmenter | undefined} */
+let segmenter;
 
 /**
  * Returns a label that fits a width. It loses its middle, because names and commands mostly differ at their ends. If
@@ -21,46 +23,106 @@ const ELLIPSIS_LETTERS = 3;
 export function shortened(text, room, size, others = []) {
   if (textWidth(text, size) <= room || text.length <= 3) return text;
 
-  const letters = [...text];
-  const fits = (/** @type {Cut} */ cut) => textWidth(labelOf(cut), size) <= room;
-  let most = Math.max(1, Math.min(letters.length - 1, Math.floor(room / 4)));
-  while (most > 1 && !fits(cutsOf(letters, most)[0])) most -= 1;
+  const cut =
+    ownCut(text, room, size, others) ?? ownCut(text, room, size, []) ?? cutsOf(lettersOf(text), 1, [-1])[0];
+  return cut ? labelOf(cut) : text;
+}
 
-  const rivals = [...new Set(others)].filter((other) => other !== text);
-  const differences = rivals.map(([...rival]) => letters.findIndex((letter, n) => letter !== rival[n]));
-  for (let kept = most; kept > Math.max(0, most - ELLIPSIS_LETTERS - 1); kept -= 1) {
-    const cuts = cutsOf(letters, kept, differences);
-    const own = cuts.find((cut) => !rivals.some((rival) => couldStandFor(cut, rival)) && fits(cut));
-    if (own) return labelOf(own);
+/**
+ * Returns the least width, from `room` up, in which a shortened label can't be mistaken for any of the others. It is
+ * never more than the whole label needs.
+ * @param {string} text
+ * @param {number} room in pixels
+ * @param {number} size the font size
+ * @param {string[]} others
+ */
+export function roomToDiffer(text, room, size, others) {
+  const whole = textWidth(text, size);
+  let needed = room;
+  while (needed < whole && !ownCut(text, needed, size, others)) needed += size / 2;
+  return Math.min(needed, whole);
+}
+
+/**
+ * Returns the longest cut that fits a width and couldn't stand for another label, if there is one.
+ * @param {string} text
+ * @param {number} room
+ * @param {number} size
+ * @param {string[]} others
+ */
+function ownCut(text, room, size, others) {
+  const letters = lettersOf(text);
+  const fits = (/** @type {Cut} */ cut) => textWidth(labelOf(cut), size) <= room;
+  let most = 0;
+  while (most < letters.length - 1 && fits(cutOf(letters, most + 1, backsOf(letters, most + 1)[0])))
+    most += 1;
+
+  const rivals = others.filter((other) => other !== text);
+  /** @param {Cut} cut */
+  const isOwn = (cut) => !rivals.some((rival) => couldStandFor(cut, rival)) && fits(cut);
+  /** @param {string[]} rival */
+  const differenceFrom = (rival) => letters.findIndex((letter, n) => letter !== rival[n]);
+
+  for (let kept = most; kept > 0; kept -= 1) {
+    const own =
+      cutsOf(letters, kept, [-1]).find(isOwn) ??
+      cutsOf(letters, kept, rivals.map(lettersOf).map(differenceFrom)).find(isOwn);
+    if (own) return own;
   }
-  return labelOf(cutsOf(letters, most)[0]);
+  return undefined;
+}
+
+/**
+ * Splits a text into the letters that a user sees, so that an emoji or an accented letter stays in one piece.
+ * @param {string} text
+ */
+function lettersOf(text) {
+  if (SIMPLE.test(text)) return text.split("");
+
+  segmenter ??= new Intl.Segmenter();
+  return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }
 
 /**
  * Returns the ways to keep some of a label's letters, the easiest to read first.
  * @param {string[]} letters
  * @param {number} kept
- * @param {number[]} [differences] the letters at which the front may end, instead of starting with the label
- * @returns {Cut[]}
+ * @param {number[]} ends the letters that the front must reach, even if it then can't start with the label. −1 for none
  */
-function cutsOf(letters, kept, differences = []) {
-  const half = Math.ceil(kept / 2);
-  const equals = letters.lastIndexOf("=");
-  const value = letters.length - 1 - equals;
+function cutsOf(letters, kept, ends) {
+  const backs = backsOf(letters, kept);
+  const cuts = [...new Set(ends)].flatMap((end) => backs.map((back) => cutOf(letters, kept, back, end)));
+  return cuts.filter(({ from }) => from + kept < letters.length);
+}
+
+/**
+ * Returns how many of the kept letters may come from a label's end, the easiest to read first.
+ * @param {string[]} letters
+ * @param {number} kept
+ */
+function backsOf(letters, kept) {
   // A list of pairs keeps a single piece, because `x=…=2` would seem to give x another key's value. Its start only
   // comes first if that includes a whole value.
-  const isList = letters.indexOf("=") < equals;
-  const pieces = kept < letters.indexOf(" ") ? [kept, 0] : [0, kept];
-  const backs = isList ? pieces : [value > half && value <= kept ? value : half, kept, 0, half];
+  const equals = letters.lastIndexOf("=");
+  if (letters.indexOf("=") < equals) return kept < letters.indexOf(" ") ? [kept, 0] : [0, kept];
 
-  return [...new Set([-1, ...differences])].flatMap((last) =>
-    backs.flatMap((back) => {
-      const length = kept - back;
-      const from = length && Math.max(0, last + 1 - length);
-      const [front, rest] = [letters.slice(from, from + length), letters.slice(letters.length - back)];
-      return from + kept < letters.length ? { from, front: front.join(""), back: rest.join("") } : [];
-    }),
-  );
+  const half = Math.ceil(kept / 2);
+  const value = letters.length - 1 - equals;
+  return [value > half && value <= kept ? value : half, kept, 0, half];
+}
+
+/**
+ * @param {string[]} letters
+ * @param {number} kept
+ * @param {number} back how many of those come from the end
+ * @param {number} [end] see `cutsOf`
+ * @returns {Cut}
+ */
+function cutOf(letters, kept, back, end = -1) {
+  const length = kept - back;
+  const from = length && Math.max(0, end + 1 - length);
+  const [front, rest] = [letters.slice(from, from + length), letters.slice(letters.length - back)];
+  return { from, front: front.join(""), back: rest.join("") };
 }
 
 /** @param {Cut} cut */
