@@ -101,7 +101,7 @@ fn fields(message: &Message<'_>) -> Vec<Field> {
         let entries = if holds_entries(key) { message.body.entries() } else { Vec::new() };
         Field { key, value, entries }
     };
-    message.body.fields().into_iter().map(field).collect()
+    message.body.shown_fields().into_iter().map(field).collect()
 }
 
 /// Adds a message to the list, merging it with any others of its kind.

@@ -2,6 +2,7 @@
 
 use super::Draft;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
+use crate::play::cluster::is_refusal;
 use crate::play::journal::{Happening, KeyEvent, RunPosition};
 use protocol::{Answer, Command, NodeId, NodeSet, Reply};
 use sim::{Fate, MessageRow, Operation, Outcome};
@@ -26,7 +27,7 @@ impl<'a> Draft<'a> {
 
     /// Whether a command's client has been told that it changed nothing.
     pub(super) fn is_refused(&self, command: &Command) -> bool {
-        matches!(self.outcome_of(command), Some(Outcome::Done(Reply::Differs(_) | Reply::Invalid(_))))
+        matches!(self.outcome_of(command), Some(Outcome::Done(reply)) if is_refusal(reply))
     }
 
     /// Makes the reason why the state machine refused a command the title. Returns false if it didn't.
