@@ -69,9 +69,9 @@ export function columnsOf(history, width) {
 export function boxOf(label, diagram, leftOf) {
   const { info, columns, commands } = diagram;
   const room = columns.width - 2 * LABEL_MARGIN;
-  const chips = (label.chips ?? []).map(({ ballot = "", ...chip }, _, { length }) => {
-    const share = (0.4 * room) / length - textWidth(ballot, SIZE);
-    return { ...chip, text: ballot + shortened(withNames(chip.text, info), share, SIZE, commands) };
+  const chips = (label.chips ?? []).map(({ prefix = "", ...chip }, _, { length }) => {
+    const share = (0.4 * room) / length - textWidth(prefix, SIZE);
+    return { ...chip, text: prefix + shortened(withNames(chip.text, info), share, SIZE, commands) };
   });
   const chipsWidth = chips.reduce((sum, chip) => sum + CHIP_GAP + entryWidth(chip, SMALL), 0);
 

@@ -11,8 +11,8 @@ export interface Label {
   /** Replaces `text` if it is too long and would mislead without its middle. */
   brief?: string;
   aside?: string;
-  /** A ballot goes before its chip's text, and is never shortened. */
-  chips?: (DrawnEntry & { ballot?: string })[];
+  /** A prefix, such as a ballot, goes before its chip's text and is never shortened. */
+  chips?: (DrawnEntry & { prefix?: string })[];
 }
 
 /** A remark on one column or, without a `place`, a band across all of them. */

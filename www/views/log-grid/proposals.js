@@ -10,7 +10,7 @@ import { EMPTY, entryCell } from "./cells.js";
 
 const TITLES = ["promised", "accepted", "learned"];
 /** The least width of the promises, the width of an accepted value's ballot, and the most for any column. In ems. */
-const WIDTH = { promise: 4.8, ballot: 2.5, max: 12 };
+const WIDTH = { promise: 4.8, term: 2.5, max: 12 };
 
 /**
  * Returns the columns, whose widths don't depend on the run. A promise is only a number, so it needs the least.
@@ -19,7 +19,7 @@ const WIDTH = { promise: 4.8, ballot: 2.5, max: 12 };
  */
 export function proposalColumns(room, size) {
   const promised = Math.max(WIDTH.promise * size, room / 4);
-  const learned = (room - promised - WIDTH.ballot * size) / 2;
+  const learned = (room - promised - WIDTH.term * size) / 2;
   const widths = [promised, room - promised - learned, learned];
   return TITLES.map((title, n) => ({
     from: 1,
