@@ -111,7 +111,7 @@ fn a_refused_command_is_reported_with_its_reply() {
 
 #[test]
 fn the_reply_to_a_refused_command_is_not_labelled_ok() {
-    let mut run =
+    let run =
         played("raft", "run 1s\nsubmit c1 -> leader cas x 9 3\nuntil inflight(ClientReply) > 0 within 1s");
     let frame = run.frame();
     let reply = frame.messages.iter().find(|message| message.to == "c1").expect("a reply");
