@@ -46,6 +46,12 @@ fn a_minority_s_elections_do_not_hide_the_result_of_an_action() {
 }
 
 #[test]
+fn firing_a_cut_off_server_s_timer_is_answered_at_once() {
+    let script = "fire n1 election\nrun 200ms\npartition n3\nrun 2s\nfire n3 election";
+    assert_title(&played("raft", script).feed(0, 0).headline, HeadlineKind::Election, &["n3"]);
+}
+
+#[test]
 fn a_paxos_proposer_only_seeks_a_majority_for_the_writes_that_reach_it() {
     let said =
         headlines("paxos", &[SPLIT, TO_MINORITY, "submit c1 -> n4 set x=4", "submit c2 -> n4 set x=5"]);

@@ -76,7 +76,11 @@ impl<'a> Draft<'a> {
             self.lacks_quorum(self.narrator.journal.server(node)).then_some((*event, node))
         })?;
 
-        let is_cause = |action: &&KeyEvent| is_cut(action) || self.returned_server() == Some(node);
+        let is_cause = |action: &&KeyEvent| {
+            is_cut(action)
+                || action.what == Happening::Acted(UserAction::Fire(node))
+                || self.returned_server() == Some(node)
+        };
         let shown = result.or(self.last_action().filter(|action| !is_cause(action)));
         shown.is_none_or(|shown| election.moment.at > shown.moment.at + RESULT_STAYS_FOR).then_some(election)
     }
