@@ -110,6 +110,14 @@ fn a_refused_command_is_reported_with_its_reply() {
 }
 
 #[test]
+fn a_stall_does_not_call_a_command_safe_if_it_may_have_been_refused() {
+    let script = "fire n1 election\nrun 200ms\nsubmit c1 -> n1 set x=1\nrun 300ms
+        cut n1 -> c1\nsubmit c1 -> n1 cas x 9 3\nrun 700ms\ncrash n2\ncrash n3";
+    let said = headline(played("raft\nauto-retry off", script).as_mut());
+    assert!(said.contains("x=1 is safe") && !said.contains("cas"), "{said}");
+}
+
+#[test]
 fn the_reply_to_a_refused_command_is_not_labelled_ok() {
     let run =
         played("raft", "run 1s\nsubmit c1 -> leader cas x 9 3\nuntil inflight(ClientReply) > 0 within 1s");

@@ -2,7 +2,8 @@
 
 use super::Draft;
 use crate::play::journal::{Entry, Happening, KeyEvent};
-use protocol::Command;
+use protocol::{Command, Op};
+use sim::Outcome;
 
 /// A committed write.
 #[derive(Clone, Copy)]
@@ -26,9 +27,13 @@ impl<'a> Draft<'a> {
         self.latest.iter().copied().filter_map(Commit::of)
     }
 
-    /// Returns the last committed write that wasn't refused.
+    /// Returns the last committed write that is known to have taken effect. Any command but a `set` can be refused,
+    /// which only its reply shows.
     pub(super) fn last_write(&self) -> Option<Commit<'a>> {
-        self.commits().find(|commit| !self.is_refused(commit.write))
+        self.commits().find(|Commit { write, .. }| {
+            let is_answered = matches!(self.outcome_of(write), Some(Outcome::Done(_)));
+            matches!(write.op(), Op::Set { .. }) || is_answered && !self.is_refused(write)
+        })
     }
 
     pub(super) fn commit_of(&self, request: &Command) -> Option<Commit<'a>> {
