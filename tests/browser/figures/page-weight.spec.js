@@ -1,6 +1,7 @@
 // Tests what a figure costs its host page, both before it scrolls into view and while it loads.
 
-import { expect, html, script, servers, test, three } from "./article.js";
+import { countingServer } from "../support/static-server.js";
+import { expect, html, read, script, servers, test, three } from "./article.js";
 
 /** The markup that docs/embed.md recommends. */
 const figure = `<consensus-playground text="${three}" height="480" style="display: block; min-height: 480px"></consensus-playground>`;
@@ -21,6 +22,40 @@ test("a figure loads neither its player nor the engine until it is near the view
   await page.locator("consensus-playground").scrollIntoViewIfNeeded();
   await expect(servers(page)).toHaveCount(3);
   expect(heavy()).not.toEqual([]);
+});
+
+test("a figure requests its engine after two round trips, and makes at most 20 requests", async ({
+  page,
+  site,
+}) => {
+  const player = await countingServer(undefined, /./);
+  const requested = () => new Set(player.served.map(({ path }) => path));
+
+  // The second round trip fetches everything that defines the element, so no file may import a further one.
+  const importsOf = (file) =>
+    [...read(`www/dist/${file}`).matchAll(/(?:from|import)"\.\/(?:assets\/)?([^"]+)"/g)].map(
+      ([, name]) => name,
+    );
+  const second = importsOf("embed.js");
+  expect(second).toEqual(expect.arrayContaining(second.flatMap((name) => importsOf(`assets/${name}`))));
+
+  player.held = /\/figure-(?!parts)/;
+  await page.goto(
+    site.put("/article", html("<consensus-playground></consensus-playground>", script(player.address))),
+  );
+  await expect
+    .poll(() => [...requested()].filter((path) => /\/figure-(?!parts)|\.wasm$/.test(path)))
+    .toHaveLength(2);
+
+  player.release();
+  await expect(servers(page)).toHaveCount(3);
+  await page.locator("playground-figure").evaluate((figure) => figure.settled());
+  expect(requested().size).toBeLessThanOrEqual(20);
+  await player.close();
+});
+
+test("the player that an author copies has at most 90 files", () => {
+  expect(JSON.parse(read("www/dist/player-files.json")).files.length).toBeLessThanOrEqual(90);
 });
 
 /** Sums the page's layout shifts. Must be injected before the page's scripts run. */
