@@ -7,30 +7,54 @@ import { track } from "../../ui/pending.js";
 /** @import { ConsensusPlayground } from "./element.js" */
 /** @import { Figure } from "./figure.js" */
 
-/**
- * The connected figures that haven't been opened yet.
- * @type {Set<ConsensusPlayground>}
- */
-export const unopened = new Set();
 /** How long to wait for the browser to be idle before opening a figure anyway, in milliseconds. */
 const IDLE_TIMEOUT_MS = 2_000;
+
+/**
+ * The elements that are in the page.
+ * @type {Set<ConsensusPlayground>}
+ */
+const elements = new Set();
+
+/** @param {ConsensusPlayground} element */
+export function includeInPrint(element) {
+  elements.add(element);
+  addEventListener("beforeprint", openAll);
+}
+
+/** @param {ConsensusPlayground} element */
+export function excludeFromPrint(element) {
+  elements.delete(element);
+  if (elements.size === 0) removeEventListener("beforeprint", openAll);
+}
 
 /**
  * Registers a newly opened figure for printing, then opens the next one.
  * @param {Figure} figure
  */
 export async function preparePrint(figure) {
-  unopened.delete(figure.host);
   const { printAsPicture } = await track(import("../../views/pictures/print.js"));
   if (figure.isConnected) figure.stopPrinting = printAsPicture(figure);
+
   const savesData = /** @type {*} */ (navigator).connection?.saveData;
   if (!savesData) whenIdle(openNext);
 }
 
+/** Returns the elements that haven't tried to open their scenario yet. */
+function unopened() {
+  return [...elements].filter(
+    ({ figure, failureNotice }) => !figure?.opener.opening && !failureNotice.isShown,
+  );
+}
+
 function openNext() {
-  const [figure] = unopened;
-  unopened.delete(figure);
-  figure?.ready().catch(openNext); // a figure that fails displays its own error
+  const [element] = unopened();
+  element?.ready().catch(openNext); // a figure that fails displays its own error
+}
+
+/** Browsers print without waiting, so these figures are only ready for the next attempt, as their placeholders explain. */
+function openAll() {
+  for (const element of unopened()) element.ready().catch(() => {});
 }
 
 /** @param {() => void} work */

@@ -37,7 +37,16 @@ const shown = new Set();
  */
 export function printAsPicture(element) {
   shown.add(element);
-  return () => shown.delete(element);
+  addEventListener("beforeprint", layOut);
+  addEventListener("afterprint", clear);
+
+  return () => {
+    shown.delete(element);
+    if (shown.size > 0) return;
+
+    removeEventListener("beforeprint", layOut);
+    removeEventListener("afterprint", clear);
+  };
 }
 
 /**
@@ -101,6 +110,3 @@ function layOut() {
 function clear() {
   for (const element of shown) element.renderRoot.querySelector(".print")?.remove();
 }
-
-addEventListener("beforeprint", layOut);
-addEventListener("afterprint", clear);
