@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { partsOf, readUpTo, unknownPartsError } from "./attributes.js";
+import { partsOf, readUpTo, sourceOf, unknownPartsError } from "./attributes.js";
 
 test("a response is only read up to the scenario size limit", async () => {
   let sent = 0;
@@ -32,4 +32,18 @@ test("unknown parts in `show` are reported", () => {
   expect(partsOf("stage  lanes").unknown).toEqual(["lanes"]);
   expect(unknownPartsError(["lanes"])).toContain("“lanes”");
   expect(unknownPartsError([])).toBe("");
+});
+
+test("the `text` attribute can leave out the header, like text inside the element", async () => {
+  const textOf = async (attributes) => {
+    const element = {
+      getAttribute: (name) => attributes[name] ?? null,
+      hasAttribute: (name) => name in attributes,
+    };
+    return (await sourceOf(element)).text;
+  };
+
+  expect(await textOf({ text: "servers 5" })).toBe("consensus 1\nprotocol raft\nservers 5");
+  expect(await textOf({ text: "consensus 1\nprotocol zab" })).toBe("consensus 1\nprotocol zab");
+  expect(await textOf({ text: "", sandbox: "" })).toContain("servers 5");
 });

@@ -1,4 +1,4 @@
-// Completes settings that an author has written inside the element without a scenario's first two lines.
+// Completes settings that an author has written in their page without a scenario's first two lines.
 
 import { FIRST } from "../../content/protocols.js";
 
@@ -13,7 +13,7 @@ const LANGUAGE_LABEL = /^consensus\n/;
  * @returns {Source}
  */
 export function withHeader(text) {
-  if (/^\s*consensus[ \t]+\S/m.test(text)) return { text };
+  if (/^\s*consensus[^\S\r\n]+\S/m.test(text)) return { text };
 
   // The protocol has to precede the other settings.
   const lines = text.replace(LANGUAGE_LABEL, "").split("\n");

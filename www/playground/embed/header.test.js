@@ -10,6 +10,7 @@ test.each([
   ['title "Mine"\nprotocol zab', "zab", 3],
   ["consensus\nservers 5", "raft", 5],
   ["consensus 1\nprotocol zab", "zab", 3],
+  ["consensus\u00a01\nprotocol zab", "zab", 3],
 ])("%j is a cluster of %s with %i servers", (settings, protocol, servers) => {
   const info = Run.fromText(withHeader(settings).text).info();
   expect([info.protocol.key, info.servers]).toEqual([protocol, servers]);
