@@ -21,6 +21,7 @@ import { base, controls } from "./styles.js";
 /**
  * @typedef {object} MenuView
  * @property {string} title
+ * @property {{ label: string, value: string }[]} [state] the variables of the menu's subject, shown below the title
  * @property {{ x: number, y: number, above?: number }} at `above` is where the menu's bottom edge goes if there
  *   isn't enough room below `y`
  * @property {MenuItem[]} items
@@ -64,6 +65,26 @@ export class Menu extends BaseElement {
         font-size: var(--s1);
         color: var(--dim);
         overflow-wrap: anywhere;
+      }
+      dl {
+        display: grid;
+        grid-template-columns: auto minmax(0, 1fr);
+        gap: 1px 16px;
+        margin: 0 -6px 6px;
+        padding: 0 16px 8px;
+        border-bottom: 1px solid var(--line);
+        font-size: var(--s1);
+      }
+      dl div {
+        display: contents;
+      }
+      dt {
+        color: var(--dim);
+      }
+      dd {
+        margin: 0;
+        overflow-wrap: anywhere;
+        font-weight: 600;
       }
       hr {
         margin: 6px -6px;
@@ -118,6 +139,18 @@ export class Menu extends BaseElement {
         font-size: var(--s1);
         color: var(--dim);
       }
+      /* The variables share lines, so that a small screen still has room for every action. */
+      @media (max-width: 560px), (max-height: 479px) {
+        dl {
+          display: flex;
+          flex-wrap: wrap;
+        }
+        dl div {
+          display: flex;
+          gap: 8px;
+          min-width: calc(50% - 8px);
+        }
+      }
       @media (max-width: 560px) {
         .box {
           left: 8px !important;
@@ -125,7 +158,7 @@ export class Menu extends BaseElement {
           max-width: none;
           top: auto !important;
           bottom: 8px;
-          max-height: 70vh;
+          max-height: 80vh;
         }
         [role^="menuitem"] {
           min-height: 42px;
@@ -150,6 +183,7 @@ export class Menu extends BaseElement {
   render() {
     if (!this.view) return nothing;
 
+    const { state = [] } = this.view;
     const items = this.view.items.map((item) => [
       item.startsSection ? html`<hr>` : nothing,
       item.row ? this.renderRow(item) : this.renderItem(item),
@@ -157,11 +191,23 @@ export class Menu extends BaseElement {
     const menu = html`
       <div class="box" @keydown=${this.onKey}>
         <div class="title" id="title">${this.view.title}</div>
-        <div role="menu" aria-labelledby="title">
+        ${this.renderState(state)}
+        <div role="menu" aria-labelledby=${state.length > 0 ? "title state" : "title"}>
           ${items}
         </div>
       </div>`;
     return templateWithNames(menu, this.naming);
+  }
+
+  /**
+   * The state is part of the menu's name, because screen readers can be set to skip descriptions.
+   * @param {NonNullable<MenuView["state"]>} state
+   */
+  renderState(state) {
+    if (state.length === 0) return nothing;
+
+    const rows = state.map(({ label, value }) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`);
+    return html`<dl id="state">${rows}</dl>`;
   }
 
   /** @param {MenuItem} item */

@@ -4,9 +4,10 @@
 import "../../ui/menu.js";
 import { html, nothing } from "../../ui/element.js";
 import { submenu } from "../../ui/menu-item.js";
+import { openAnswers } from "../player/story/picture-answers.js";
 import { messageText } from "../stage/message-text.js";
 
-/** @import { ActionView } from "../../engine/types" */
+/** @import { ActionView, Inside } from "../../engine/types" */
 /** @import { MenuItem, MenuView } from "../../ui/menu.js" */
 /** @import { Call } from "../../engine/worker-host.js" */
 
@@ -51,28 +52,30 @@ export class ActionMenus {
   }
 
   /** @param {MenuRequest} request */
-  openFor({ target, at, element }) {
-    return this.view ? undefined : this.show(this.title(target), this.items(target), { at, element });
+  async openFor({ target, at, element }) {
+    if (this.view) return;
+
+    const { items, state } = await this.contentOf(target);
+    await this.show(this.title(target), items, { at, element }, state);
   }
 
   /**
    * @param {string} title
    * @param {Item[] | Promise<Item[]>} pending
    * @param {Pick<MenuRequest, "at" | "element">} origin
+   * @param {MenuView["state"]} [state]
    */
-  async show(title, pending, { at, element }) {
+  async show(title, pending, { at, element }, state) {
     const { owner } = this;
     if (this.view) return;
 
     const { x = 0, top = 0, bottom = 0 } = element?.getBoundingClientRect() ?? {};
     const position = at ?? { x, y: bottom + 4, above: top - 4 };
 
-    // A message has no actions once it has arrived, so it mustn't travel on while they are fetched.
-    owner.player.hold("menu");
-    const items = await Promise.resolve(pending).finally(() => owner.player.release("menu"));
+    const items = await pending;
     if (items.length === 0 || this.view) return;
 
-    this.view = { title, at: position, items, back: element };
+    this.view = { title, state, at: position, items, back: element };
     owner.player.hold("menu");
     owner.requestUpdate();
   }
@@ -91,28 +94,30 @@ export class ActionMenus {
   }
 
   /**
-   * Returns the engine's actions for a target, plus the owner's own items.
+   * Returns the engine's actions for a target together with the owner's own items, and a server's main variables.
    * @param {string} target
-   * @returns {Promise<Item[]>}
+   * @returns {Promise<{ items: Item[], state: MenuView["state"] }>}
    */
-  async items(target) {
-    const { owner, ownItems } = this;
-    const own = ownItems?.(target) ?? [];
-    if (!target && own.length > 0) return own;
+  async contentOf(target) {
+    const own = this.ownItems?.(target) ?? [];
+    if (!target && own.length > 0) return { items: own, state: [] };
 
-    const actions = await owner.run.do("actions", target);
-    const common = actions
-      .filter(({ rank }) => rank !== null)
-      .sort((a, b) => Number(a.rank) - Number(b.rank));
-    const rare = actions.filter(({ rank }) => rank === null);
-    const rest = rare.length > 1 ? [submenu(MORE, rare)] : rare;
+    /** @type {Call[]} */
+    const calls = [["actions", [target]]];
+    if (this.showsState(target)) calls.push(["inside", [target]]);
+    const [actions, inside] = /** @type {[ActionView[], Inside?]} */ (await this.owner.run.all(calls));
 
-    return [
-      ...own.filter(({ isFirst }) => isFirst),
-      ...common,
-      ...own.filter(({ isFirst }) => !isFirst),
-      ...rest,
-    ];
+    return { items: arranged(actions, own), state: inside?.facts.filter(({ isMain }) => isMain) };
+  }
+
+  /**
+   * True for a server, unless its variables might answer an open question of the story or the quiz.
+   * @param {string} target
+   */
+  showsState(target) {
+    const { frame, hideAnswer } = this.owner.run;
+    if (!frame || hideAnswer || openAnswers(frame).length > 0) return false;
+    return frame.nodes.some(({ name }) => name === target);
   }
 
   close() {
@@ -130,6 +135,7 @@ export class ActionMenus {
       this.view = {
         ...this.view,
         title: item.label === MORE ? this.view.title : item.label,
+        state: [],
         items: item.more,
       };
       return this.owner.requestUpdate();
@@ -149,6 +155,25 @@ export class ActionMenus {
       <playground-menu .view=${this.view} .naming=${this.owner.player.info}
         @dismiss=${() => this.close()} @choose=${onChoose}></playground-menu>`;
   }
+}
+
+/**
+ * Puts the common actions first, and the rare ones in a submenu after the owner's items.
+ * @param {ActionView[]} actions
+ * @param {OwnItem[]} own
+ * @returns {Item[]}
+ */
+function arranged(actions, own) {
+  const common = actions.filter(({ rank }) => rank !== null).sort((a, b) => Number(a.rank) - Number(b.rank));
+  const rare = actions.filter(({ rank }) => rank === null);
+  const rest = rare.length > 1 ? [submenu(MORE, rare)] : rare;
+
+  return [
+    ...own.filter(({ isFirst }) => isFirst),
+    ...common,
+    ...own.filter(({ isFirst }) => !isFirst),
+    ...rest,
+  ];
 }
 
 /**

@@ -9,6 +9,8 @@ pub struct Notation {
     pub log: Option<&'static str>,
     /// The keys of the [`crate::FactView`]s that aren't variables in the paper, or that repeat another one.
     pub omitted: &'static [&'static str],
+    /// The keys of the three or four [`crate::FactView`]s that sum up a server's state.
+    pub main: &'static [&'static str],
     /// The keys in a [`crate::PeerView`] that are variables in the paper.
     pub per_peer: &'static [&'static str],
     /// The figure that defines the paper's messages, such as `Figure 2`.
@@ -23,6 +25,7 @@ impl Notation {
         is_camel_case: false,
         log: Some("log"),
         omitted: &[],
+        main: &[],
         per_peer: &[],
         figure: "",
         additions: &[],

@@ -27,6 +27,7 @@ pub struct Inside {
 /// One of a server's state variables.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
 pub struct FactInside {
     /// The variable and its current value.
     #[serde(flatten)]
@@ -35,6 +36,8 @@ pub struct FactInside {
     pub was: Option<String>,
     /// True if the value reached the disk during the current moment.
     pub synced: bool,
+    /// True for the few variables that sum up a server's state.
+    pub is_main: bool,
 }
 
 /// What a server has recorded about a peer.
@@ -58,6 +61,7 @@ pub(crate) fn inside(session: &RunSession, node: NodeId) -> Option<Inside> {
         FactInside {
             was: old.filter(|old| old.value != fact.value).map(|old| old.value.clone()),
             synced: fact.durable && old.is_some_and(|old| !old.durable),
+            is_main: session.spec().notation.main.contains(&fact.key),
             fact,
         }
     });

@@ -72,7 +72,12 @@ const ROLES: &[RoleInfo] = &[
 ];
 
 /// The acceptor's variables already show its only slot.
-const NOTATION: Notation = Notation { log: None, omitted: &["waiting"], ..Notation::PLAIN };
+const NOTATION: Notation = Notation {
+    log: None,
+    omitted: &["waiting"],
+    main: &["promised", "accepted_ballot", "accepted_value", "chosen"],
+    ..Notation::PLAIN
+};
 
 const KINDS: &[KindInfo] = &[
     KindInfo { name: "Prepare", family: Family::Solicit, reply: false },

@@ -201,6 +201,7 @@ const NOTATION: Notation = Notation {
     is_camel_case: true,
     log: Some("log"),
     omitted: &["last_log_index", "last_log_term", "leader", "sessions"],
+    main: &["current_term", "voted_for", "last_log_index", "commit_index"],
     per_peer: &["next_index", "match_index"],
     figure: "Figure 2",
     additions: &[

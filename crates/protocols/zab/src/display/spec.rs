@@ -251,6 +251,7 @@ const NOTATION: Notation = Notation {
     is_camel_case: true,
     log: Some("history"),
     omitted: &["phase"],
+    main: &["accepted_epoch", "current_epoch", "last_zxid", "last_committed"],
     per_peer: &["acked"],
     ..Notation::PLAIN
 };

@@ -78,8 +78,12 @@ const ROLES: &[RoleInfo] = &[
 ];
 
 /// The names in *Paxos Made Moderately Complex*.
-const NOTATION: Notation =
-    Notation { log: Some("slot"), omitted: &["last_accepted", "waiting"], ..Notation::PLAIN };
+const NOTATION: Notation = Notation {
+    log: Some("slot"),
+    omitted: &["last_accepted", "waiting"],
+    main: &["promised", "last_accepted", "decided"],
+    ..Notation::PLAIN
+};
 
 const KINDS: &[KindInfo] = &[
     KindInfo { name: "Prepare", family: Family::Solicit, reply: false },
