@@ -56,3 +56,16 @@ fn every_fact_is_declared_with_the_right_kind_and_shown_at_least_once() {
         assert!(never.is_none(), "{}: no server ever shows {never:?}", spec.key);
     }
 }
+
+#[test]
+fn the_scenario_guide_lists_every_option_and_variable() {
+    let guide = include_str!("../../docs/scenario.md");
+    let cell = |keys: Vec<&str>| format!("`{}`", keys.join("`, `"));
+
+    for spec in PROTOCOLS.specs() {
+        let options = cell(spec.options.iter().map(|option| option.key).collect());
+        let variables = cell(spec.facts.iter().map(|fact| fact.key).collect());
+        let row = format!("| `{}` | {options} | {variables} |", spec.key);
+        assert!(guide.contains(&row), "docs/scenario.md should have this row:\n{row}");
+    }
+}
