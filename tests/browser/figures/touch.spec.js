@@ -75,6 +75,27 @@ test("scrolling past a figure leaves it unchanged, but a sideways swipe seeks", 
   await expect.poll(async () => (await callFigure(page, "frame")).position).toBeLessThan(position);
 });
 
+test("the page scrolls from an embedded sandbox's ring and tabs, and no link is cut", async ({
+  page,
+  show,
+}) => {
+  const width = '<meta name="viewport" content="width=device-width">';
+  await show(`${figureWith(three, 'sandbox height="560"')}<p style="height: 2000px"></p>`, width);
+  await callFigure(page, "halt");
+  await settled(page);
+
+  for (const part of [page.locator("playground-stage"), page.getByRole("tabpanel")]) {
+    const { x, y } = await middleOf(part);
+    await swipe(page, [
+      { x, y: y + 20 },
+      { x: x + 8, y: y - 140 },
+    ]);
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(50);
+    await expect.poll(() => scrolledBack(page), "the page has stopped").toBe(0);
+  }
+  expect((await callFigure(page, "frame")).cuts).toEqual([]);
+});
+
 test("a swipe cuts any link in the app, including a vertical swipe across the horizontal link", async ({
   page,
 }) => {
