@@ -30,6 +30,7 @@ export function renderFigure(figure) {
   const announcement =
     content && figure.live.isOn ? liveAnnouncement(figure, content) : announcementOf(content);
   const hasRows = hasTimeline(figure) && !player.info?.comparison && figure.isStoryBarReady;
+  const hasFailed = Boolean(figure.notice || figure.opener.failedRequest);
 
   const timeline = html`
     <playground-overview .player=${player} .renderKey=${figure.renderKey}></playground-overview>`;
@@ -38,13 +39,13 @@ export function renderFigure(figure) {
 
   return html`
     <div class="figure ${hasPicture(parts) ? "staged" : "alone"}"
-      ?data-violated=${figure.showsFailure} role="group"
+      ?data-violated=${figure.showsFailure} ?data-unloaded=${!figure.isStoryBarReady && !hasFailed} role="group"
       aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1"
       @keydown=${figure.input.onKey} ${figure.box.target}>
       ${parts.has("caption") ? figureNotes(figure, parts, content) : nothing}
       ${figure.isStoryBarReady ? renderPicture(figure, withAnswers(captionTextOf(content), player.frame)) : nothing}
       ${hasRows ? timeline : nothing}
-      ${player.frame || figure.notice || figure.opener.failedRequest ? nothing : loading}
+      ${player.frame || hasFailed ? nothing : loading}
       ${content && figure.isStoryBarReady ? renderBand(figure, content) : nothing}
       ${figure.renderNotice()}
       ${figure.menus?.render() ?? nothing}

@@ -7,6 +7,8 @@ import { track } from "../../ui/pending.js";
 /** @import { ConsensusPlayground } from "./element.js" */
 /** @import { Figure } from "./figure.js" */
 
+/** What is printed in place of a figure that has nothing to show yet. */
+export const UNLOADED_NOTE = "This figure hadn't loaded yet. Print again in a moment to include it.";
 /** How long to wait for the browser to be idle before opening a figure anyway, in milliseconds. */
 const IDLE_TIMEOUT_MS = 2_000;
 

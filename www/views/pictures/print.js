@@ -20,6 +20,7 @@ import { captionOf } from "./story-moments.js";
 /**
  * @typedef {object} Printable
  * @property {ShadowRoot} renderRoot
+ * @property {HTMLElement} [host] the element that the page's author has styled, if that is another one
  * @property {Player} player
  * @property {import("../log-grid/survey.js").Survey | null} survey the frames of its story's steps
  * @property {import("../stage/stage.js").Stage | null} stage
@@ -94,6 +95,23 @@ function pictureOf({ player, stage, printsScreen, appearance }) {
   }
 }
 
+/**
+ * Shrinks the pictures of an element that has a `max-height`, as it does on a slide or in an iframe. A square grid keeps
+ * them largest.
+ * @param {HTMLElement} container
+ * @param {PrintableElement} element
+ * @param {number} count the number of pictures
+ */
+function fitToMaxHeight({ style }, element, count) {
+  const { maxHeight } = getComputedStyle(element.host ?? element);
+  if (!maxHeight.endsWith("px")) return;
+
+  const columns = Math.ceil(Math.sqrt(count));
+  style.setProperty("--max-height", maxHeight);
+  style.setProperty("--columns", `${columns}`);
+  style.setProperty("--rows", `${Math.ceil(count / columns)}`);
+}
+
 function layOut() {
   for (const element of shown) {
     const picture = pictureOf(element);
@@ -102,6 +120,7 @@ function layOut() {
 
     const container = document.createElement("div");
     container.className = strip ? "print strip" : "print";
+    fitToMaxHeight(container, element, strip?.length ?? 1);
     draw(container, strip?.map((card, n) => ({ ...card, key: `step ${n}` })) ?? [picture]);
     element.renderRoot.prepend(container);
   }
