@@ -236,3 +236,57 @@ test("printing shows each story as a strip of its steps, even if it is off scree
   await expect.poll(print).toEqual([7, 7, 7, 1]);
   await expect(page.locator(".print")).toHaveCount(0);
 });
+
+test("a figure that has never been in view says so on paper, and is ready for the next attempt", async ({
+  page,
+  show,
+}) => {
+  const lesson =
+    '<consensus-playground link="a-split-vote-elects-nobody" style="max-height: 480px"></consensus-playground>';
+  await show(`<div style="height: 5000px"></div>${lesson}`);
+  await page.emulateMedia({ media: "print" });
+  const placeholder = await page
+    .locator("consensus-playground slot")
+    .evaluate((slot) => getComputedStyle(slot, "::before").content);
+  expect(placeholder).toContain("hadn't loaded yet");
+
+  const steps = page.locator(".print > svg");
+  await expect
+    .poll(async () => {
+      await page.evaluate(() => ["afterprint", "beforeprint"].map((type) => dispatchEvent(new Event(type))));
+      return steps.count();
+    })
+    .toBe(7);
+
+  const [figure, last] = await Promise.all([
+    page.locator("consensus-playground").boundingBox(),
+    steps.last().boundingBox(),
+  ]);
+  expect(last.y + last.height, "the steps fit in the author's max-height").toBeLessThanOrEqual(
+    figure.y + 481,
+  );
+});
+
+test("a removed figure leaves no listener on the window or the document", async ({ page, show }) => {
+  const session = await page.context().newCDPSession(page);
+  const listenersOn = async (expression) => {
+    const { result } = await session.send("Runtime.evaluate", { expression });
+    const { listeners } = await session.send("DOMDebugger.getEventListeners", { objectId: result.objectId });
+    return listeners.map(({ type }) => `${expression} ${type}`);
+  };
+  const listeners = async () => [...(await listenersOn("window")), ...(await listenersOn("document"))];
+
+  await show("<p>Nothing yet.</p>");
+  await page.getByText("Nothing yet.").hover(); // Playwright adds listeners of its own at the first action
+  const before = await listeners();
+
+  const lesson = '<consensus-playground link="a-split-vote-elects-nobody/3"></consensus-playground>';
+  await page.locator("main").evaluate((main, figure) => (main.innerHTML = figure.repeat(2)), lesson);
+  await servers(page).first().click();
+  await expect(page.getByRole("menu")).toBeVisible();
+  await page.getByRole("term").last().dispatchEvent("pointermove");
+  await expect(page.getByRole("tooltip")).toBeVisible();
+
+  await page.locator("main").evaluate((main) => main.replaceChildren());
+  expect(await listeners()).toEqual(before);
+});

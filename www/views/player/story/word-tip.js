@@ -28,6 +28,12 @@ export class WordTip {
     this.entry = null;
     /** The caption. */
     this.words = "";
+    bar.addController(this);
+  }
+
+  /** Called by Lit when the bar leaves the page, where an open tooltip would go on swallowing Escape. */
+  hostDisconnected() {
+    if (this.entry) this.hide();
   }
 
   /**
