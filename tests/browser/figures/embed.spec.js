@@ -203,7 +203,7 @@ test("the figure shows an error if the security policy blocks the engine", async
     "Content-Security-Policy": `default-src 'none'; script-src ${origin}; connect-src ${origin}`,
   };
   await show(figureWith(three), "", policy);
-  await expect(page.getByRole("alert")).toContainText("This run can't be opened");
+  await expect(page.getByRole("note")).toContainText("This run can't be opened");
 });
 
 /** Counts the page's WebAssembly compilations. Must be injected before the page's scripts run. */
@@ -292,7 +292,7 @@ test("an invalid figure shows an error without affecting its neighbour", async (
   const all = page.locator("consensus-playground");
   for (const [n, [attributes, message]] of BAD.entries()) {
     await all.nth(n).scrollIntoViewIfNeeded();
-    await expect(all.nth(n).getByRole("alert"), attributes).toContainText(message);
+    await expect(all.nth(n).getByRole("note"), attributes).toContainText(message);
   }
   await expect(page.locator("img")).toHaveCount(0);
   const failures = (await page.evaluate(() => globalThis.failures)).join("\n");
@@ -503,11 +503,14 @@ test("a small figure can compare protocols and play their story", async ({ page 
   await expect(page.locator("playground-stage")).toHaveCount(1);
 });
 
-test("an open menu closes when the host page loads another run", async ({ page, show }) => {
+test("a server's menu is read out with its state, and closes when the host page loads another run", async ({
+  page,
+  show,
+}) => {
   await show(figureWith(three));
   await settled(page);
   await page.getByRole("button", { name: /^n3 / }).click();
-  await expect(page.getByRole("menu")).toBeVisible();
+  await expect(page.getByRole("menu")).toHaveAccessibleName(/^n3 · follower current term 0 voted for none /);
   await callFigure(page, "setAttribute", "text", three.replace("servers 3", "servers 2"));
   await expect(page.getByRole("button", { name: /^n\d / })).toHaveCount(2);
   await expect(page.getByRole("menu")).toHaveCount(0);

@@ -81,6 +81,6 @@ test("an iframe doesn't load a scenario from another site", async ({ page, site,
   const { frame, requests } = foreignScenario(site, baseURL);
   await page.goto(site.put("/article", html(frame)));
 
-  await expect(page.frameLocator("iframe").getByRole("alert")).toContainText("foreign.scenario");
+  await expect(page.frameLocator("iframe").getByRole("note")).toContainText("foreign.scenario");
   expect(requests).toEqual([]);
 });

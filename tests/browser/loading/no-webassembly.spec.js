@@ -27,6 +27,6 @@ test("a figure rejects `ready()` and tells its host", async ({ page }) => {
   });
   await page.goto("./embed.html");
   await expect(callFigure(page, "ready")).rejects.toThrow(MESSAGE);
-  await expect(page.getByRole("alert")).toContainText(MESSAGE);
+  await expect(page.getByRole("note")).toContainText(MESSAGE);
   expect(await page.evaluate(() => globalThis.heard)).toMatch(MESSAGE);
 });

@@ -54,12 +54,14 @@ export class FailureNotice {
   #box = null;
   /** @type {(() => unknown) | null} */
   #retry = null;
-  /** True once a retry has been started and nothing has loaded since. */
-  #hasRetried = false;
 
-  /** @param {ShadowRoot} root */
-  constructor(root) {
+  /**
+   * @param {ShadowRoot} root
+   * @param {() => boolean} isMuted true if a failure shouldn't interrupt a screen reader
+   */
+  constructor(root, isMuted) {
     this.root = root;
+    this.isMuted = isMuted;
   }
 
   get isShown() {
@@ -77,21 +79,20 @@ export class FailureNotice {
     const why = isOutdated ? "its site has been updated" : whyNotLoaded(error);
     const message = `${what}: ${why.replace(/\.$/, "")}.`;
 
-    // The old scripts can't use the new files, so only a reload helps. Some browsers never retry a script either.
+    // The old scripts can't use the new files, so only a reload helps.
     const mustReload = isOutdated && !this.ownsPage;
     if (isOutdated) this.#retry = mustReload ? null : () => location.reload();
     else this.#retry = retry;
-    let advice = this.#hasRetried && navigator.onLine ? " If this keeps happening, reload the page." : "";
-    if (mustReload) advice = " Reload the page.";
 
-    this.#render(message + advice);
+    this.#render(`${message} ${mustReload ? "Reload the page." : reloadAdvice()}`);
     this.root.host.dispatchEvent(new CustomEvent("failure", { detail: { message } }));
     return message;
   }
 
   /** @param {string} text */
   #render(text) {
-    const words = Object.assign(document.createElement("p"), { textContent: text, role: "alert" });
+    const role = this.isMuted() ? "note" : "alert";
+    const words = Object.assign(document.createElement("p"), { textContent: text, role });
     const button = document.createElement("button");
     button.textContent = this.#retry ? "Try again" : "Close";
     button.onclick = () => this.#onPress();
@@ -112,10 +113,8 @@ export class FailureNotice {
     if (!this.#box || !this.#retry) return;
 
     this.hide();
-    this.#hasRetried = true;
     try {
       await this.#retry();
-      this.#hasRetried = false;
     } catch {
       // The failure has been shown.
     }
@@ -130,6 +129,11 @@ export class FailureNotice {
     const next = this.#box?.querySelector("button") ?? this.root.querySelector("playground-figure");
     /** @type {HTMLElement | null} */ (next)?.focus({ preventScroll: true });
   }
+}
+
+/** Most browsers never request a failed script again, so a retry may not work. But a reload without a network loses the page. */
+function reloadAdvice() {
+  return `If this keeps happening${navigator.onLine ? "" : " once you're online"}, reload the page.`;
 }
 
 /**

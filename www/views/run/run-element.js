@@ -125,6 +125,11 @@ export class RunElement extends BaseElement {
   isHeld = false;
   /** True if the notice is information, not an error. */
   quiet = false;
+  /**
+   * The notice's ARIA role, which is fixed when it appears so that it isn't announced at some later time.
+   * @type {"alert" | "status" | "note"}
+   */
+  noticeRole = "alert";
   /** Gives each notice an element of its own, so that screen readers announce a repeated one again. */
   noticeCount = 0;
   /** True if the element contained the focus before the last update. */
@@ -183,6 +188,11 @@ export class RunElement extends BaseElement {
   /** @returns {StoryBar | null} */
   get bar() {
     return this.renderRoot.querySelector("playground-story");
+  }
+
+  /** True if nothing should be announced to screen readers. */
+  get isMuted() {
+    return false;
   }
 
   /** False while the sandbox shows its own headline instead of the story bar. */
@@ -389,7 +399,7 @@ export class RunElement extends BaseElement {
     // A quiet notice may hold a link, which has to stay as it is.
     const message = typeof notice === "string" ? withCode(notice, quiet ? null : this.player.info) : notice;
     const box = html`
-      <div class="notice ${quiet ? "quiet" : ""}" role=${quiet ? "status" : "alert"}>
+      <div class="notice ${quiet ? "quiet" : ""}" role=${this.noticeRole}>
         <p>${message}</p>
         <button aria-label="Close this message" @click=${() => this.notify("")}>✕</button>
       </div>`;
@@ -404,6 +414,8 @@ export class RunElement extends BaseElement {
   notify(message, quiet = false) {
     this.notice = message;
     this.quiet = quiet;
+    if (this.isMuted) this.noticeRole = "note";
+    else this.noticeRole = quiet ? "status" : "alert";
     this.noticeCount += 1;
     if (message) this.requestUpdate();
   }
@@ -528,7 +540,7 @@ export class RunElement extends BaseElement {
    * @param {(menus: ActionMenus) => unknown} open
    */
   async withMenus(open) {
-    // The menu's target must stay as it is while the code and the items load.
+    // The target must stay as it is while the code and the items load. A message has no actions once it has arrived.
     this.player.hold("menu");
     try {
       const [{ ActionMenus }, ownItems] = await Promise.all([
