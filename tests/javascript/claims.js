@@ -113,21 +113,21 @@ function isChosen(m, value) {
 }
 
 /** Checks a read's result, such as `x is A`. */
-function reads(m, client, key, value) {
+function reads(m, client, value) {
   const { chip, reply } = m.answerTo(client);
-  return chip === `get ${key}` && (value ? reply.endsWith(value) : /no|missing/.test(reply));
+  return chip === "get x" && (value ? reply.endsWith(value) : /no|missing/.test(reply));
 }
 
 /** The claims that the stories make, each with its check. An earlier one is preferred. */
 const CLAIMS = {
   // Clients
   "{who} asks (?:the leader, )?{n},? (?:for|to save) {v}": asks,
-  "{who} asks (?:{n} )?for ([xn]) and is told: (?:there is no x|[xn] is (\\w))": (m, who, to, key, value) =>
-    asks(m, who, to, `get ${key}`) && reads(m, who, key, value),
-  "{who} asks {n} to add 1 to n": (m, who, to) => asks(m, who, to, "incr n"),
+  "{who} asks (?:{n} )?for x and is told: (?:there is no x|x is (\\w))": (m, who, to, value) =>
+    asks(m, who, to, "get x") && reads(m, who, value),
+  "{who} asks {n} to add 1 to x": (m, who, to) => asks(m, who, to, "incr x"),
   "{who} is told(?::| that) {v} is (?:chosen|saved)": (m, who, value) => m.answerTo(who).chip === value,
   "{who} is told that it's saved": (m, who) => m.answerTo(who).chip === latestValue(m),
-  "{who} is told: 1 is added": (m, who) => m.answerTo(who).chip === "incr n",
+  "{who} is told: 1 is added": (m, who) => m.answerTo(who).chip === "incr x",
   "{who} answers at once": (m, from) => m.sends({ family: "client", reply: true, from }),
   "network has duplicated the request": (m) => m.sent.filter(matching({ family: "client" })).length === 2,
   "The same request arrives again": (m) => m.deliversOld({ family: "client", reply: false }),
