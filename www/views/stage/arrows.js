@@ -47,19 +47,26 @@ export function arrowShapes(arrows, scene) {
 }
 
 /**
- * Draws the last false reply to each client, which stays visible after it has arrived.
+ * Returns the path of the last false reply to each client, which stays visible after it has arrived.
+ * @param {Scene} scene
+ * @returns {{ name: string, path: Curve }[]}
+ */
+export function falseAnswers({ frame, layout }) {
+  return frame.clients.flatMap((client) => {
+    const { name, leader } = client;
+    return currentOp(client)?.isWrong && leader ? [{ name, path: linkOf(leader, name, layout).path }] : [];
+  });
+}
+
+/**
  * @param {Scene} scene
  * @returns {Shape[]}
  */
 function falseAnswerShapes(scene) {
-  return scene.frame.clients.flatMap((client) => {
-    const { name, leader } = client;
-    if (!currentOp(client)?.isWrong || !leader) return [];
-
-    const { path } = linkOf(leader, name, scene.layout);
+  return falseAnswers(scene).map(({ name, path }) => {
     const points = cornersAt(PLAIN_HEAD, path, 1, path.b, scene);
     const children = [part("trail", "path", { d: curvePath(path) }), part("head", "polygon", { points })];
-    return [group(`wrong ${name}`, decorative("flight wrong"), children)];
+    return group(`wrong ${name}`, decorative("flight wrong"), children);
   });
 }
 

@@ -7,6 +7,7 @@ import { formatMoment, formatTime } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { distance, overlap, padded, pointsAlong } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
+import { falseAnswers } from "./arrows.js";
 import { crosses, separates } from "./border.js";
 import { hasTag } from "./groups.js";
 import { labelShape } from "./labels.js";
@@ -35,16 +36,20 @@ const ONE_LINE = 14;
  */
 export function noteShapes(scene, routes, taken) {
   const { frame, layout } = scene;
+  const answers = falseAnswers(scene).map(({ path }) => pointsAlong(path));
+
   return frame.nodes.flatMap((node) => {
     const note = noteOf(node, scene);
     if (!note?.text) return [];
     const lines = note.more ? [note.text, note.more] : twoLines(note.text);
     const [text, more] = lines.map((line) => withNames(line, scene.info));
-    const box = boxNextTo(node.name, text, more, layout, taken, note.isRed);
+    const box = boxNextTo(node.name, text, more, layout, taken, note.isRed, answers);
     if (!box) return [];
 
     // A background keeps a line from striking the note out.
-    const strokes = [...layout.border, ...routes.map(({ path }) => pointsAlong(path))];
+    const links = frame.nodes.map(({ name }) => [node.name, name].map((end) => positionOf(layout, end)));
+    const paths = routes.map(({ path }) => pointsAlong(path));
+    const strokes = [...layout.border, ...answers, ...paths, ...(node.fault ? links : [])];
     const className = `${crosses(strokes, padded(box, 4)) ? "backed" : "plain"} remark${note.isRed ? " red" : ""}`;
     return [
       labelShape({ key: `${node.name} note`, class: className, text, more, size: layout.sizes.small }, box),
@@ -152,8 +157,9 @@ export function timerLabel(scene, taken) {
  * @param {Layout} layout
  * @param {Box[]} taken
  * @param {boolean} [isUrgent] true if it may cover the border
+ * @param {Layout["border"]} [lines] lines to keep clear of, if possible
  */
-function boxNextTo(name, text, more, layout, taken, isUrgent = false) {
+function boxNextTo(name, text, more, layout, taken, isUrgent = false, lines = []) {
   const { small } = layout.sizes;
   const size = { w: Math.max(textWidth(text, small), textWidth(more, small)), h: small * (more ? 2.5 : 1.3) };
   const centre = positionOf(layout, name);
@@ -186,8 +192,10 @@ function boxNextTo(name, text, more, layout, taken, isUrgent = false) {
   const cards = [...layout.positions.keys()].flatMap((other) =>
     isServer(other) ? [] : boxOf(layout, other),
   );
-  const apart = boxes.filter((one) => !cards.some((card) => overlap(card, padded(one, 2 * small))));
-  const box = leastCrossed(apart.length > 0 ? apart : boxes, [name], layout);
+  const clear = boxes.filter((one) => !crosses(lines, one));
+  const usable = clear.length > 0 ? clear : boxes;
+  const apart = usable.filter((one) => !cards.some((card) => overlap(card, padded(one, 2 * small))));
+  const box = leastCrossed(apart.length > 0 ? apart : usable, [name], layout);
   if (box) taken.push(box);
   return box;
 }
