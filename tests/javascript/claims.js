@@ -141,7 +141,7 @@ const CLAIMS = {
     m.history.every((frame) => lacks(value)(m.server(who, frame))) && m.after.nodes.some(has(value)),
   "{who} has {v} from term {#}": (m, who, value, term) =>
     m.server(who).cells.some((cell) => cell.chip === value && cell.term === term),
-  "{who} has (?:an old entry, )?{v}": (m, who, value) => has(value)(m.server(who, m.before)),
+  "{who} has (?:an old entry, |accepted )?{v}": (m, who, value) => has(value)(m.server(who, m.before)),
   "Two out of three have {v}": (m, _, value) => m.after.nodes.filter(has(value)).length === 2,
   "{who} (?:deletes|has deleted) {v}": (m, who, value) => m.becomes(who, lacks(value)),
   "{who} replaces {v} with {v}": (m, who, old, value) =>

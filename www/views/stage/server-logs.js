@@ -113,7 +113,9 @@ function entryParts(node, size, scene) {
   const parts = [];
   let x = 0;
   for (const cell of [held, lost].flatMap((one) => one ?? [])) {
-    const text = commandOf(cell, room, size, scene);
+    const whole = commandOf(cell, room, size, scene);
+    const isCrowded = x > 0 && x + entryWidth({ text: whole }, size) > room;
+    const text = isCrowded ? (cell.brief ?? whole) : whole;
     const w = entryWidth({ text }, size);
     if (x > 0 && x + w > room) break;
 

@@ -20,8 +20,8 @@ export const PROMISES = 4;
  * @returns {Picture}
  */
 export function draw(frames, round) {
-  const now = plainFrame(frames);
   const chosen = chosenIn(frames);
+  const now = plainFrame(chosen.length > 1 ? frames.map(withAcceptedValues) : frames);
 
   /** Labels a proposal with its number, which the stage doesn't show. */
   const proposal = (/** @type {Cell} */ cell) => {
@@ -53,6 +53,17 @@ export function draw(frames, round) {
     notes: now.nodes.map((node) => (round < PROMISES ? "" : promiseOf(node))),
     groups: chosen.length > 1 ? chosen.map(groupOf) : [],
   };
+}
+
+/**
+ * Returns a frame in which each server shows the proposal that it accepted last, even if it has since learned of
+ * another decision. The outlines around two chosen values are about who accepted what.
+ * @param {Frame} frame
+ * @returns {Frame}
+ */
+function withAcceptedValues(frame) {
+  const nodes = frame.nodes.map((node) => (node.accepted ? { ...node, cells: [node.accepted] } : node));
+  return { ...frame, nodes };
 }
 
 /**
@@ -125,12 +136,14 @@ function withAnswer(op) {
  * @param {number} round
  */
 export function labelOf(message, round) {
-  const { family, reply, refusal, term, label } = message;
+  const { family, reply, refusal, term, label, entries } = message;
   const value = valueIn(message);
   if (family === "client") return reply ? "answer" : label;
   if (refusal) return "no";
   if (family === "solicit") return `question ${term}`;
   if (family === "acknowledge") return "accepted";
   if (family !== "support") return round < NUMBERS ? value : `${term} ${value}`;
-  return round < PROMISES ? `has ${value || "nothing"}` : `promise ${term}${value && `, ${value}`}`;
+  if (round < PROMISES) return `has ${value || "nothing"}`;
+  // Next to the promised number, a reported value would seem to have that number instead of its own.
+  return value ? `has ${entries[0].term} ${value}` : `promise ${term}`;
 }
