@@ -33,8 +33,27 @@ const phrasesOf = (text) => {
   return words.slice(3).map((_, n) => words.slice(n, n + 4).join(" "));
 };
 
+/** Words that don't point to any card. */
+const FILLERS = /^(?:a|about|an|and|as|at|for|from|has|have|in|is|it|its|of|that|the|to|with)$/;
+
+/** Returns a text's words, cut short so that “proposes” matches “proposal” and “votes” matches “voted”. */
+const stemsOf = (text) =>
+  text
+    .toLowerCase()
+    .match(/\b[a-z]{2,}\b/g)
+    .filter((word) => !FILLERS.test(word))
+    .map((word) => word.replace(/(?<=...)(?:ing|e[drs]?|s)$/, "").slice(0, 5));
+
+/** Returns every picture of a round: the question, and each step of the attack and of the cards' replays. */
+async function picturesOf(subject, n) {
+  const attack = await storyFor(subject, n);
+  const replays = await Promise.all([1, 2, 3].map((card) => replayFor(subject, n, card)));
+  const steps = [attack, ...replays].flatMap(({ steps, ending }) => [...steps, ending]);
+  return [attack.turningPoint, ...steps.map(({ picture }) => picture)];
+}
+
 describe.each(ROUNDS)("%s, round %i", (_, n, round, subject) => {
-  const { story, turningPoint, cards } = round;
+  const { story, turningPoint, cards, scene, hint } = round;
   const faultsIn = (step, played, at) => falseClaimsIn(step, played, story[at - 1]?.to ?? 0, story[at].to);
 
   test("has a short story that moves forwards and shows the turning point", async () => {
@@ -71,7 +90,7 @@ describe.each(ROUNDS)("%s, round %i", (_, n, round, subject) => {
     expect(unnoticed).toEqual([]);
   });
 
-  test("asks its question before the failure, beside what its hint names and one message on its way", async () => {
+  test("asks its question before the failure, beside what its scene and hint name and one message on its way", async () => {
     const { turningPoint: picture } = await storyFor(subject, n);
     const [, invariant] = /^expect violation (\S+)$/m.exec(round.text);
     const entryTerms = picture.frame.nodes.flatMap(({ cells }) => cells.map(({ term }) => term));
@@ -79,7 +98,33 @@ describe.each(ROUNDS)("%s, round %i", (_, n, round, subject) => {
 
     expect(picture.frame.checks.broken.map(({ key }) => key)).not.toContain(invariant);
     expect(picture.frame.messages.map(arrives)).toEqual([false]);
-    expect(shown.match(NAMES)).toEqual(expect.arrayContaining(round.hint.match(NAMES) ?? []));
+    expect(shown.match(NAMES)).toEqual(expect.arrayContaining(`${scene} ${hint}`.match(NAMES)));
+  });
+
+  test("has a scene that shares no telling word with the right card alone", () => {
+    const right = cards[round.right - 1];
+    const wrong = cards.filter((card) => card !== right).flatMap(({ words }) => stemsOf(words));
+    const telling = stemsOf(right.words).filter((stem) => !wrong.includes(stem));
+
+    expect(stemsOf(scene).filter((stem) => telling.includes(stem))).toEqual([]);
+  });
+
+  test("only outlines servers that show the outlined value, if only struck out", async () => {
+    for (const picture of await picturesOf(subject, n)) {
+      const { nodes, majority } = picture.frame;
+      const valuesOf = ({ cells, lost }) => [...cells, ...(lost?.cells ?? [])];
+      const shows = (value) => (node) => valuesOf(node).some(({ chip }) => chip.endsWith(value));
+
+      for (const { label, servers } of picture.groups ?? []) {
+        const members = nodes.filter(({ name }) => servers.includes(name));
+        expect(members.every(shows(label.match(NAMES)[0])), describePicture(picture)).toBe(true);
+      }
+
+      const banded = nodes.filter(({ id }) => majority?.nodes.includes(id));
+      const chosen = banded.flatMap(valuesOf).filter((cell) => cell.chosen);
+      const isShared = chosen.some(({ chip, brief = chip }) => banded.every(shows(brief)));
+      expect(isShared, describePicture(picture)).toBe(banded.length > 0);
+    }
   });
 
   test("sums up its failure with what the picture shows, without repeating the headline", async () => {
