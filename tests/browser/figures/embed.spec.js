@@ -510,7 +510,7 @@ test("a server's menu is read out with its state, and closes when the host page 
   await show(figureWith(three));
   await settled(page);
   await page.getByRole("button", { name: /^n3 / }).click();
-  await expect(page.getByRole("menu")).toHaveAccessibleName(/^n3 · follower current term 0 voted for none /);
+  await expect(page.getByRole("menu")).toHaveAccessibleName(/^n3 · Follower current term 0 voted for none /);
   await callFigure(page, "setAttribute", "text", three.replace("servers 3", "servers 2"));
   await expect(page.getByRole("button", { name: /^n\d / })).toHaveCount(2);
   await expect(page.getByRole("menu")).toHaveCount(0);

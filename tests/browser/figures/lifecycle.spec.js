@@ -277,7 +277,7 @@ test("a removed figure leaves no listener on the window or the document", async 
   const listeners = async () => [...(await listenersOn("window")), ...(await listenersOn("document"))];
 
   await show("<p>Nothing yet.</p>");
-  await page.getByText("Nothing yet.").hover(); // Playwright adds listeners of its own at the first action
+  await page.locator("main").evaluate(() => {}); // this makes Playwright add listeners of its own
   const before = await listeners();
 
   const lesson = '<consensus-playground link="a-split-vote-elects-nobody/3"></consensus-playground>';
