@@ -463,7 +463,7 @@ impl Checker {
             let claim = format!("{name} depends on {needs}");
             let lacks = format!("that wasn't on {node}'s disk {}", checker.now);
             (
-                format!("{node} sent {name} to {to} before its disk held what that tells"),
+                format!("{node} sent {name} to {to} before the state it depends on was on disk"),
                 [claim, lacks].map(|text| Witness::of(text).by(node).on(checker.now).in_term(need.term)),
             )
         });

@@ -113,7 +113,7 @@ fn a_message_sent_too_early_violates_persist_before_send() {
     let need = Requirement { term: term(2), supported: Some(NodeId(2)), index: 3, hash: 7 };
     run.sends(1, need, false);
     run.assert_violation(
-        "persist-before-send at 1: n1 sent Hello to n2 before its disk held what that tells. \
+        "persist-before-send at 1: n1 sent Hello to n2 before the state it depends on was on disk. \
          Hello depends on term 2, the vote for n2, the log up to index 3; that wasn't on n1's disk at 10ms (event 2).",
     );
 }

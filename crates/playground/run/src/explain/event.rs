@@ -379,8 +379,9 @@ impl<'a> EventSummary<'a> {
         match loss {
             Loss::Dropped => format!("{message} is dropped."),
             Loss::Chance => format!("{message} is lost in transit."),
-            Loss::Cut => format!("{message} is lost because the link is cut."),
-            Loss::Closed => format!("{message} is lost because their channel has closed."),
+            // These two doom a message in advance, so the link or the channel may be working again by now.
+            Loss::Cut => format!("{message} is lost because the link was cut."),
+            Loss::Closed => format!("{message} is lost because their channel was closed."),
             Loss::Down => format!("{message} is lost because {to} is down."),
         }
     }
