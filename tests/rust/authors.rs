@@ -101,6 +101,38 @@ fn every_completion_parses_in_its_position() {
     }
 }
 
+#[test]
+fn completions_and_errors_only_recommend_what_the_protocol_supports() {
+    let optional = [
+        ("submit c1 ", &["get", "sync"][..]),
+        (
+            "",
+            &["snapshot", "damage", "transfer", "add", "remove", "reconfigure", "members", "preset", "twin"],
+        ),
+    ];
+
+    for (protocol, supported) in [
+        ("raft", "get snapshot damage transfer add remove reconfigure members preset"),
+        ("paxos", "damage"),
+        ("multi-paxos", "get snapshot damage"),
+        ("zab", "get sync snapshot"),
+    ] {
+        let (mut offered, mut suggested) = (Vec::new(), Vec::new());
+        for (prefix, words) in optional {
+            let text = format!("consensus 1\nprotocol {protocol}\n{prefix}");
+            let offers = PROTOCOLS.offers(&text);
+            offered
+                .extend(words.iter().copied().filter(|word| offers.iter().any(|offer| offer.word == *word)));
+
+            suggested.extend(words.iter().copied().filter(|word| {
+                let error = parse(&format!("{text}{word}z"), &PROTOCOLS).expect_err("a typo").said();
+                error.contains(&format!("`{word}`")) || error.contains(&format!("`{word} key`"))
+            }));
+        }
+        assert_eq!([offered.join(" "), suggested.join(" ")], [supported; 2], "{protocol}");
+    }
+}
+
 fn remarks(lines: &str) -> Vec<String> {
     let text = format!("consensus 1\nprotocol raft\n{lines}");
     let show = |Remark { line, column, kind, text }: Remark| format!("{line}:{column} {kind}: {text}");

@@ -171,8 +171,8 @@ impl Menu<'_> {
     }
 
     fn client(&self, client: &str) -> Vec<ActionView> {
-        let sync = self.session.spec().no_sync.is_empty().then_some("sync x");
-        let examples = ["set x=1", "get x", "incr n", "append x y"].into_iter().chain(sync);
+        let examples = ["set x=1", "get x", "incr n", "append x y", "sync x"];
+        let examples = examples.into_iter().filter(|example| self.session.spec().recommends(example));
         let mut ops = self.wanted_writes();
         ops.extend(examples.map(str::to_owned).filter(|op| !ops.contains(op)).collect::<Vec<_>>());
 

@@ -6,7 +6,7 @@ use super::error::ParseResult;
 use super::header::names_links;
 use super::parser::Parser;
 use crate::limits;
-use protocol::{Op, Span};
+use protocol::{Op, ProtocolSpec, Span};
 use sim::{Action, Change, Place, Target};
 use std::sync::Arc;
 
@@ -22,6 +22,12 @@ const OPERATIONS: [(&str, &str); 6] = [
 
 const RATE: &str =
     "`ahead` or `back` followed by a duration, or a rate from `10%` to `1000%`, such as `110%`";
+
+/// Lists a protocol's operations for an error message.
+fn expected_operations(spec: &ProtocolSpec) -> String {
+    let (others, last) = spec.operations().rsplit_once(", ").unwrap_or_default();
+    format!("`{}` or `{last}`", others.replace(", ", "`, `"))
+}
 
 impl Parser<'_> {
     /// Parses the rest of an action whose keyword has just been read. Returns `None` if `word` isn't an
@@ -171,16 +177,16 @@ impl Parser<'_> {
     }
 
     fn op(&mut self) -> ParseResult<Op> {
-        const EXPECTED: &str =
-            "`set key=value`, `get key`, `append key value`, `cas key old new`, `incr key` or `sync key`";
-
+        let spec = self.scope.spec;
         let at = self.cursor.here();
-        self.cursor.offer(OPERATIONS);
+        self.cursor.offer(OPERATIONS.into_iter().filter(|(word, _)| spec.recommends(word)));
         if self.is_bare_write() {
             return self.write();
         }
 
-        let Some(word) = self.cursor.word() else { return Err(self.cursor.unexpected(EXPECTED)) };
+        let Some(word) = self.cursor.word() else {
+            return Err(self.cursor.unexpected(&expected_operations(spec)));
+        };
         // Articles write commands in capitals, as in `SET key=value`.
         Ok(match word.to_ascii_lowercase().as_str() {
             "set" => self.write()?,
@@ -195,7 +201,7 @@ impl Parser<'_> {
             "sync" => Op::Sync { key: self.key()? },
             _ => {
                 let message = format!("unknown operation `{}`", excerpt(word));
-                return Err(self.cursor.error(at, message, EXPECTED));
+                return Err(self.cursor.error(at, message, &expected_operations(spec)));
             }
         })
     }

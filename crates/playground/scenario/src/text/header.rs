@@ -7,7 +7,7 @@ use super::preset::Presets;
 use super::specs::ProtocolSpecs;
 use super::suggest;
 use super::suggest::unknown;
-use super::vocabulary::{SETTINGS, canonical, keywords};
+use super::vocabulary::{SETTINGS, canonical, is_supported, keywords};
 use crate::{Scenario, limits};
 use protocol::{ENGINE, NodeId, NodeSet, OptionInfo, OptionKind, ProtocolSpec};
 use sim::{Addr, Config, Disk, Link, Place, Target};
@@ -304,7 +304,8 @@ impl<'a> Header<'a> {
         while let Some(mut line) = lines.next() {
             let mut ahead = line;
             let at = line.here();
-            line.offer(SETTINGS.into_iter().filter(|(word, _)| !matches!(*word, "protocol" | "consensus")));
+            let settings = SETTINGS.into_iter().filter(|(word, _)| is_supported(word, self.spec));
+            line.offer(settings.filter(|(word, _)| !matches!(*word, "protocol" | "consensus")));
             let Some(word) = ahead.word().filter(|word| is_header_line(word, ahead)) else {
                 lines.push_back(line);
                 break;
@@ -314,7 +315,7 @@ impl<'a> Header<'a> {
             let read = match word {
                 "compare" | "beside" => self.compared_protocols(line, word, at, own, specs),
                 _ if is_setting(word) => self.line(line, word, at),
-                _ => Err(line.error(at, unknown_keyword(word), "")),
+                _ => Err(line.error(at, unknown_keyword(word, self.spec), "")),
             };
             if let Err(error) = read {
                 lines.diagnostics.error(error)?;

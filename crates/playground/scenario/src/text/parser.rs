@@ -241,7 +241,8 @@ pub(super) fn likely_keyword(word: &str) -> Option<&'static str> {
 }
 
 /// Returns the message for an unknown keyword.
-pub(super) fn unknown_keyword(word: &str) -> String {
-    let hint = likely_keyword(word).map_or(String::new(), |near| format!("; did you mean `{near}`?"));
+pub(super) fn unknown_keyword(word: &str, spec: &ProtocolSpec) -> String {
+    let near = likely_keyword(word).filter(|near| vocabulary::is_supported(near, spec));
+    let hint = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
     format!("unknown keyword `{}`{hint}", excerpt(word))
 }

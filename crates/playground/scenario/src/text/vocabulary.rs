@@ -1,5 +1,7 @@
 //! The keywords of the language, with the descriptions that the editor shows next to completions.
 
+use protocol::ProtocolSpec;
+
 /// A keyword and its description.
 pub(super) type Word = (&'static str, &'static str);
 
@@ -49,7 +51,7 @@ pub(super) const LINES: [Word; 15] = [
 ];
 
 /// The keywords that start an action.
-pub(super) const ACTIONS: [Word; 29] = [
+const ACTIONS: [Word; 29] = [
     ("submit", "submits a client request"),
     ("retry", "resends a request whose outcome is unknown"),
     ("switch", "switches automatic retries on or off"),
@@ -127,6 +129,24 @@ const SYNONYMS: [(&str, &str); 35] = [
 /// Returns every word that can start a line, including aliases.
 pub(super) fn keywords() -> Vec<&'static str> {
     LINES.iter().chain(&ACTIONS).chain(&SETTINGS).chain(&ALIASES).map(|(word, _)| *word).collect()
+}
+
+/// Whether a protocol can carry out the lines that start with a keyword. Only those keywords are suggested.
+pub(super) fn is_supported(keyword: &str, spec: &ProtocolSpec) -> bool {
+    match keyword {
+        "damage" => spec.no_damage.is_empty(),
+        "snapshot" => spec.no_snapshot.is_empty(),
+        "transfer" => spec.no_transfer.is_empty(),
+        "add" | "remove" | "reconfigure" | "members" => spec.no_members.is_empty(),
+        "preset" => spec.presets.is_some(),
+        "twin" => spec.is_program(),
+        _ => true,
+    }
+}
+
+/// Returns the keywords of the actions that a protocol supports.
+pub(super) fn actions(spec: &ProtocolSpec) -> impl Iterator<Item = Word> {
+    ACTIONS.into_iter().filter(|(word, _)| is_supported(word, spec))
 }
 
 /// Resolves an alias to its keyword. Any other word is returned unchanged.
