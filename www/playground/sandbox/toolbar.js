@@ -15,6 +15,7 @@ import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
 import { clientFor, leaderMinority, reachableServer, sidesToWriteTo } from "./partitions.js";
 import { toolbarStyles } from "./toolbar-styles.js";
+import { submitCall } from "./typed-command.js";
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { RunElement } from "../../views/run/run-element.js" */
@@ -97,7 +98,8 @@ export class Toolbar extends BaseElement {
       const chosen = typeof server === "function" ? server(frame) : server;
       const target = chosen ?? this.leaderIn(frame) ?? reachableServer(frame);
       const client = clientFor(frame, target);
-      return client ? [["submit", [client, target, command || `set x=${nextValue(frame)}`]]] : [];
+      const text = command || `set x=${nextValue(frame)}`;
+      return client ? [submitCall(this.owner?.player.info, client, target, text)] : [];
     });
     if (!isDone && this.typed === offered) this.typed = typed;
   }
