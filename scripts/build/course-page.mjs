@@ -16,11 +16,6 @@ const CLAIMS_PLACEHOLDER = "<!-- the claims -->";
 const PROTOCOLS_PLACEHOLDER = "<!-- the protocols -->";
 const QUESTIONS_PLACEHOLDER = "<!-- the questions -->";
 const BUGS = "bugs-of-real-systems";
-/**
- * The page's label for each verdict on a claim.
- * @type {Record<string, string>}
- */
-const VERDICTS = { right: "True", loose: "Not quite", wrong: "False" };
 
 /**
  * Renders the card for an essential lesson.
@@ -88,9 +83,9 @@ function sectionOf({ key, title, about, reading }, items) {
  * @param {ReturnType<typeof claims>[number]} claim
  * @param {number} n
  */
-function claimOf({ verdict, claim, answer, step }, n) {
+function claimOf({ verdict, label, claim, answer, step }, n) {
   const link = `<a href="./#${step}" aria-label="See it: ${escaped(claim)}" aria-describedby="answer-${n}">See it</a>`;
-  const text = `<span id="answer-${n}"><b>${VERDICTS[verdict]}.</b> ${escaped(answer)}</span>`;
+  const text = `<span id="answer-${n}"><b>${label}.</b> ${escaped(answer)}</span>`;
   return `<li data-verdict="${verdict}"><div>${escaped(claim)}</div><p>${text} ${link}</p></li>`;
 }
 

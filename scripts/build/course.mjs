@@ -13,11 +13,17 @@ const lessons = new URL("../../www/lessons/", import.meta.url);
 const OPENING = "virtual:opening";
 /** The chapters and lesson titles, loaded on demand. */
 const COURSE = "virtual:course";
-/** The text of every lesson and the question of every rule, for search. */
+/** The text of every lesson, the question of every rule and the true-or-false claims, for search. */
 const TEXTS = "virtual:course-texts";
 
 /** The key of the chapter of puzzles. */
 export const PUZZLES = "puzzles";
+
+/**
+ * The page's label for each verdict on a claim.
+ * @type {Record<string, string>}
+ */
+const VERDICTS = { right: "True", loose: "Not quite", wrong: "False" };
 
 /** Assumptions for estimating how long a lesson takes to read. */
 const CHARACTERS_PER_SECOND = 17;
@@ -205,7 +211,7 @@ export function claims() {
     .trimEnd()
     .split("\n")
     .map((line) => line.split(" | "))
-    .map(([verdict, claim, answer, step]) => ({ verdict, claim, answer, step }));
+    .map(([verdict, claim, answer, step]) => ({ verdict, label: VERDICTS[verdict], claim, answer, step }));
 }
 
 /**
@@ -269,7 +275,8 @@ export const coursePlugin = {
     }
     if (id === `\0${TEXTS}`)
       return `export const texts = ${JSON.stringify(texts())};
-export const questions = ${JSON.stringify(questions())};`;
+export const questions = ${JSON.stringify(questions())};
+export const claims = ${JSON.stringify(claims())};`;
     if (id !== `\0${COURSE}`) return undefined;
     this.addWatchFile(fileURLToPath(new URL("course.txt", lessons)));
     return courseModule();

@@ -8,6 +8,8 @@ declare module "virtual:course-texts" {
   export const texts: Record<string, { asks: string; keywords: string[]; sentences: string[]; settings: string[]; protocol: string; isTask: boolean }>;
   /** The title of each rule's story, by keys such as `raft/up-to-date-log`. */
   export const questions: Record<string, string>;
+  /** The claims of *True or false?*. `label` words the verdict, and `step` is the address that demonstrates it. */
+  export const claims: { verdict: string; label: string; claim: string; answer: string; step: string }[];
 }
 declare module "virtual:course" {
   /** A lesson. `minutes` is its reading time. */

@@ -95,6 +95,18 @@ test("Search focuses its field, links to all questions if nothing matches, and o
   await expect(bar(page)).toContainText("Without the rule");
 });
 
+test("a claim's result starts with its verdict, corrects it and opens the step that shows why", async ({
+  page,
+}) => {
+  const claim = "A candidate asks for votes with AppendEntries.";
+  await page.goto("./course.html");
+  await page.getByRole("searchbox").fill(claim);
+  const result = page.locator("#found li").first();
+  await expect(result).toContainText("It uses RequestVote.");
+  await result.getByRole("link", { name: `False: “${claim}”` }).click();
+  await expect(step(page)).toHaveText(/^Step 2 /);
+});
+
 test("a lesson's ending links to related questions, and an open question is the page's title", async ({
   page,
 }) => {

@@ -72,13 +72,14 @@ function element(tag, properties, ...children) {
 }
 
 /**
- * Renders a result. A rule without a question is titled with its sentence.
+ * Renders a result. A rule without a question is titled with its sentence. A claim's title starts with its verdict,
+ * so that a false one can't be taken for an answer, even in a screen reader's list of links.
  * @param {Item} item
  * @param {number} rank 0 for the best result
  */
 function rowOf(item, rank) {
-  const { kind, name, note, answer, whenOff } = item;
-  const title = element("b", {}, name || answer);
+  const { kind, name, note, answer, verdict, whenOff } = item;
+  const title = element("b", {}, verdict ? `${verdict}: “${name}”` : name || answer);
   const heading = kind === "term" ? title : element("a", { href: addressOf(item) }, title);
 
   const row = element("li", {}, heading, " ", element("span", { className: "minutes" }, note));
@@ -91,5 +92,5 @@ function rowOf(item, rank) {
 /** @param {Item} item */
 function addressOf({ kind, key }) {
   if (kind === "program") return writePageUrl(key);
-  return playgroundUrl(kind === "lesson" ? `#${key}` : `?play=${key}`);
+  return playgroundUrl(kind === "rule" ? `?play=${key}` : `#${key}`);
 }
