@@ -3,7 +3,7 @@
 import { toSvgPath } from "lean-qr/extras/svg";
 import { generate } from "lean-qr/nano";
 import { violationsInBothThemes } from "./support/axe.js";
-import { bar, caption, chooseInMenu, step } from "./support/cluster.js";
+import { bar, caption, chooseInMenu, chooseOption, open, step, storyButton } from "./support/cluster.js";
 import { playToStop, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -26,6 +26,14 @@ async function press(page, key) {
   await settled(page);
   await page.keyboard.press(key);
 }
+
+test("a lesson's menu starts the presentation at the same step", async ({ page }) => {
+  await open(page, `#${LESSON}/3`);
+  await chooseOption(page, "Present");
+  await expect(view(page)).toBeVisible();
+  await expect(step(page)).toHaveText(/^Step 3 /);
+  await expect(storyButton(page)).toBeFocused();
+});
 
 test("after a question, the keys reveal the outcome before advancing, and can go back", async ({ page }) => {
   await present(page, 4);
