@@ -63,6 +63,16 @@ test("a lesson's header fits on either side of its breakpoints", async ({ page }
   }
 });
 
+test("a phone names a lesson above its picture", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, "#a-split-vote-elects-nobody/3");
+  await expect(breadcrumb(page).getByRole("heading")).toHaveText("A split vote elects nobody");
+  const [name, picture] = await Promise.all(
+    [breadcrumb(page), page.getByRole("main")].map((one) => one.boundingBox()),
+  );
+  expect(name.y + name.height).toBeLessThanOrEqual(picture.y);
+});
+
 test("the sandbox's header fits on either side of its breakpoints", async ({ page }) => {
   await open(page, "?sandbox#rules/multi-paxos/promise-higher-only");
   for (const width of [1400, 1340, 1339, 1240, 1239, 1200, 1100, 1099, 960, 959]) {

@@ -117,6 +117,23 @@ const liveHeader = css`
       display: none;
     }
   }
+  /* A phone's header is full, so a lesson's name goes just below it. */
+  @media (max-width: 599px) {
+    :host(:is([screen="lesson"], [screen="comparison"]):not([projected])) header.site:has(.path) {
+      position: relative;
+      margin-bottom: 14px;
+
+      & .path {
+        position: absolute;
+        inset: auto 16px -12px;
+        display: flex;
+        padding: 0;
+        background: none;
+        font-size: var(--s1);
+        line-height: 1.25;
+      }
+    }
+  }
   @media (max-width: 429px) {
     header.site:has(.cluster.off) {
       gap: 12px;
