@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import {
   claims,
   course,
@@ -9,7 +9,7 @@ import {
   unlisted,
 } from "../../scripts/build/course.mjs";
 import { listFiles } from "../../scripts/files.mjs";
-import { lesson, lessonAfter, parseLessonAddress, START_TITLE } from "./scenarios.js";
+import { endOfEssentials, lesson, lessonAfter, parseLessonAddress, START_TITLE } from "./scenarios.js";
 
 test("every lesson is in the course once or is unlisted, and titles are unique", () => {
   const files = listFiles(new URL("../lessons", import.meta.url), ".scenario");
@@ -42,6 +42,21 @@ test("the essential lessons lead from the first story to the Rules page", () => 
   expect(lessonAfter("Who will lead?").next?.title).toBe("Rejoining after a partition");
   expect(lessonAfter("Somebody's own run").next).toBe(null);
   expect(lessonAfter("Randomised election timeouts").ending).toMatch(/^Lesson complete: Randomised/);
+});
+
+test("the last essential lesson only says that they're all finished if the others are", () => {
+  const keys = essentialLessons().map(({ key }) => key);
+  const titles = new Map(course().flatMap(({ lessons }) => lessons.map(({ key, title }) => [key, title])));
+  const endingAfter = (finished, key) => {
+    const lessons = Object.fromEntries(finished.map((one) => [one, { step: 1, of: 1, isDone: true }]));
+    vi.stubGlobal("localStorage", { getItem: () => JSON.stringify({ lessons }) });
+    return endOfEssentials(titles.get(key));
+  };
+  onTestFinished(() => vi.unstubAllGlobals());
+
+  expect(endingAfter(keys.slice(0, -1), keys.at(-1))).toContain("finished all");
+  expect(endingAfter(keys.slice(1), keys.at(-1))).toContain("the last of");
+  expect(endingAfter(keys, keys[0])).toBe("");
 });
 
 test("every puzzle has a hint", async () => {

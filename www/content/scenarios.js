@@ -151,6 +151,19 @@ function endingOf(lesson) {
 }
 
 /**
+ * Returns the small print that ends the last essential lesson, or an empty string for any other run.
+ * @param {string} title the run's title
+ */
+export function endOfEssentials(title) {
+  if (findLesson({ title }) !== essentialLessons.at(-1)) return "";
+
+  const { lessons: seen } = courseProgress();
+  return essentialLessons.slice(0, -1).every(({ key }) => seen[key]?.isDone)
+    ? "Lesson complete. You've finished all the essentials."
+    : "Lesson complete. That was the last of the essentials.";
+}
+
+/**
  * Returns the lesson that follows a run in the course, and the small print for the run's end.
  * @param {string} title the run's title
  */

@@ -4,9 +4,10 @@
 import "../../compare/lanes.js";
 import "../../compare/tables.js";
 import { COMPARISONS, defaultComparison, extendToWatchedTime } from "../../../content/comparisons.js";
-import { lesson, START_TITLE } from "../../../content/scenarios.js";
+import { endOfEssentials, lesson, START_TITLE } from "../../../content/scenarios.js";
 import { decidesOneValue } from "../../../engine/terms.js";
 import { html } from "../../../ui/element.js";
+import { partsOf } from "../../../views/player/commands.js";
 import { branchHeading } from "../../compare/branch-heading.js";
 import { renderChoices } from "./choices.js";
 
@@ -140,11 +141,13 @@ export class ComparisonMode {
     ];
 
     const showsSummary = hasStory ? story.isOver && !player.moving : sentence !== content.text;
+    const ending = hasStory && showsSummary ? endOfEssentials(player.info?.title ?? "") : "";
     return {
       ...content,
       about: "",
       isAlone: !hasStory,
       detail: showsSummary ? sentence : "",
+      ...(ending && { sentences: [partsOf(ending, content.stateOfCommand)], spoken: [sentence, ending] }),
       links: content.answers.length ? [] : links,
     };
   }
