@@ -7,13 +7,14 @@ import { courseUrl, landingUrl, playgroundUrl, writePageUrl } from "./urls.js";
 /** @typedef {"learn" | "play" | "rules" | "sandbox" | "write" | "cluster"} SectionKey */
 
 export const SITE_NAME = "Consensus Playground";
+export const SANDBOX_HREF = playgroundUrl("?play=sandbox");
 
 /** @type {{ key: SectionKey, name: string, href: string }[]} */
 export const SECTIONS = [
   { key: "learn", name: "Learn", href: courseUrl() },
   { key: "play", name: "Play", href: landingUrl("play") },
   { key: "rules", name: "Rules", href: playgroundUrl("?play=rules") },
-  { key: "sandbox", name: "Sandbox", href: playgroundUrl("?play=sandbox") },
+  { key: "sandbox", name: "Sandbox", href: SANDBOX_HREF },
   { key: "write", name: "Write your own", href: writePageUrl() },
   { key: "cluster", name: "Your cluster", href: landingUrl("cluster") },
 ];

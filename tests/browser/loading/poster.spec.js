@@ -40,7 +40,7 @@ for (const [width, height] of [
     await expect(progress(page)).toBeVisible();
     const app = page.locator("consensus-app");
     const parts = [
-      ...["h1", "header > [data-press=share]", ".text b", ".text small", ".go", "p.note"].map((part) => [
+      ...["h1", "header > [data-press=share]", ".text b", ".text small", ".go", ".note a"].map((part) => [
         part,
         part,
       ]),

@@ -50,8 +50,17 @@ test("the main button leads from the first story through the essentials to the R
 
   await page.goto("./course.html");
   await page.goto(`${await page.locator(".cards a").last().getAttribute("href")}/99`);
+  await playUntil(page, caption(page), "the last of the essentials");
   await playAndPress(page, "See all the rules");
   await expect(page).toHaveURL(/#rules\/raft$/);
+});
+
+test("the hint leads to the sandbox, and Back returns to the challenge", async ({ page }) => {
+  await begin(page);
+  await page.getByRole("link", { name: "open the sandbox" }).click();
+  await expect(page.getByLabel("Command to submit")).toBeVisible();
+  await page.goBack();
+  await expect(storyButton(page)).toHaveText("Crash n1");
 });
 
 test("acting outside the story reveals all controls", async ({ page }) => {

@@ -2,10 +2,12 @@
 // saved, until the user interacts or has seen it a few times. The user's actions start from the moment the
 // value is saved.
 
+import { html } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { storedText, storeText } from "../../ui/storage.js";
 import { withChallenge } from "./challenge.js";
 import { HINT, INTRODUCTION } from "./first-screen-text.js";
+import { follow } from "./top-bar.js";
 
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Page } from "../modes/types" */
@@ -23,7 +25,7 @@ const LATER = 5_000_000;
 const FATAL_VOTE = "Without the rule, n2 votes for n3, which doesn't have x=1.";
 
 export class FirstScreen {
-  /** @param {Pick<Page, "root" | "player" | "story" | "lesson" | "presenter" | "reportErrors">} page */
+  /** @param {Page} page */
   constructor(page) {
     this.page = page;
     this.round = 0;
@@ -138,8 +140,14 @@ export class FirstScreen {
       text: "",
       headline: text,
       detail: INTRODUCTION,
-      note: this.page.root.host.hasAttribute("quiet") ? HINT : "", // the tools take this spot later
+      note: this.page.root.host.hasAttribute("quiet") ? renderHint(this.page) : "", // the tools take this spot later
       offer,
     };
   }
+}
+
+/** @param {Page} page */
+function renderHint(page) {
+  const onClick = (/** @type {Event} */ event) => follow(page, "sandbox", event);
+  return html`${HINT.text} <a href=${HINT.href} @click=${onClick}>${HINT.link}</a>.`;
 }
