@@ -73,7 +73,7 @@ function element(tag, properties, ...children) {
 
 /**
  * Renders a result. A rule without a question is titled with its sentence. A claim's title starts with its verdict,
- * so that a false one can't be taken for an answer, even in a screen reader's list of links.
+ * so that a false one can't be taken for an answer, even when only the links are read aloud.
  * @param {Item} item
  * @param {number} rank 0 for the best result
  */
