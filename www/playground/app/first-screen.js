@@ -7,7 +7,7 @@ import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { storedText, storeText } from "../../ui/storage.js";
 import { withChallenge } from "./challenge.js";
 import { HINT, INTRODUCTION } from "./first-screen-text.js";
-import { follow } from "./top-bar.js";
+import { follow } from "./section-link.js";
 
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Page } from "../modes/types" */
