@@ -171,10 +171,12 @@ impl Menu<'_> {
     }
 
     fn client(&self, client: &str) -> Vec<ActionView> {
-        let examples = ["set x=1", "get x", "incr n", "append x y", "sync x"];
-        let examples = examples.into_iter().filter(|example| self.session.spec().recommends(example));
+        let examples = [("set", "x=1"), ("get", "x"), ("incr", "n"), ("append", "x y"), ("sync", "x")]
+            .into_iter()
+            .filter(|(keyword, _)| self.session.spec().recommends(keyword))
+            .map(|(keyword, arguments)| format!("{keyword} {arguments}"));
         let mut ops = self.wanted_writes();
-        ops.extend(examples.map(str::to_owned).filter(|op| !ops.contains(op)).collect::<Vec<_>>());
+        ops.extend(examples.filter(|op| !ops.contains(op)).collect::<Vec<_>>());
 
         let cluster = self.session.cluster();
         let mut menu = Vec::from_iter(self.if_possible("Retry its last request", format!("retry {client}")));
