@@ -152,7 +152,8 @@ export class Menu extends BaseElement {
         }
       }
       @media (max-width: 560px) {
-        .box {
+        /* An iframe's bottom edge may be off the screen, so there the menu stays where it was opened. */
+        .box:where(:not([data-framed])) {
           left: 8px !important;
           right: 8px;
           max-width: none;
@@ -189,7 +190,7 @@ export class Menu extends BaseElement {
       item.row ? this.renderRow(item) : this.renderItem(item),
     ]);
     const menu = html`
-      <div class="box" @keydown=${this.onKey}>
+      <div class="box" ?data-framed=${window !== window.top} @keydown=${this.onKey}>
         <div class="title" id="title">${this.view.title}</div>
         ${this.renderState(state)}
         <div role="menu" aria-labelledby=${state.length > 0 ? "title state" : "title"}>

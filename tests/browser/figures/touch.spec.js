@@ -96,6 +96,20 @@ test("the page scrolls from an embedded sandbox's ring and tabs, and no link is 
   expect((await callFigure(page, "frame")).cuts).toEqual([]);
 });
 
+test("a server's menu opens in view in an iframe that is taller than the screen", async ({
+  page,
+  show,
+  baseURL,
+}) => {
+  const iframe = `<iframe src="${baseURL}embed.html?sandbox" width="360" height="1200"></iframe>`;
+  await show(iframe, '<meta name="viewport" content="width=device-width">');
+  const figure = page.frameLocator("iframe");
+
+  await server(figure, "n1").tap();
+  const { y, height } = await figure.getByRole("menuitem", { name: "Crash n1" }).boundingBox();
+  expect(y + height).toBeLessThan(page.viewportSize().height);
+});
+
 test("a swipe cuts any link in the app, including a vertical swipe across the horizontal link", async ({
   page,
 }) => {
