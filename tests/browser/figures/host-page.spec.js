@@ -146,7 +146,8 @@ test("the README's example page plays and logs the documented output", { tag: "@
   site,
   baseURL,
 }) => {
-  const [, [, body]] = read("README.md").matchAll(/```html\n([\s\S]*?)```/g);
+  const blocks = read("README.md").matchAll(/```html\n([\s\S]*?)```/g);
+  const body = Array.from(blocks, ([, code]) => code).join("");
   const [, promised] = /; \/\/ (.+)\n<\/script>/.exec(body);
   const logged = page.waitForEvent("console", (message) => message.type() === "log");
   await page.goto(site.put("/article", html(body.replace("http://127.0.0.1:4173/", baseURL))));
