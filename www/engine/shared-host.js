@@ -1,5 +1,6 @@
 // Lets all the figures on a page share one engine, so that it is only loaded and compiled once. Each figure
-// has its own run. Pages in iframes share a worker where the browser allows it.
+// has its own run. Pages in iframes share a worker where the browser allows it. The engine lives as long as any figure
+// uses it, so the others have to wait for a cancelled opening to finish.
 
 import { shareEngineWorker } from "../workers.js";
 import { EngineDied } from "./errors.js";

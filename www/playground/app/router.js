@@ -2,7 +2,10 @@
 //
 // A navigation has two halves. In the first, it downloads code and opens its run off screen. Nothing is changed yet, so
 // an error leaves the old screen as it was, and the next navigation simply cancels it. The second half starts when it
-// calls `show`, and always runs to its end, while the next navigation waits.
+// calls `show`, and always runs to its end while the next navigation waits, so it must never wait for a download.
+//
+// The previous run is then freed, unless the new screen leads back to it. Either way, its unfinished calls reject with
+// `Superseded`, so no view has to check whether its run is still the current one.
 
 import { Superseded, unlessAborted } from "../../engine/errors.js";
 import { OpenRun } from "../../views/player/open-run.js";
