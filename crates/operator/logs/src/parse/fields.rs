@@ -32,6 +32,51 @@ pub(super) fn text_field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     value.filter(|value| !value.is_empty())
 }
 
+/// Returns a quoted field's value with any inner quotes, or `None` if the line ends before the value does.
+pub(super) fn quoted_field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+    let quoted = after_name(text, name).filter(|rest| rest.starts_with('"'))?;
+    Some(&quoted[1..closing_quote(quoted, 1)?])
+}
+
+/// Returns the offset of the quote that closes the string around byte `start`, if there is such a string.
+///
+/// Go puts quotes around the names and URLs in an error. Older loggers don't escape them, and unwrapping a line
+/// removes the escapes, so only a quote's neighbours show whether it opens or closes a string.
+pub(super) fn closing_quote(text: &str, start: usize) -> Option<usize> {
+    let mut depth = 0_usize;
+    let mut depth_at_start = None;
+
+    for (at, _) in text.match_indices('"') {
+        let (before, after) = (&text[..at], &text[at + 1..]);
+        if at >= start && *depth_at_start.get_or_insert(depth) == 0 {
+            return None;
+        }
+        if before.bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 1 {
+            continue;
+        }
+
+        let may_open = before.ends_with([' ', '=', ':', ',', '(', '[', '{']);
+        if depth > 0 && starts_with_field(after) {
+            depth = 0;
+        } else if depth == 0 || (may_open && !after.starts_with([' ', ',', ')', ']', '}'])) {
+            depth += 1;
+        } else if !after.starts_with(|c: char| c.is_alphanumeric() || c == '\'') {
+            depth -= 1;
+        }
+
+        if depth_at_start.is_some_and(|outer| depth < outer) {
+            return Some(at);
+        }
+    }
+    None
+}
+
+/// Returns true if the text starts with another field, as in ` name=value`.
+fn starts_with_field(after: &str) -> bool {
+    let is_name_char = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.');
+    after.strip_prefix(' ').is_some_and(|next| next.trim_start_matches(is_name_char).starts_with('='))
+}
+
 /// Returns the text after the last occurrence of a field's name.
 fn after_name<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     text.contains(name).then_some(())?; // much faster than `match_indices`

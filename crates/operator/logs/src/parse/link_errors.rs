@@ -1,6 +1,6 @@
 //! Classifies the reason that a line gives for a failed connection.
 
-use super::fields::text_field;
+use super::fields::quoted_field;
 use super::quote::MAX_MESSAGE;
 use crate::line::LinkErrorKind::{Authentication, Dns, Interrupted, Mismatch, Other, Refused, Tls};
 use crate::line::{LinkError, LinkErrorKind};
@@ -86,11 +86,9 @@ pub(super) fn parse(text: &str) -> Option<LinkError> {
     if let Some((kind, description)) = known(text) {
         return Some(LinkError { kind, description: description.to_owned() });
     }
-    // A value without its closing quote was truncated, and one that ends in a space or backslash was cut at
-    // an inner quote.
-    let error = text_field(text, "error").filter(|error| text.contains(&format!("error=\"{error}\"")))?;
-    let reason =
-        error.trim_end_matches('.').rsplit(": ").next().filter(|reason| !reason.ends_with([' ', '\\']))?;
+
+    let error = quoted_field(text, "error")?.replace("\\\"", "\"");
+    let reason = error.trim_end_matches('.').rsplit(": ").next().filter(|reason| !reason.is_empty())?;
     Some(LinkError {
         kind: LinkErrorKind::Unrecognised,
         description: reason.chars().filter(|c| !c.is_control()).take(MAX_MESSAGE).collect(),

@@ -1,6 +1,8 @@
 //! Copies lines and messages out of the logs for display. Control characters become spaces, so that a log
 //! can't send escape sequences to the terminal.
 
+use super::fields;
+
 /// How many bytes of a line are kept.
 const MAX_LINE: usize = 500;
 /// How many bytes of a message are quoted within a sentence.
@@ -24,14 +26,10 @@ pub(super) fn verbatim(line: &str) -> String {
 pub(super) fn message(line: &str, start: usize) -> String {
     // Patterns leave out a first letter that may be a capital, so go back to the start of the word.
     let before = line.get(..start).unwrap_or_default().trim_end_matches(char::is_alphabetic);
-    let is_in_quotes = before.replace("\\\"", "").matches('"').count() % 2 == 1;
-    let rest = &line[before.len()..];
+    let rest = &line[before.len()..fields::closing_quote(line, before.len()).unwrap_or(line.len())];
 
-    let is_end = |&(at, c): &(usize, char)| {
-        matches!(c, ';' | '\n') || (c == '"' && is_in_quotes && !rest[..at].ends_with('\\'))
-    };
-    let end = rest.char_indices().find(is_end).map_or(rest.len(), |(at, _)| at);
-    let message = rest[..end].replace(char::is_control, " ");
+    let end = rest.find([';', '\n']).unwrap_or(rest.len());
+    let message = rest[..end].replace(char::is_control, " ").replace("\\\"", "\"");
     let message = SUFFIXES
         .iter()
         .find_map(|suffix| message.split_once(suffix))
@@ -52,4 +50,31 @@ fn shorten(message: &str) -> String {
     let head = head.rsplit_once(' ').map_or(head, |(words, _)| words);
     let tail = tail.split_once(' ').map_or(tail, |(_, words)| words);
     format!("{head} … {tail}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_message_ends_at_the_quote_that_closes_its_field() {
+        for (line, expected) in [
+            (r#"error="bad" peer="a b""#, "bad"),
+            (r#"a="b c" error="bad "x" in ["*.y" "z"]" peer=2"#, r#"bad "x" in ["*.y" "z"]"#),
+            (r#"error="bad Put "https://a/b": EOF""#, r#"bad Put "https://a/b": EOF"#),
+            (r#"error="bad Put \"https://a/b\": EOF" retry=2s"#, r#"bad Put "https://a/b": EOF"#),
+            (r#"(error "bad \"x\"", ServerName "")"#, r#"bad "x""#),
+            (r#"["failed"] [error="bad name "x""] [peer=2]"#, r#"bad name "x""#),
+            (r#"{"msg":"failed","error":"bad \"x\": ","calle"#, r#"bad "x":"#),
+            (r#"error="bad name "" here" peer=2"#, r#"bad name "" here"#),
+            (r#"error="bad character '"' here" peer="a b""#, r#"bad character '"' here"#),
+            (r#"error="bad "unpaired" peer="a b""#, r#"bad "unpaired"#),
+            (r#"error="bad path C:\\" peer=2"#, r"bad path C:\\"),
+            (r#"error="desc = "bad peer"" peer=2"#, "bad peer"),
+            (r#"error="bad Put "https://a/b": trunc"#, r#"bad Put "https://a/b": trunc"#),
+            (r#"a="b c" bad name "x" here"#, r#"bad name "x" here"#),
+        ] {
+            assert_eq!(message(line, line.find("bad").expect("the line has it")), expected, "{line}");
+        }
+    }
 }
