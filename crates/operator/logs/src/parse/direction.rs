@@ -4,7 +4,7 @@
 //! The start of each file is held back until its timestamps show the direction. After that, an ordinary file
 //! streams through, and one that is newest first is held until it ends.
 
-use super::{ends_with_level, fields, formats, scan};
+use super::{docker, ends_with_level, fields, formats, scan};
 use crate::SECOND;
 use files::time::{self, Time};
 use std::collections::BTreeMap;
@@ -90,7 +90,8 @@ impl Backlog {
     }
 }
 
-fn may_matter(text: &str) -> bool {
+fn may_matter(line: &str) -> bool {
+    let text = &docker::message(line);
     let scan = scan::scan(text);
     scan.is_relevant
         || scan.has_exception
@@ -135,8 +136,9 @@ fn direction(lines: &[Held]) -> Direction {
 /// them. A line of a startup banner can look like a heading too, but isn't decorated like the first one.
 fn sections(lines: &[Held]) -> impl Iterator<Item = &[Held]> {
     let decoration = |line: &Held| {
-        fields::heading(&line.text)?;
-        let ends = [line.text.chars().next(), line.text.chars().next_back()];
+        let text = docker::message(&line.text);
+        fields::heading(&text)?;
+        let ends = [text.chars().next(), text.chars().next_back()];
         Some(ends.map(|end| end.filter(|c| !c.is_alphanumeric())))
     };
     let style = lines.iter().take_while(|line| stamp(&line.text).is_none()).find_map(decoration);

@@ -4,7 +4,7 @@
 //! The few that remain are parsed when it ends.
 
 use super::scan::{Scan, Severity};
-use super::{formats, is_continuation, quote};
+use super::{docker, formats, is_continuation, quote};
 use crate::line::{Line, Location};
 use files::time::Time;
 use protocol::NodeId;
@@ -53,6 +53,8 @@ impl ErrorLine {
 pub(super) struct RawLine<'a> {
     pub(super) location: Location,
     pub(super) text: &'a str,
+    /// The same line without Docker's record around it.
+    pub(super) message: &'a str,
     pub(super) scan: Scan,
     pub(super) is_recognised: bool,
     /// The source that the last heading named.
@@ -120,15 +122,15 @@ impl RecentErrors {
     fn add_detail(&mut self, line: &RawLine) -> bool {
         let latest = self.buffers.get_mut(self.latest).and_then(|buffer| buffer.entries.back_mut());
         let is_close = |entry: &&mut Entry| entry.location.line + MAX_DETAIL_DISTANCE >= line.location.line;
-        let Some(entry) = latest.filter(is_close).filter(|_| is_continuation(line.text)) else {
+        let Some(entry) = latest.filter(is_close).filter(|_| is_continuation(line.message)) else {
             return false;
         };
         // In a log without timestamps, every line looks like a continuation.
-        if !super::has_time(&entry.text) {
+        if !super::has_time(&docker::message(&entry.text)) {
             return false;
         }
 
-        entry.detail.get_or_insert_with(|| quote::verbatim(line.text));
+        entry.detail.get_or_insert_with(|| quote::verbatim(line.message));
         entry.severity = Severity::Critical;
         true
     }

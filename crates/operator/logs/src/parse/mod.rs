@@ -6,6 +6,7 @@
 //! collector's format, routed to their Raft group and parsed by `formats`. Finally `retain` drops the repeats.
 
 mod direction;
+mod docker;
 mod error_log;
 mod etcd_events;
 mod etcd_raft;
@@ -177,6 +178,8 @@ struct CurrentFile {
 struct Input<'a> {
     location: Location,
     raw: &'a str,
+    /// The same line without Docker's record around it.
+    message: &'a str,
     unwrapped: Unwrapped<'a>,
     /// The collector formats that were stripped.
     layers: Vec<Wrapping>,
@@ -317,15 +320,17 @@ impl Logs {
             self.file.last_location = location;
         }
 
-        if ends_with_level(raw) {
+        let own = docker::message(raw);
+        if ends_with_level(&own) {
             self.file.unfinished = Some((location, raw.trim_end().to_owned()));
             return;
         }
-        let joined = self.file.unfinished.take().and_then(|(at, start)| Some((at, join(start, raw)?)));
+        let joined = self.file.unfinished.take().and_then(|(at, start)| Some((at, join(&start, &own)?)));
         let (start, text) = joined.as_ref().map_or((location, raw), |(start, text)| (*start, text));
+        let message = if joined.is_some() { &docker::message(text) } else { &own };
 
-        if (number <= HEAD_LINES || text.ends_with("<=="))
-            && let Some(name) = fields::heading(text)
+        if (number <= HEAD_LINES || message.ends_with("<=="))
+            && let Some(name) = fields::heading(message)
         {
             self.file.heading = self.source(name);
         }
@@ -333,29 +338,31 @@ impl Logs {
             self.survivors.insert((location.file, source), at);
         }
         if number <= HEAD_LINES {
-            self.recogniser.count_markers(text);
+            self.recogniser.count_markers(&docker::unescaped(text));
         }
 
-        let scan = scan::scan(text);
+        let scan = scan::scan(message);
         // A stack frame names a class such as `Leader`, but says nothing about the server's current role.
-        if raw.trim_start().starts_with("at ") && (raw.contains(".java:") || raw.ends_with("(Native Method)"))
+        if own.trim_start().starts_with("at ") && (own.contains(".java:") || own.ends_with("(Native Method)"))
         {
             return;
         }
 
-        if scan.has_exception && joined.is_none() && (is_continuation(raw) || starts_with_java_class(raw)) {
+        if scan.has_exception && joined.is_none() && (is_continuation(&own) || starts_with_java_class(&own)) {
             for name in [self.file.group.as_str(), ""] {
                 let is_retained =
-                    self.groups.get_mut(name).is_some_and(|group| group.add_exception(location, text));
+                    self.groups.get_mut(name).is_some_and(|group| group.add_exception(location, &own));
                 self.retained += usize::from(is_retained);
             }
         }
 
-        let is_recognised = (scan.is_relevant || simulator::is_event(text)) && self.route(start, text);
+        let is_recognised =
+            (scan.is_relevant || simulator::is_event(message)) && self.route(start, text, message);
         let CurrentFile { errors, heading, at, .. } = &mut self.file;
         errors.add(&error_log::RawLine {
             location,
             text: raw,
+            message: &own,
             scan,
             is_recognised,
             heading: *heading,
@@ -364,12 +371,12 @@ impl Logs {
     }
 
     /// Parses a line for each Raft group that it concerns. Returns true if it was recognised.
-    fn route(&mut self, location: Location, raw: &str) -> bool {
+    fn route(&mut self, location: Location, raw: &str, message: &str) -> bool {
         let mut layers = Vec::new();
         let unwrapped = formats::unwrap(raw, &mut |layer| layers.push(layer));
         let vocabulary = formats::marked_vocabulary(&unwrapped.text);
         self.last_marked = vocabulary.or(self.last_marked);
-        let input = Input { location, raw, unwrapped, layers, vocabulary };
+        let input = Input { location, raw, message, unwrapped, layers, vocabulary };
 
         let mut is_recognised = false;
         for name in self.groups_of(&input) {
@@ -437,7 +444,7 @@ impl Logs {
         }
 
         if lines.is_empty() {
-            self.file.unfinished = (vocabulary.is_some() || is_truncated_json(raw))
+            self.file.unfinished = (vocabulary.is_some() || is_truncated_json(input.message))
                 .then(|| (location, raw.trim_end().to_owned()));
             return false;
         }
@@ -448,7 +455,7 @@ impl Logs {
         // In a shared log such as the journal, the first lines may all be from other programs.
         self.file.parsed += 1;
         if self.file.parsed <= HEAD_LINES && location.line > HEAD_LINES {
-            self.recogniser.count_markers(raw);
+            self.recogniser.count_markers(&docker::unescaped(raw));
         }
         if let Some(part) = self.parts.last_mut() {
             input.layers.iter().for_each(|layer| part.notes.count(*layer));
@@ -490,7 +497,7 @@ impl Logs {
         let previous = self.file.at;
         let is_plausible =
             |time: &Time| previous.is_none_or(|previous| (time.micros - previous.micros).abs() < DAY);
-        let own = input.unwrapped.at.or_else(|| files::time::within(input.raw).filter(is_plausible));
+        let own = input.unwrapped.at.or_else(|| files::time::within(input.message).filter(is_plausible));
         self.utc_offset = self.utc_offset.or(own.map(|time| time.utc_offset));
 
         // The journal omits the year. If a later line gives it, the earlier ones move to that year.
@@ -559,16 +566,22 @@ fn number_of(names: &mut Vec<String>, name: &str) -> usize {
 }
 
 /// Joins a line to the unfinished one before it, if it's a continuation. People and programs wrap long lines.
-fn join(start: String, next: &str) -> Option<String> {
+fn join(unfinished: &str, next: &str) -> Option<String> {
+    let start = docker::message(unfinished);
+    let start = start.trim_end();
+
     // The lines of a logger without timestamps all begin alike.
-    let is_sibling = || start.get(..3) == next.get(..3) && !has_time(&start);
-    if !ends_with_level(&start)
+    let is_sibling = || start.get(..3) == next.get(..3) && !has_time(start);
+    if !ends_with_level(start)
         && (start.len() >= phrases::MAX_LENGTH || !is_continuation(next) || is_sibling())
     {
         return None;
     }
+
     // A terminal wraps JSON anywhere, but people wrap text at a space.
-    Some(if is_truncated_json(&start) { start + next } else { start + " " + next.trim_start() })
+    let whole =
+        if is_truncated_json(start) { [start, next].concat() } else { [start, next.trim_start()].join(" ") };
+    Some(docker::with_message(unfinished, whole))
 }
 
 /// Returns true if a line doesn't look like the start of a log entry.

@@ -1,7 +1,7 @@
 //! Copies lines and messages out of the logs for display. Control characters become spaces, so that a log
 //! can't send escape sequences to the terminal.
 
-use super::fields;
+use super::{docker, fields};
 
 /// How many bytes of a line are kept.
 const MAX_LINE: usize = 500;
@@ -12,9 +12,9 @@ pub(super) const MAX_MESSAGE: usize = 120;
 /// Weaviate.
 const SUFFIXES: [&str; 5] = [" (org.", " | org.", " (kafka.", " c=", " build_git_commit="];
 
-/// Returns a line as it is. A very long one is truncated, and ends with an ellipsis.
+/// Returns a line as it is, apart from Docker's escapes. A very long one is truncated, and ends with an ellipsis.
 pub(super) fn verbatim(line: &str) -> String {
-    let line = line.trim();
+    let line = docker::unescaped(line.trim());
     let (start, rest) = line.split_at(line.floor_char_boundary(MAX_LINE));
     // Not stopping early lets the compiler vectorise this check, which every retained line goes through.
     let is_plain = start.bytes().fold(true, |is_plain, byte| is_plain & matches!(byte, b' '..=b'~'));
@@ -76,5 +76,11 @@ mod tests {
         ] {
             assert_eq!(message(line, line.find("bad").expect("the line has it")), expected, "{line}");
         }
+    }
+
+    #[test]
+    fn a_line_is_shown_without_dockers_escapes() {
+        let line = r#"a.log:{"log":"==\u003e \"b\"\u0009\u0026 C:\\u003e\n","stream":"stderr"}"#;
+        assert_eq!(verbatim(line), r#"a.log:{"log":"==> "b" & C:\u003e","stream":"stderr"}"#);
     }
 }

@@ -215,6 +215,30 @@ fn cutting_the_beginning_of_each_log_never_invents_a_history() {
     check(tails, has_no_other_history);
 }
 
+/// Wraps a line as Docker's `json-file` driver does, but without a timestamp, which would add information.
+fn in_docker_record(line: &str) -> String {
+    let escape = |c: char| match c {
+        '"' | '\\' => format!("\\{c}"),
+        '<' | '>' | '&' | '\0'..' ' => format!("\\u{:04x}", u32::from(c)),
+        _ => c.to_string(),
+    };
+    format!(r#"{{"log":"{}\n","stream":"stderr"}}"#, line.chars().map(escape).collect::<String>())
+}
+
+#[test]
+fn dockers_escapes_do_not_change_the_diagnosis() {
+    let wrap =
+        |(name, lines): &File| (name.clone(), lines.iter().map(|line| in_docker_record(line)).collect());
+    let diagnose = |files: &[File]| {
+        analyse(files).map(|found| (found.program, brief(&found.summary()), found.answer().text()))
+    };
+
+    for case in cases() {
+        let files = files_of(&case);
+        assert_eq!(diagnose(&Vec::from_iter(files.iter().map(wrap))), diagnose(&files), "{}", case.name);
+    }
+}
+
 /// Adds a collector's prefix to each line, and sometimes joins the files into one.
 fn prefixed(files: &[File], original: &Observed, rng: &mut TestRng) -> Option<Vec<File>> {
     // A prefix names one machine for each file.
