@@ -33,6 +33,11 @@ pub(super) const UNMARKED: Rows = &[
     // A client's certificate, or a probe that doesn't speak TLS, doesn't affect the cluster.
     ("tls: &rejected connection on client endpoint", Error),
     ("tls: &certificate&rejected connection", WRONG_CERTIFICATE),
+    // Only the peer listener checks that the caller's address is in its certificate.
+    ("tls: *does not match any of DNSNames", WRONG_CERTIFICATE),
+    ("x509: &rejected connection", WRONG_CERTIFICATE),
+    ("client certificate authentication failed&rejected connection on peer endpoint", WRONG_CERTIFICATE),
+    ("x509: &get cluster response", WRONG_CERTIFICATE),
     ("tls: &rejected connection", Error),
     ("TLS handshake failed &ServerHandshake", Error),
     ("prober detected unhealthy status&remote-peer-id=$", Unreachable),

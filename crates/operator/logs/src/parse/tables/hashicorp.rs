@@ -4,7 +4,7 @@
 
 use super::{
     LEADER_ERROR, NO_CLUSTER, NO_LEADER_WITH_ERROR, PRE_VOTE_REPLY, STEPPED_DOWN_WITH_ERROR,
-    VOTE_REQUEST_FAILED, WAITING_WITH_ERROR, WRONG_CREDENTIALS,
+    VOTE_REQUEST_FAILED, WAITING_WITH_ERROR, WRONG_CERTIFICATE, WRONG_CREDENTIALS,
 };
 use crate::line::{Ineligibility, Rejection};
 use crate::parse::phrases::{Meaning, Rows};
@@ -221,6 +221,8 @@ pub(super) const UNMARKED: Rows = &[
     ("parsing information for new active node", ActsAsFollower),
     ("successfully joined the raft cluster", ActsAsFollower),
     ("failed to join raft cluster", Meaning::Ineligible(Ineligibility::NoCluster)),
+    ("x509: &error during raft bootstrap init call", WRONG_CERTIFICATE),
+    ("remote error: tls: *certificate&error during raft bootstrap init call", WRONG_CERTIFICATE),
     ("error during raft bootstrap init call: &failed to get raft challenge", Error),
     ("error during raft bootstrap init call: &join attempt failed", Error),
     ("core: join attempt failed: error=", Error),

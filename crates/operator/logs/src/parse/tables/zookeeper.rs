@@ -62,6 +62,7 @@ pub(super) const VOCABULARY: Vocabulary = Vocabulary {
         "SendAckRequestProcessor",
         "ReadOnlyZooKeeperServer",
         "FollowerZooKeeperServer",
+        ", exiting abnormally",
     ],
     writer: &[
         "[myid:$]",
@@ -208,6 +209,8 @@ pub(super) const VOCABULARY: Vocabulary = Vocabulary {
         ("Shutdown called*quorum Peer shutdown", ShutDown),
         ("Shutdown called. For the reason", Joining(Pending, &SteppedDown)),
         ("Unable to load database on disk", Crashed(false)),
+        ("Invalid arguments, exiting abnormally", Crashed(false)),
+        ("Unable to start AdminServer, exiting abnormally", Crashed(false)),
         ("Invalid config, exiting abnormally", Crashed(false)),
         ("Unable to access datadir, exiting abnormally", Crashed(false)),
         ("Unexpected exception, exiting abnormally", Crashed(false)),
