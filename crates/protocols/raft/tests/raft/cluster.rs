@@ -2,8 +2,8 @@
 
 use driver::config;
 use protocol::{
-    Cell, ClientId, Command, Index, Input, MemberChange, NodeId, NodeSet, Op, Preset, Protocol, RuleId, Span,
-    TimerId, WriteId,
+    Cell, ClientId, Command, Index, Input, MemberChange, NodeId, NodeSet, Op, Preset, Protocol, RoleKind,
+    RuleId, Span, TimerId, WriteId,
 };
 use raft::{Message, Raft};
 use std::ops::{Deref, DerefMut};
@@ -193,7 +193,9 @@ impl Cluster {
     /// Times out server `n` until it is a candidate in `term`, and exchanges votes with `voters`. All other
     /// messages are lost.
     pub(crate) fn campaign(&mut self, n: u8, voters: &[u8], term: u32) {
-        assert_ne!(self.role(n), "a leader doesn't start elections", "a leader does not stand");
+        let role = Raft::SPEC.roles[usize::from(self.node(n).status().role)];
+        assert_ne!(role.kind, RoleKind::Leading, "a leader doesn't start elections");
+
         while self.term(n) < term {
             self.lose_all();
             self.timeout(n);
