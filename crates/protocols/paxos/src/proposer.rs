@@ -11,7 +11,7 @@ use crate::proposal::{Ballot, DECREE, Proposal, Value, next_ballot};
 use crate::quorum::{Quorum, bits};
 use crate::rules::{
     AdoptReportedValue, AllMustPromise, AnswerAfterDecision, BackOff, CountAcceptorsOnce, OneAttempt,
-    OneProposalABallot, PromiseForThisBallot, PromisesBeforeAccept, ProposeOnce,
+    OneProposalPerBallot, PromiseForThisBallot, PromisesBeforeAccept, ProposeOnce,
 };
 use crate::{narrate, with, without};
 use protocol::{Command, Fact, NodeId, Span};
@@ -55,7 +55,7 @@ impl Paxos {
             Role::Acceptor if self.waiting.len() == 1 => self.start_ballot(fx),
             Role::Acceptor | Role::Preparing { .. } => {}
             Role::Proposing { ballot, .. } => {
-                if !fx.obeys(OneProposalABallot { ballot, client: command.client() }) {
+                if !fx.obeys(OneProposalPerBallot { ballot, client: command.client() }) {
                     without::one_proposal_a_ballot(self, ballot, command, fx);
                 }
             }

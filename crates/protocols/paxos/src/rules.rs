@@ -30,7 +30,7 @@ protocol::rules! {
     proposer::HIGHEST_BALLOT_WINS: HighestBallotWins;
     proposer::MINORITY_REPORT_COUNTS: MinorityReportCounts;
     proposer::ADOPT_REPORTED_VALUE: AdoptReportedValue;
-    proposer::ONE_PROPOSAL_A_BALLOT: OneProposalABallot;
+    proposer::ONE_PROPOSAL_A_BALLOT: OneProposalPerBallot;
     // The acceptor.
     acceptor::PROMISE_HIGHER_ONLY: PromiseHigherOnly;
     acceptor::REFUSE_BELOW_PROMISE: RefuseBelowPromise;

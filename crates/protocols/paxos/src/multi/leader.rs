@@ -11,7 +11,7 @@ use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::replica::Pending;
 use crate::multi::rules::{
     AdoptReportedValue, AnswerAfterExecution, BackOff, FillHoles, LeaderRestartsTimer, MinorityReportCounts,
-    OneValueASlot, Window, YieldToHigherBallot,
+    OneValuePerSlot, Window, YieldToHigherBallot,
 };
 use crate::multi::scout::Scout;
 use crate::multi::slots::Slot;
@@ -136,7 +136,7 @@ impl MultiPaxos {
 
         let mut slot = leader.slot_in;
         if let Some(previous) = leader.commanders.last()
-            && !fx.obeys(OneValueASlot { last: previous.slot, ballot: leader.ballot, next: slot })
+            && !fx.obeys(OneValuePerSlot { last: previous.slot, ballot: leader.ballot, next: slot })
         {
             slot = without::one_value_a_slot(previous);
         }

@@ -38,7 +38,7 @@ protocol::rules! {
     shared::ADOPT_REPORTED_VALUE: AdoptReportedValue;
     leader::FILL_HOLES: FillHoles;
     // Phase 2: leading.
-    leader::ONE_VALUE_A_SLOT: OneValueASlot;
+    leader::ONE_VALUE_A_SLOT: OneValuePerSlot;
     leader::WINDOW: Window;
     leader::REPEAT_UNTIL_ACCEPTED: RepeatUntilAccepted;
     leader::YIELD_TO_HIGHER_BALLOT: YieldToHigherBallot;

@@ -223,7 +223,7 @@ pub(crate) const ONE_PROPOSAL_A_BALLOT: RuleInfo = RuleInfo {
 };
 
 rule!(
-    struct OneProposalABallot {
+    struct OneProposalPerBallot {
         ballot: Ballot,
         client: ClientId,
     }

@@ -41,7 +41,7 @@ pub(super) const ONE_VALUE_A_SLOT: RuleInfo = RuleInfo {
 };
 
 rule!(
-    struct OneValueASlot {
+    struct OneValuePerSlot {
         last: Slot,
         ballot: Ballot,
         next: Slot,
