@@ -5,7 +5,7 @@
 
 use crate::message::Message;
 use crate::node::Fx;
-use crate::rules::{AnswerStrangers, SendToMembersOnly, UseLatestConfiguration};
+use crate::rules::{AnswerNonMembers, SendToMembersOnly, UseLatestConfiguration};
 use crate::state::{Peer, Raft, Role};
 use crate::without;
 use protocol::{Index, Log, Members, NodeId, NodeSet};
@@ -81,8 +81,8 @@ impl Raft {
     /// A server also answers servers that aren't on its list of members (dissertation §4.1), because it may be the
     /// last to learn of a membership change.
     pub(crate) fn listens_to(&self, sender: NodeId, message: &Message, fx: &mut Fx) -> bool {
-        let is_stranger = !self.members.counted().has(sender) && message.is_request();
-        self.servers.has(sender) && (!is_stranger || fx.obeys(AnswerStrangers { sender }))
+        let is_non_member = !self.members.counted().has(sender) && message.is_request();
+        self.servers.has(sender) && (!is_non_member || fx.obeys(AnswerNonMembers { sender }))
     }
 
     /// Returns false for a removed server. Acting on its reply would send it the entry that removes it and

@@ -8,7 +8,7 @@ use crate::message::{Campaign, Message, RequestVote, RequestVoteReply};
 use crate::node::{ELECTION, Fx};
 use crate::options::with;
 use crate::rules::{
-    AskBeforeStanding, HeartbeatsRestartTimer, KeepVoteOnStepDown, NewTermPerElection, OneLeaderEver,
+    HeartbeatsRestartTimer, KeepVoteOnStepDown, NewTermPerElection, OneLeaderEver, PreVoteBeforeElection,
     RandomTimeout, RefuseStaleLeaders, TimeoutStartsElection, VotesAreASet, VotesOfThisTermOnly,
     VotingRestartsTimer, YieldToLeader,
 };
@@ -38,7 +38,7 @@ impl Raft {
         narrate::election_timeout(self, fx);
         if self.postpones_election(now, fx) || !fx.obeys(TimeoutStartsElection { term: self.current_term }) {
             self.restart_election_timer(fx);
-        } else if self.options.pre_vote && fx.obeys(AskBeforeStanding) {
+        } else if self.options.pre_vote && fx.obeys(PreVoteBeforeElection) {
             self.start_pre_vote(fx);
         } else {
             self.start_election(Campaign::Timeout, fx);

@@ -8,7 +8,7 @@
 use crate::message::{AppendEntries, AppendEntriesReply, Message, Outcome};
 use crate::node::{Fx, HEARTBEAT};
 use crate::rules::{
-    BackUpAndRetry, CommitOwnTermOnly, ConfirmationsOfThisTermOnly, CountAfterConfirmation, CountWhatWasSent,
+    BackUpAndRetry, CommitOwnTermOnly, CountAfterConfirmation, CountWhatWasSent, IgnoreStaleReplies,
     NoOpAtTermStart, RefusalConfirmsNothing, ResendUntilStored, SendHeartbeats, WriteBeforeSending,
 };
 use crate::state::{Leader, Peer, Raft, Role};
@@ -193,7 +193,7 @@ impl Raft {
 
         // A reply from an earlier term describes a log that may have changed since.
         let current_term = self.current_term;
-        !fx.refuses(term < current_term, ConfirmationsOfThisTermOnly { follower, term, current_term })
+        !fx.refuses(term < current_term, IgnoreStaleReplies { follower, term, current_term })
             && self.replicates_to(follower, fx)
     }
 

@@ -108,7 +108,7 @@ protocol::rules! {
     /// Lost entries are resent.
     leader::RESEND_UNTIL_STORED: ResendUntilStored;
     /// An acknowledgement only counts in the term it was sent in.
-    leader::CONFIRMATIONS_OF_THIS_TERM_ONLY: ConfirmationsOfThisTermOnly;
+    leader::CONFIRMATIONS_OF_THIS_TERM_ONLY: IgnoreStaleReplies;
     /// An acknowledgement only covers the entries in its request.
     leader::COUNT_WHAT_WAS_SENT: CountWhatWasSent;
     /// An entry counts as stored when it is acknowledged, not when it is sent.
@@ -134,7 +134,7 @@ protocol::rules! {
 
     // Extensions.
     /// With pre-vote: a server checks that it could win before starting an election.
-    options::ASK_BEFORE_STANDING: AskBeforeStanding;
+    options::ASK_BEFORE_STANDING: PreVoteBeforeElection;
     /// With pre-vote: a server that has a leader refuses pre-votes.
     options::NO_PRE_VOTE_WHILE_LED: NoPreVoteWhileLed;
     /// With pre-vote: a refusal carries the voter's newer term.
@@ -196,7 +196,7 @@ protocol::rules! {
     /// A removed leader steps down.
     membership::STEP_DOWN_WHEN_REMOVED: StepDownWhenRemoved;
     /// A server handles requests even from servers outside its configuration.
-    membership::ANSWER_STRANGERS: AnswerStrangers;
+    membership::ANSWER_STRANGERS: AnswerNonMembers;
     /// A snapshot includes the configuration.
     membership::SNAPSHOT_KEEPS_MEMBERS: SnapshotKeepsMembers;
     /// A new server doesn't count until it has caught up.
@@ -249,7 +249,7 @@ protocol::rules! {
     /// A leader with a stalled disk steps down.
     disk::STEP_DOWN_ON_SLOW_DISK: StepDownOnSlowDisk;
     /// A server with a stalled disk doesn't start elections.
-    disk::STAND_WHEN_WRITTEN: StandWhenWritten;
+    disk::STAND_WHEN_WRITTEN: NoElectionOnSlowDisk;
 
     // Damaged disks.
     /// A server votes as if it still had the entries it lost.

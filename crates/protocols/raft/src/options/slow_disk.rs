@@ -5,7 +5,7 @@
 //! over.
 
 use crate::node::Fx;
-use crate::rules::{StandWhenWritten, StepDownOnSlowDisk};
+use crate::rules::{NoElectionOnSlowDisk, StepDownOnSlowDisk};
 use crate::state::Raft;
 use protocol::{Time, WriteId};
 use std::collections::VecDeque;
@@ -55,6 +55,6 @@ impl Raft {
 
     /// Returns true if this server shouldn't start an election because its disk has stalled.
     pub(crate) fn waits_for_disk(&self, now: Time, fx: &mut Fx) -> bool {
-        fx.refuses(self.is_stuck(now), StandWhenWritten)
+        fx.refuses(self.is_stuck(now), NoElectionOnSlowDisk)
     }
 }

@@ -68,7 +68,7 @@ pub(super) const STAND_WHEN_WRITTEN: RuleInfo = RuleInfo {
 };
 
 rule!(
-    struct StandWhenWritten;
+    struct NoElectionOnSlowDisk;
 
     const WORDING: Wording = Wording {
         refused: "{me} doesn't start an election, because its disk has been stuck for an election timeout.",

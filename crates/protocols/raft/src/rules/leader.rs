@@ -148,7 +148,7 @@ pub(super) const CONFIRMATIONS_OF_THIS_TERM_ONLY: RuleInfo = RuleInfo {
 };
 
 rule!(
-    struct ConfirmationsOfThisTermOnly {
+    struct IgnoreStaleReplies {
         follower: NodeId,
         term: Term,
         current_term: Term,

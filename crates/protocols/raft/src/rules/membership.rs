@@ -146,7 +146,7 @@ pub(super) const ANSWER_STRANGERS: RuleInfo = RuleInfo {
 };
 
 rule!(
-    struct AnswerStrangers {
+    struct AnswerNonMembers {
         sender: NodeId,
     }
 

@@ -19,7 +19,7 @@ pub(super) const ASK_BEFORE_STANDING: RuleInfo = RuleInfo {
 };
 
 rule!(
-    struct AskBeforeStanding;
+    struct PreVoteBeforeElection;
 
     const WORDING: Wording = Wording {
         held: "{me} first asks the others whether it would win, without changing its term.",
