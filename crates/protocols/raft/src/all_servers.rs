@@ -92,10 +92,9 @@ impl Raft {
         self.replay_from_cache(fx);
 
         while self.commit_index > self.last_applied {
-            let mut index = self.last_applied + 1;
-            if !fx.obeys(ApplyInOrder { index, commit_index: self.commit_index }) {
-                index = without::apply_in_order(self);
-            }
+            let next = self.last_applied + 1;
+            let rule = ApplyInOrder { index: next, commit_index: self.commit_index };
+            let index = if fx.obeys(rule) { next } else { without::apply_in_order(self) };
 
             // A committed entry can only be missing if a rule is off.
             if self.log.entry(index).is_none() {

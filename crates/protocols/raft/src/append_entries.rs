@@ -90,10 +90,11 @@ impl Raft {
         // 3. If we have an entry from another term at that index, our log is wrong from there on (§5.3).
         if let Some(ours) = self.log.term_at(index) {
             let is_longer = self.log.last_index() > last_new;
-            if !fx.obeys(DeleteAllThatFollows { index, ours, theirs, is_longer }) {
-                without::delete_all_that_follows(self, request);
+            if fx.obeys(DeleteAllThatFollows { index, ours, theirs, is_longer }) {
+                self.delete_before_append(index, fx);
+            } else {
+                without::delete_all_that_follows(self, request, index, fx);
             }
-            self.delete_before_append(index, fx);
         }
 
         // 4. Store the entries that are new to us.
@@ -108,25 +109,24 @@ impl Raft {
 
     /// Step 5.
     fn learn_commit_index(&mut self, leader: NodeId, leader_commit: Index, last_new: Index, fx: &mut Fx) {
+        narrate::commit_limit(self, leader, leader_commit, last_new, fx);
+
         // The request only proves that our log matches up to its last entry. Anything after that may be left
         // over from a deposed leader, so we can't commit it yet.
-        let mut index = leader_commit.min(last_new);
-        narrate::commit_limit(self, leader, leader_commit, last_new, fx);
-        if fx.is_any_switched(without::COMMIT_LIMIT_RULES) {
-            index = without::commit_limit(self, leader_commit, last_new, fx);
-        }
+        let index = if !fx.is_any_switched(without::COMMIT_LIMIT_RULES) {
+            leader_commit.min(last_new)
+        } else {
+            without::commit_limit(self, leader_commit, last_new, fx)
+        };
 
         // A delayed request, or one from a newly elected leader, may know less than we do.
         let commit_index = self.commit_index;
-        if index == commit_index
-            || fx.refuses(index < commit_index, KeepHigherCommit { leader, index, commit_index })
-        {
-            return;
+        let rule = KeepHigherCommit { leader, index, commit_index };
+        if index != commit_index && fx.allows(index > commit_index, rule) {
+            self.commit_index = index;
+            fx.fact(|| Fact::Committed { index, leading: false });
+            self.apply_committed(fx);
         }
-
-        self.commit_index = index;
-        fx.fact(|| Fact::Committed { index, leading: false });
-        self.apply_committed(fx);
     }
 
     /// Replies once the term and entries are on disk. Replies can be reordered, so each one echoes its request.

@@ -37,12 +37,12 @@ impl Raft {
 
         narrate::election_timeout(self, fx);
         if self.postpones_election(now, fx) || !fx.obeys(TimeoutStartsElection { term: self.current_term }) {
-            self.restart_election_timer(fx);
-        } else if self.options.pre_vote && fx.obeys(PreVoteBeforeElection) {
-            self.start_pre_vote(fx);
-        } else {
-            self.start_election(Campaign::Timeout, fx);
+            return self.restart_election_timer(fx);
         }
+        if self.options.pre_vote && fx.obeys(PreVoteBeforeElection) {
+            return self.start_pre_vote(fx);
+        }
+        self.start_election(Campaign::Timeout, fx);
     }
 
     /// Accepts the sender of a request as the leader, and restarts the election timer. Returns false if the
@@ -53,9 +53,8 @@ impl Raft {
             Role::Follower => true,
             Role::PreCandidate { .. } | Role::Candidate { .. } => self.concede(leader, term, fx),
             // Election Safety rules out a second leader in our term, and earlier terms have been rejected.
-            Role::Leader(_) => {
-                return fx.is_off::<RefuseStaleLeaders>() && without::refuse_stale_leaders(self);
-            }
+            Role::Leader(_) if fx.is_on::<RefuseStaleLeaders>() => false,
+            Role::Leader(_) => return without::refuse_stale_leaders(self),
         };
         if !follows {
             return false;
@@ -92,10 +91,8 @@ impl Raft {
         }
 
         // We only give the range. The simulator picks the random timeout.
-        let (min, mut max) = self.election_timeout();
-        if fx.is_off::<RandomTimeout>() {
-            max = without::random_timeout(min);
-        }
+        let (min, max) = self.election_timeout();
+        let max = if fx.is_on::<RandomTimeout>() { max } else { without::random_timeout(min) };
         fx.set_timer(ELECTION, min, max);
     }
 }
@@ -171,11 +168,11 @@ impl Raft {
         *votes_granted = votes_granted.with(voter);
 
         let voters = *votes_granted;
-        let has_won = if fx.is_any_switched(without::VOTE_COUNTING_RULES) {
-            without::count_votes(self, voters, voter, is_duplicate, fx)
-        } else {
+        let has_won = if !fx.is_any_switched(without::VOTE_COUNTING_RULES) {
             narrate::votes(self, voters, voter, fx);
             self.members.is_majority(voters)
+        } else {
+            without::count_votes(self, voters, voter, is_duplicate, fx)
         };
 
         match self.role {

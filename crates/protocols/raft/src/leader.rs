@@ -199,16 +199,14 @@ impl Raft {
 
     /// Handles an acknowledgement, which raises the follower's `match_index` and `next_index` (§5.3).
     #[inline(always)] // measured: runs for most messages
-    pub(crate) fn on_success(&mut self, follower: NodeId, mut match_index: Index, fx: &mut Fx) {
+    pub(crate) fn on_success(&mut self, follower: NodeId, covered: Index, fx: &mut Fx) {
         let last_index = self.log.last_index();
         let Some(peer) = self.peer_mut(follower) else { return };
         let before = *peer;
 
         // The reply only covers the entries in its request, although our log may have grown since.
-        let acknowledged = before.match_index.max(match_index);
-        if !fx.obeys(CountWhatWasSent { follower, acknowledged, last_index }) {
-            match_index = without::count_what_was_sent(last_index);
-        }
+        let rule = CountWhatWasSent { follower, acknowledged: before.match_index.max(covered), last_index };
+        let match_index = if fx.obeys(rule) { covered } else { without::count_what_was_sent(last_index) };
         peer.acknowledge(match_index);
         let Peer { next_index, last_sent_index, .. } = *peer;
         let has_installed_snapshot = self.end_snapshot(follower, match_index);
@@ -296,15 +294,16 @@ impl Raft {
 
     /// Finds the highest N that a majority has stored, going by each server's `match_index`.
     fn count_replicas(&self, fx: &mut Fx) -> Replicas {
-        if fx.is_any_switched(without::COMMIT_RULES) {
-            return without::count_replicas(self, fx);
-        }
-
         // Our own copy is a replica like any other, so it only counts once it is on disk (dissertation §10.2.1).
         let own = self.flushing.durable_index;
-        let replicas = Replicas { index: self.stored_by_majority(own), counted: self.members.counted(), own };
-        narrate::replicas(self, replicas, fx);
-        replicas
+        if !fx.is_any_switched(without::COMMIT_RULES) {
+            let index = self.stored_by_majority(own);
+            let replicas = Replicas { index, counted: self.members.counted(), own };
+            narrate::replicas(self, replicas, fx);
+            replicas
+        } else {
+            without::count_replicas(self, fx)
+        }
     }
 
     /// Returns the highest uncommitted index that a majority has stored, or 0 if there is none. `own` is the

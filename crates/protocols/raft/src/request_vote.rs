@@ -13,6 +13,52 @@ use crate::without;
 use protocol::{Index, NodeId, Term, Time};
 
 impl Raft {
+    /// The paper's *receiver implementation*. Returns true if the candidate gets our vote.
+    fn grants_vote(&self, request: &RequestVote, fx: &mut Fx) -> bool {
+        let RequestVote { term, candidate_id: candidate, .. } = *request;
+        let current_term = self.current_term;
+
+        // 1. The candidate's term must not be older than ours (§5.1).
+        if fx.refuses(term < current_term, RefuseStaleCandidates { candidate, term, current_term }) {
+            return false;
+        }
+
+        if fx.is_any_switched(with::VOTING_RULES) && with::may_not_vote(self, request, fx) {
+            return false;
+        }
+
+        // 2. We vote for only one candidate per term, and its log must not be behind ours (§5.2, §5.4).
+        let theirs = LogEnd { term: request.last_log_term, index: request.last_log_index };
+        self.may_vote_for(candidate, fx) && self.is_up_to_date(candidate, theirs, Poll::Vote, fx)
+    }
+
+    /// Returns true if we haven't voted in this term, or have already voted for this candidate.
+    ///
+    /// The paper doesn't check whether the term already has a leader, so a follower that knows the leader but
+    /// hasn't voted can still grant its vote. That is harmless: the majority that elected the leader can't
+    /// vote again.
+    pub(crate) fn may_vote_for(&self, candidate: NodeId, fx: &mut Fx) -> bool {
+        let Raft { voted_for, current_term: term, .. } = *self;
+        let is_available = voted_for.is_none_or(|node| node == candidate);
+        fx.allows(is_available, OneVotePerTerm { candidate, voted_for, term })
+    }
+
+    /// Returns true if the candidate's log is at least as up to date as ours (§5.4.1).
+    ///
+    /// This check protects committed entries. A committed entry is stored on a majority and a candidate needs
+    /// votes from a majority, so at least one of its voters has the entry and will refuse a candidate without
+    /// it.
+    pub(crate) fn is_up_to_date(&self, candidate: NodeId, theirs: LogEnd, poll: Poll, fx: &mut Fx) -> bool {
+        let ours = self.log_end();
+        let rule = CompareTermFirst { candidate, theirs, ours };
+        let is_up_to_date =
+            if fx.obeys(rule) { theirs >= ours } else { without::compare_term_first(theirs, ours) };
+
+        // Entries that a damaged disk has taken from our log still count as ours.
+        fx.allows(is_up_to_date, UpToDateLog { candidate, theirs, ours, poll })
+            && !self.is_behind_lost_entries(candidate, theirs, poll, fx)
+    }
+
     /// Grants or refuses a vote, and replies once the decision is on disk.
     ///
     /// `is_term_unsaved` means that this request has just raised our term. The new term is then saved in the same
@@ -44,55 +90,6 @@ impl Raft {
         let term = if vote_granted { request.term } else { self.current_term };
         let reply = RequestVoteReply { term, candidate_id: candidate, vote_granted };
         self.send_when_durable(candidate, Message::RequestVoteReply(reply), fx);
-    }
-
-    /// The paper's *receiver implementation*.
-    fn grants_vote(&self, request: &RequestVote, fx: &mut Fx) -> bool {
-        let RequestVote { term, candidate_id: candidate, .. } = *request;
-        let current_term = self.current_term;
-
-        // 1. The candidate's term must not be older than ours (§5.1).
-        if fx.refuses(term < current_term, RefuseStaleCandidates { candidate, term, current_term }) {
-            return false;
-        }
-
-        if fx.is_any_switched(with::VOTING_RULES) && with::may_not_vote(self, request, fx) {
-            return false;
-        }
-
-        // 2. We vote for only one candidate per term, and its log must not be behind ours (§5.2, §5.4).
-        let theirs = LogEnd { term: request.last_log_term, index: request.last_log_index };
-        self.may_vote_for(candidate, fx) && self.is_up_to_date(candidate, theirs, Poll::Vote, fx)
-    }
-
-    /// Returns true if we haven't voted in this term, or have already voted for this candidate.
-    ///
-    /// The paper doesn't check whether the term already has a leader, so a follower that knows the leader but
-    /// hasn't voted can still grant its vote. That is harmless: the majority that elected the leader can't
-    /// vote again.
-    pub(crate) fn may_vote_for(&self, candidate: NodeId, fx: &mut Fx) -> bool {
-        let Raft { voted_for, current_term: term, .. } = *self;
-        fx.allows(
-            voted_for.is_none_or(|node| node == candidate),
-            OneVotePerTerm { candidate, voted_for, term },
-        )
-    }
-
-    /// Returns true if the candidate's log is at least as up to date as ours (§5.4.1).
-    ///
-    /// This check protects committed entries. A committed entry is stored on a majority and a candidate needs
-    /// votes from a majority, so at least one of its voters has the entry and will refuse a candidate without
-    /// it.
-    pub(crate) fn is_up_to_date(&self, candidate: NodeId, theirs: LogEnd, poll: Poll, fx: &mut Fx) -> bool {
-        let ours = self.log_end();
-        let mut is_up_to_date = theirs >= ours;
-        if !fx.obeys(CompareTermFirst { candidate, theirs, ours }) {
-            is_up_to_date = without::compare_term_first(theirs, ours);
-        }
-
-        // Entries that a damaged disk has taken from our log still count as ours.
-        fx.allows(is_up_to_date, UpToDateLog { candidate, theirs, ours, poll })
-            && !self.is_behind_lost_entries(candidate, theirs, poll, fx)
     }
 
     pub(crate) fn log_end(&self) -> LogEnd {

@@ -146,8 +146,14 @@ pub(crate) fn keep_what_matches(server: &mut Raft, last_new: Index, fx: &mut Fx)
 }
 
 /// [`rules::DELETE_ALL_THAT_FOLLOWS`]: old entries after the new ones are kept.
-pub(crate) fn delete_all_that_follows(server: &Raft, request: &mut AppendEntries) {
+pub(crate) fn delete_all_that_follows(
+    server: &mut Raft,
+    request: &mut AppendEntries,
+    from: Index,
+    fx: &mut Fx,
+) {
     request.entries.extend(server.log.slice(request.last_new() + 1, usize::MAX));
+    server.delete_before_append(from, fx);
 }
 
 /// The rules that [`commit_limit`] may break.
