@@ -352,7 +352,7 @@ impl<'a, P: Protocol> Effects<'a, P> {
     }
 
     /// Checks a rule that forbids a step if `condition` is true. Returns the condition, or false if the rule is
-    /// off.
+    /// off. A caller that already knows the step is forbidden passes `true`.
     #[inline]
     pub fn refuses<R: Rule>(&mut self, condition: bool, rule: R) -> bool
     where

@@ -26,7 +26,7 @@ pub(crate) fn votes(server: &Raft, voters: NodeSet, new_voter: Option<NodeId>, f
     let all = server.members.counted();
     let (mut have, mut of) = server.members.count(voters);
     let pooled = MajorityOfEach { have: voters.common(all).len(), of: all.len() };
-    if is_majority(pooled.have, pooled.of) && !is_majority(have, of) && fx.allows(false, pooled) {
+    if is_majority(pooled.have, pooled.of) && !is_majority(have, of) && !fx.refuses(true, pooled) {
         have = pooled.have;
         of = pooled.of;
     }
@@ -51,7 +51,7 @@ pub(crate) fn own_match_index(server: &Raft, fx: &mut Fx) -> Option<Index> {
 
     let is_writing = durable_index < last_index;
     let counts_unwritten =
-        is_writing && fx.allows(false, CountItselfWhenDurable { durable_index, last_index });
+        is_writing && !fx.refuses(true, CountItselfWhenDurable { durable_index, last_index });
     let own = if counts_unwritten { last_index } else { durable_index };
 
     let is_ahead = |index| index > server.commit_index;
@@ -68,13 +68,11 @@ pub(crate) fn replicas(server: &Raft, mut index: Index, own: Index, fx: &mut Fx)
 
     // The old and new members are pooled.
     if server.members.is_joint() {
-        if let Some(stored) = beyond(index, counted, majority(counted.len()))
-            && fx.allows(
-                false,
-                MajorityOfEach { have: server.holders(counted, stored, own).len(), of: counted.len() },
-            )
-        {
-            index = stored;
+        if let Some(stored) = beyond(index, counted, majority(counted.len())) {
+            let have = server.holders(counted, stored, own).len();
+            if !fx.refuses(true, MajorityOfEach { have, of: counted.len() }) {
+                index = stored;
+            }
         }
         return (index, counted);
     }
@@ -84,7 +82,7 @@ pub(crate) fn replicas(server: &Raft, mut index: Index, own: Index, fx: &mut Fx)
         && let Some(stored) = beyond(index, voters, voters.len() / 2)
     {
         let count = Count::of(server, server.holders(voters, stored, own), fx);
-        if fx.allows(false, MoreThanHalf { what: Counted::Copies(stored), count }) {
+        if !fx.refuses(true, MoreThanHalf { what: Counted::Copies(stored), count }) {
             index = stored;
         }
     }
@@ -93,7 +91,7 @@ pub(crate) fn replicas(server: &Raft, mut index: Index, own: Index, fx: &mut Fx)
     let needed = majority(voters.len());
     if !voters.has(server.id)
         && let Some(stored) = beyond(index, voters.with(server.id), needed)
-        && fx.allows(false, RemovedLeaderDoesNotCount { index: stored })
+        && !fx.refuses(true, RemovedLeaderDoesNotCount { index: stored })
     {
         index = stored;
         counted = voters.with(server.id);
@@ -102,7 +100,7 @@ pub(crate) fn replicas(server: &Raft, mut index: Index, own: Index, fx: &mut Fx)
     // A learner counts.
     for learner in learners.iter() {
         if let Some(stored) = beyond(index, voters.with(learner), needed)
-            && fx.allows(false, LearnersDoNotCount { learner, index: stored })
+            && !fx.refuses(true, LearnersDoNotCount { learner, index: stored })
         {
             index = stored;
             counted = voters.with(learner);

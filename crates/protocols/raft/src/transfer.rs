@@ -83,12 +83,12 @@ impl Raft {
     /// Rejects a command during a transfer, and returns true if it did. The reply has no leader hint, because
     /// the target hasn't been elected yet.
     pub(crate) fn rejects_during_transfer(&self, client: ClientId, seq: u32, fx: &mut Fx) -> bool {
-        let Some(to) = self.successor() else { return false };
-        if fx.allows(false, NoCommandsDuringTransfer { client, successor: to }) {
-            return false;
+        let Some(successor) = self.successor() else { return false };
+        let is_rejected = fx.refuses(true, NoCommandsDuringTransfer { client, successor });
+        if is_rejected {
+            fx.answer(client, seq, Answer::NotLeader { hint: None });
         }
-        fx.answer(client, seq, Answer::NotLeader { hint: None });
-        true
+        is_rejected
     }
 
     /// Handles *TimeoutNow* by starting an election immediately. Pre-vote is skipped, because the leader has

@@ -140,7 +140,7 @@ pub(crate) fn refuse_stale_leaders(server: &Raft) -> bool {
 
 /// [`rules::KEEP_WHAT_MATCHES`]: the log is truncated after the last entry in the request.
 pub(crate) fn keep_what_matches(server: &mut Raft, last_new: Index, fx: &mut Fx) {
-    if fx.allows(false, NeverDelete { index: last_new + 1, leader: server.leader.unwrap_or(server.id) }) {
+    if !fx.refuses(true, NeverDelete { index: last_new + 1, leader: server.leader.unwrap_or(server.id) }) {
         server.delete_from(last_new + 1, fx);
     }
 }
