@@ -41,7 +41,7 @@ function backgroundOf(element) {
     const [red, green, blue, opacity] = channelsOf(getComputedStyle(ancestor).backgroundColor);
     if (opacity >= OPAQUE) return hexOf([red, green, blue]);
   }
-  // Set in element.js, so that the browser resolves the author's colour or the system's.
+  // Set in element-styles.js, so that the browser resolves the author's colour or the system's.
   return hexOf(channelsOf(style.columnRuleColor).slice(0, 3));
 }
 
