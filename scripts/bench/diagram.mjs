@@ -60,7 +60,7 @@ export async function measureDiagram(table, page, address) {
 async function rewind({ tab, at }) {
   const app = document.querySelector("consensus-app");
   const { player, page } = app;
-  Reflect.deleteProperty(player, "moving"); // `playEvents` overrides it
+  Reflect.deleteProperty(player, "isTicking"); // `playEvents` overrides it
   app.address.writeSoon = () => {};
   page.sandbox.stepper.closeCard();
 

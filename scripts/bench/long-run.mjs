@@ -111,5 +111,5 @@ async function play({ speed, frameMs, frames }) {
     await app.playFor(frameMs);
     await new Promise(requestAnimationFrame);
   }
-  if (app.player.state !== "playing") throw new Error("playback stopped early");
+  if (app.player.state !== "started") throw new Error("playback stopped early");
 }

@@ -98,7 +98,7 @@ export async function playEvents({ count, at, crowd }) {
   const { player } = app;
   const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
   // The loop below takes the place of the player's own ticks, but the page must draw as it does during playback.
-  Object.defineProperty(player, "moving", { value: true, configurable: true });
+  Object.defineProperty(player, "isTicking", { value: true, configurable: true });
   app.tick = async () => {};
   // At this speed, every tick reaches its deadline, which is the next event.
   player.setSpeed(1e6, true);

@@ -122,7 +122,7 @@ async function play(frames) {
   const end = window.framesDrawn + frames;
   player.play();
   while (window.framesDrawn < end) await new Promise(requestAnimationFrame);
-  player.rest();
+  player.stopUntilAction();
   return player.frame.messages.length;
 }
 

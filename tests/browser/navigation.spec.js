@@ -215,7 +215,7 @@ test("Share pauses the run at the press, and its edits outlast a comparison and 
   await follow(page, SMALL_CLUSTER);
   const state = () => page.locator("consensus-app").evaluate(({ player }) => player.state);
   const title = page.getByRole("dialog").getByLabel("Title", { exact: true });
-  expect(await state()).toBe("playing");
+  expect(await state()).toBe("started");
 
   const releaseDownloads = await holdDownloads(page, () => startStep(page, "Share"));
   expect(await state()).toBe("paused");

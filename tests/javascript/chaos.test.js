@@ -20,7 +20,7 @@ async function playWith(protocol, seed) {
   const player = {
     setSpeed() {},
     setDeadline,
-    moving: true,
+    isTicking: true,
     at: 0,
     frame: run.frame(),
     move: (make) => make({ frame: player.frame, act: ([method, args]) => run[method](...args) }),
@@ -58,7 +58,7 @@ test("ending chaos mode while a fault is being injected clears the player's dead
     clients: [],
     cuts: [],
   };
-  const player = { setSpeed() {}, setDeadline, moving: true, at: 0, frame, move: async () => {} };
+  const player = { setSpeed() {}, setDeadline, isTicking: true, at: 0, frame, move: async () => {} };
   const chaos = new Chaos(player, 1);
   player.at = player.deadline;
   const fault = chaos.injectIfDue();
@@ -78,7 +78,7 @@ test.each([
     setDeadline,
     play() {},
     move: async (make) => make({ frame, act }),
-    moving: true,
+    isTicking: true,
     at: 0,
     frame,
   };

@@ -66,11 +66,11 @@ async function expectResult(page, history) {
 
     const { later } = await figure.feed(position + 1_000_000, 200);
     const missed = later.filter((event) => event.at <= actedAt + horizon).map(({ kind }) => kind);
-    return { isPlaying: figure.figure.isPlaying, hasPlayed: at > actedAt, missed };
+    return { canPause: figure.figure.canPause, hasPlayed: at > actedAt, missed };
   }, HORIZON);
 
   const missed = state.missed.filter((kind) => RESULTS.includes(kind));
-  expect({ ...state, missed }, history).toEqual({ isPlaying: false, hasPlayed: true, missed: [] });
+  expect({ ...state, missed }, history).toEqual({ canPause: false, hasPlayed: true, missed: [] });
 }
 
 for (const [n, { name, inside, reducedMotion }] of FIGURES.entries())

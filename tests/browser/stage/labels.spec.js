@@ -85,7 +85,7 @@ async function measure() {
     Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y) > 3;
   const clashes = new Set();
   let words = 0;
-  app.player.rest();
+  app.player.stopUntilAction();
   for (let n = 0; n < 24; n += 1) {
     // An election alone produces few labels on a small stage.
     if (n === 12) await app.player.move((cursor) => cursor.act(["submit", ["c1", null, "set x=9"]]));

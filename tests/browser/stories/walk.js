@@ -155,7 +155,7 @@ async function nextStop({ pressed, frameMs, maxSilenceMs }) {
     await app.playFor(frameMs);
     // Waiting for a real frame each time would take a third as long as watching the lesson.
     app.draw();
-    await (app.player.moving ? app.updateComplete : app.settled());
+    await (app.player.isTicking ? app.updateComplete : app.settled());
     const next = read();
     played += frameMs;
     silence = next?.words === seen?.words ? silence + frameMs : 0;

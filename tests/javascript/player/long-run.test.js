@@ -51,7 +51,7 @@ test("a thinned history is much shorter, and has the same latest moments", () =>
   const run = Run.fromText("consensus 1\nprotocol raft\nservers 3\n");
   const { at, frame } = playWithFaults(run, 12 * LATE);
   const window = run.window(0, at, 1, "time");
-  const momentsIn = (window) => momentsOf({ window, frame, info: run.info(), cursor: at });
+  const momentsIn = (window) => momentsOf({ window, frame, info: run.info(), playhead: at });
 
   const thin = thinned(window);
   expect(thin.lanes.length).toBeLessThan(window.lanes.length / 2);

@@ -38,7 +38,7 @@ test("Play waits for earlier steps, and Pause for an earlier action", async () =
   const screen = await open();
   const { player } = screen;
   await screen.wait(Promise.all(["step", "step", "play"].map((name) => move(player, name))));
-  expect(player.state).toBe("playing");
+  expect(player.state).toBe("started");
 
   const acting = screen.act(["crash", ["n1"]]);
   await screen.pass(1);
@@ -69,7 +69,7 @@ test("a press that is still waiting doesn't reach the next run", async () => {
 test("presses wait for an expected run, and are dropped if it doesn't open", async () => {
   const screen = await open();
   const { player, connection } = screen;
-  player.holdPressesUntil(openPlayer(connection, freshCluster("zab"), player).then(() => true));
+  player.deferPressesUntil(openPlayer(connection, freshCluster("zab"), player).then(() => true));
   await screen.wait(Promise.all([move(player, "step"), move(player, "step"), screen.act(["crash", ["n5"]])]));
   expect([player.info.protocol.key, player.frame.position, player.frame.nodes[4].up]).toEqual([
     "zab",
@@ -77,7 +77,7 @@ test("presses wait for an expected run, and are dropped if it doesn't open", asy
     false,
   ]);
 
-  player.holdPressesUntil(Promise.resolve(false));
+  player.deferPressesUntil(Promise.resolve(false));
   expect(await screen.wait(screen.act(["crash", ["n1"]]))).toBe(false);
 });
 

@@ -57,7 +57,7 @@ export class Screen {
       await vi.advanceTimersByTimeAsync(FRAME_MS);
       this.now += FRAME_MS;
       this.draw();
-      if (this.player.moving) this.player.tick(FRAME_MS).catch((error) => this.faults.push(error));
+      if (this.player.isTicking) this.player.tick(FRAME_MS).catch((error) => this.faults.push(error));
     }
   }
 

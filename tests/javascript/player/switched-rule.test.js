@@ -26,7 +26,7 @@ async function withoutRule(text, toBegin) {
     ),
   );
   await screen.pass(50);
-  expect(player.moving).toBe(true);
+  expect(player.isTicking).toBe(true);
   expect(screen.content).toMatchObject({
     lastAction: "you switched a rule off",
     headline: expect.stringMatching(/^Switched off: A server only votes for a candidate whose log/),
@@ -42,7 +42,7 @@ test("switching off a rule after the story shows the failure, and stepping back 
   const { screen, position } = await withoutRule(openingScenario(), toEnd);
   const { presenter, player } = screen;
   expect(player.frame.checks.broken.length).toBeGreaterThan(0);
-  expect(player.moving).toBe(false);
+  expect(player.isTicking).toBe(false);
   expect(screen.content.offer.words).toBe("Switch it on again");
   await screen.wait(presenter.goBack());
   expect(player.frame).toMatchObject({ off: [], position });

@@ -46,7 +46,7 @@ export class LaneTrack extends Strip {
     const { player } = this;
     if (!player?.info?.comparison) return nothing;
 
-    const { info, frame, visited, cursor, scale } = player;
+    const { info, frame, visited, playhead, scale } = player;
     const { comparison } = player.info;
     const { sides, until } = comparison;
     const strip = this.renderStrip(player, {
@@ -54,7 +54,7 @@ export class LaneTrack extends Strip {
       // A story mustn't reveal the answer to its next question.
       end: info.story.length > 0 && !frame?.scriptDone ? visited[scale] : until,
       rows: sides.length,
-      clock: formatPosition(scale, scale === "time" ? Math.round(cursor / 1000) * 1000 : cursor),
+      clock: formatPosition(scale, scale === "time" ? Math.round(playhead / 1000) * 1000 : playhead),
       history: (geometry) => [
         sides.map((_, side) => renderSide(geometry, info, comparison, side)),
         renderFaults(geometry, comparison),

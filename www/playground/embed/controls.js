@@ -106,10 +106,10 @@ export function figureBar(figure, content, tools = nothing, band = null) {
 
 /** @param {Figure} figure */
 function playButton(figure) {
-  const { isPlaying } = figure;
-  const name = isPlaying ? "Pause (space)" : "Play";
+  const { canPause } = figure;
+  const name = canPause ? "Pause (space)" : "Play";
   return html`
     <button slot="play" class="play" title=${name} aria-label=${name} @click=${() => figure.input.toggle()}>
-      <svg viewBox="0 0 16 16" aria-hidden="true">${isPlaying ? PAUSE : PLAY}</svg>
+      <svg viewBox="0 0 16 16" aria-hidden="true">${canPause ? PAUSE : PLAY}</svg>
     </button>`;
 }

@@ -60,7 +60,7 @@ export class FigureInput {
     if (live.isOn && key === "PageDown") return this.#press((cursor) => steps.startNext(cursor));
     if (live.isOn && key === "PageUp") return this.#press((cursor) => steps.back(cursor));
 
-    const advancesOnSpace = !this.figure.isPlaying && (player.isReplayOver || story.advancesOnSpace);
+    const advancesOnSpace = !this.figure.canPause && (player.isReplayOver || story.advancesOnSpace);
     if (name === "go" || (name === "toggle" && advancesOnSpace)) return this.figure.bar?.press();
     if (name === "toggle" || name === "play") return this.toggle();
 
@@ -119,7 +119,7 @@ export class FigureInput {
   /** Pauses or starts playback. Starting also makes a story advance automatically. */
   toggle() {
     const { story, player } = this.figure;
-    if (this.figure.isPlaying) return this.figure.stopTime();
+    if (this.figure.canPause) return this.figure.stopTime();
 
     story.autoplay = story.steps.length > 0 && story.onStory;
     return this.figure.reportErrors(move(player, "play"));

@@ -42,7 +42,7 @@ function detailOf({ live, player, shown }) {
   const sentences = FeedSource.of(player).feed?.headline.sentences;
   if (!frame || !sentences) return {};
 
-  if (state === "playing" || live.results.isResting) return { detail: "", sentences };
+  if (state === "started" || live.results.isResting) return { detail: "", sentences };
   if (live.isAtStart) return { detail: hasPicture(shown.parts) ? `${INVITATION} ${CRASH}` : INVITATION };
   if (!card) return {};
   return { detail: !card.earlier && frame.told?.position === card.position ? frame.told.text : card.title };
@@ -60,7 +60,7 @@ export function liveAnnouncement({ player, live }, content) {
   if (player.hasTarget || player.isActing) return [];
 
   // While the clock runs, the details change faster than they can be read out.
-  if (player.state === "playing") return [captionTextOf(content)];
+  if (player.state === "started") return [captionTextOf(content)];
 
   if (!content.tone && FeedSource.of(player).isStale) return null;
   if (!content.tone && stepper.isInCharge) return stepper.announcement;

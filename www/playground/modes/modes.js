@@ -95,7 +95,7 @@ export class Modes {
     const mode = await this.load(name);
     if (!mode.stays) {
       await unlessAborted(router.idle, signal);
-      player.rest();
+      player.stopUntilAction();
     }
     await mode.open?.(request);
   }

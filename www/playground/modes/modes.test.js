@@ -40,7 +40,7 @@ const registry = {
 };
 
 function modes() {
-  const player = { rest() {} };
+  const player = { stopUntilAction() {} };
   const page = {
     player,
     router: new Router({}),

@@ -165,7 +165,7 @@ export class Diagram extends BaseElement {
     // The old picture stays until the new events arrive, unless the user is scrolling or resizing it.
     const moment = [
       player?.frame,
-      player?.moving,
+      player?.isTicking,
       player?.run.seenAs,
       this.subject,
       this.firstSubject,
@@ -191,7 +191,7 @@ export class Diagram extends BaseElement {
       do {
         await track(this.source.fetch(player, !this.isFollowing));
         this.redraw();
-        if (player.moving) await new Promise((resolve) => delay(() => resolve(null), REFRESH_MS));
+        if (player.isTicking) await new Promise((resolve) => delay(() => resolve(null), REFRESH_MS));
       } while (this.isConnected && this.source.isStale(player));
     } catch {
       // The player uses the same engine and reports its failures. The next moment tries again.
@@ -212,12 +212,13 @@ export class Diagram extends BaseElement {
 
     const isMarking = subject !== undefined || this.chosen !== "" || player.isFixed;
     const position = subject ?? frame.position;
-    this.marked = isMarking && !player.moving ? this.rowAt(position) : undefined;
+    this.marked = isMarking && !player.isTicking ? this.rowAt(position) : undefined;
     if (this.marked?.key !== this.chosen && position !== this.restedAt) this.chosen = "";
 
     // A step or a jump shows its result, even if the user had scrolled away.
-    const hasJumped = !player.moving && position !== this.restedAt && (this.restedAt > 0 || player.isAtStop);
-    this.restedAt = player.moving ? 0 : position;
+    const hasJumped =
+      !player.isTicking && position !== this.restedAt && (this.restedAt > 0 || player.isAtStoryStep);
+    this.restedAt = player.isTicking ? 0 : position;
     this.isFollowing ||= hasJumped;
     if (this.isFollowing) this.follow(position);
   }

@@ -79,7 +79,7 @@ export class LogQueries {
       }
 
       const pause = Math.max(PAUSE_MS, BACK_OFF * (performance.now() - began));
-      if (player.moving) await new Promise((resolve) => delay(() => resolve(null), pause));
+      if (player.isTicking) await new Promise((resolve) => delay(() => resolve(null), pause));
     }
     this.isBusy = false;
   }

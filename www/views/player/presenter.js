@@ -89,10 +89,10 @@ export class Presenter {
 
     this.isReviewing = player.isWithoutRule && !player.isPlaying && (this.isReviewing || frame.scriptDone);
     // Keep going until the clients get their replies.
-    const isPlaying = player.isWithoutRule && !this.isReviewing && reaction.phase !== "reporting";
+    const skipsPauses = player.isWithoutRule && !this.isReviewing && reaction.phase !== "reporting";
 
-    if (isPlaying && frame.pause && player.state !== "seeking") this.reportErrors(proceed(player));
-    story.scheduleAutoplay(player.moving || player.isHeld, () => this.reportErrors(proceed(player)));
+    if (skipsPauses && frame.pause && player.state !== "seeking") this.reportErrors(proceed(player));
+    story.scheduleAutoplay(player.isTicking || player.isHeld, () => this.reportErrors(proceed(player)));
   }
 
   /**
@@ -172,7 +172,7 @@ export class Presenter {
 
   /**
    * Returns the content of the story bar.
-   * @param {Omit<Parameters<typeof offerOf>[0], "story" | "frame" | "moving"> & { ending?: string,
+   * @param {Omit<Parameters<typeof offerOf>[0], "story" | "frame" | "isPlaying"> & { ending?: string,
    *   title?: string, headline?: import("../../engine/types").Headline | null,
    *   keyEvent?: import("../../engine/types").KeyEvent,
    *   offer?: Offer | null, showsViolation?: boolean, isLive?: boolean, searches?: boolean }} context the context;
@@ -181,7 +181,7 @@ export class Presenter {
    */
   content(context) {
     const { player, story, impact, difference } = this;
-    const { frame, info, isPlaying: moving, scale } = player;
+    const { frame, info, isPlaying, scale } = player;
     if (!frame || !info) return null;
 
     const paused = player.state === "paused";
@@ -192,7 +192,7 @@ export class Presenter {
       ...context,
       story,
       frame,
-      moving,
+      isPlaying,
       paused,
       reaction: context.offer ? null : this.shownReaction,
     };

@@ -5,7 +5,7 @@ test("the hint on what to watch is drawn while paused, even if it arrives after 
   const before = /** @type {any} */ ({ at: 0, position: 3, holds: [] });
   const player = /** @type {any} */ ({
     frame: { ...before, position: 4, outcome: { watch: "n1 is down. Who takes over?" } },
-    wake() {},
+    playUnlessPaused() {},
     changed: vi.fn(),
   });
   const reaction = new Reaction(player);
@@ -18,7 +18,7 @@ test("an action whose caption isn't ready yet gets it in a later frame", () => {
   const before = /** @type {any} */ ({ at: 0, position: 3, holds: [], checks: { broken: [] } });
   const player = /** @type {any} */ ({
     frame: { ...before, position: 4 },
-    wake() {},
+    playUnlessPaused() {},
     changed: () => {},
   });
   const reaction = new Reaction(player);
@@ -30,8 +30,8 @@ test("an action whose caption isn't ready yet gets it in a later frame", () => {
 });
 
 test.each([
-  [1, "rest"],
-  [3, "wake"],
+  [1, "stop"],
+  [3, "play"],
 ])("in a three-move puzzle, move %i makes the player %s", (moves, event) => {
   const before = /** @type {any} */ ({ at: 0, position: 3, holds: [] });
   const send = vi.fn();
@@ -40,8 +40,8 @@ test.each([
   const player = /** @type {any} */ ({
     frame: { ...before, position: 4, nextAt: 9, attempt, outcome, checks: { broken: [] } },
     state: "idle",
-    rest: () => send("rest"),
-    wake: () => send("wake"),
+    stopUntilAction: () => send("stop"),
+    playUnlessPaused: () => send("play"),
     allowReading() {},
     changed: () => {},
   });

@@ -122,7 +122,7 @@ export class RunElement extends BaseElement {
   /** The screen time at which the last animation frame was drawn, in milliseconds. */
   drawnAt = 0;
   /** True while drawing is suspended because a run is still opening. */
-  isHeld = false;
+  isPreparingRun = false;
   /** True if the notice is information, not an error. */
   quiet = false;
   /**
@@ -237,14 +237,14 @@ export class RunElement extends BaseElement {
     noteActivity();
     requestAnimationFrame((frameTime) => {
       this.isFrameRequested = false;
-      if (this.isHeld) return;
+      if (this.isPreparingRun) return;
 
       const now = testControls?.screenTime ?? frameTime;
       this.advance(now);
       this.draw();
 
       // A test advances the clock itself, through `playFor`.
-      if (this.player.moving && !testControls) {
+      if (this.player.isTicking && !testControls) {
         this.tick(now - this.drawnAt);
         this.requestFrame();
       }
@@ -298,14 +298,14 @@ export class RunElement extends BaseElement {
     if (!view) return;
 
     const { solvingServer: won } = this.presenter;
-    const still = prefersReducedMotion() || scale === "steps" || this.player.isAtStop;
+    const still = prefersReducedMotion() || scale === "steps" || this.player.isAtStoryStep;
     this.stage?.show({
       frame: this.pictureOf(frame),
       info,
       at,
       still,
       won,
-      isMoving: this.player.moving,
+      isMoving: this.player.isTicking,
       ...view,
     });
   }
@@ -350,8 +350,8 @@ export class RunElement extends BaseElement {
 
     if (story.hasJustEnded) {
       // After a free ending, the cluster keeps running under the user's control.
-      if (story.endsFree) player.wake();
-      else if (player.moving && !player.hasTarget) player.rest();
+      if (story.endsFree) player.playUnlessPaused();
+      else if (player.isTicking && !player.hasTarget) player.stopUntilAction();
     }
     presenter.follow(frame, now);
   }
@@ -363,7 +363,7 @@ export class RunElement extends BaseElement {
    * @param {boolean} [keepsPrevious] true if the previous run may be shown again
    */
   async beginRun(run, prepare, keepsPrevious) {
-    this.isHeld = true;
+    this.isPreparingRun = true;
     this.player.show(run, keepsPrevious);
     this.presenter.reset();
     this.story.begin(run.info ?? { story: [], synthetic: "" });
@@ -373,7 +373,7 @@ export class RunElement extends BaseElement {
     try {
       await this.player.move(prepare);
     } finally {
-      this.isHeld = false;
+      this.isPreparingRun = false;
       this.redraw();
     }
   }
@@ -491,7 +491,7 @@ export class RunElement extends BaseElement {
    * @param {string} about
    */
   async askWhy(about) {
-    this.player.rest();
+    this.player.stopUntilAction();
     await this.reportErrors(
       track(import("./why-box.js")).then(({ WhyBox }) => {
         this.why ??= new WhyBox(this);

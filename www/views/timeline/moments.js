@@ -24,10 +24,10 @@ export const PACE = { time: 300_000, steps: 5 };
 
 /**
  * Returns the latest moments worth labelling: new leaders, crashes, saved writes and false replies.
- * @param {Pick<Player, "window" | "frame" | "info" | "cursor">} player
+ * @param {Pick<Player, "window" | "frame" | "info" | "playhead">} player
  * @returns {Milestone[]}
  */
-export function momentsOf({ window, frame, info, cursor = 0 }) {
+export function momentsOf({ window, frame, info, playhead = 0 }) {
   if (!window || !frame || !info) return [];
 
   const wrong = frame.harm?.falseAnswers ?? [];
@@ -35,7 +35,7 @@ export function momentsOf({ window, frame, info, cursor = 0 }) {
     const isFailure = wrong.some(({ client, seq }) => client === `c${op.client}` && seq === op.seq);
     const counts = isFailure || (op.outcome === "ok" && op.kind === "set");
     // The engine may have computed a reply that playback hasn't reached yet.
-    if (!counts || op.to === null || op.to > Math.max(window.to, cursor)) return [];
+    if (!counts || op.to === null || op.to > Math.max(window.to, playhead)) return [];
     return [{ at: op.to, text: answerText(op), isFailure }];
   });
 

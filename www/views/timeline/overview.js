@@ -124,11 +124,11 @@ export class Overview extends Scrubber {
    */
   geometryOf(player, window) {
     const { width, height } = this.box;
-    const { scale, visited, frame, info, cursor } = player;
+    const { scale, visited, frame, info, playhead } = player;
     const count = frame?.nodes.length ?? 1;
 
     const end = visited[scale];
-    const moments = momentsOf({ window, frame, info, cursor });
+    const moments = momentsOf({ window, frame, info, playhead });
     const row = height / count;
 
     // A real cluster's servers have their own names, which need more room.
@@ -174,25 +174,25 @@ export class Overview extends Scrubber {
  * @param {Player} player
  * @param {TimelineWindow} window
  */
-function renderRun(geometry, { cursor, run: { recording } }, window) {
+function renderRun(geometry, { playhead, run: { recording } }, window) {
   return [
-    renderMoments(geometry, cursor, recording?.timeInLane),
+    renderMoments(geometry, playhead, recording?.timeInLane),
     renderLanes(geometry),
     renderRoles(geometry, window),
-    renderPlayhead(geometry, cursor),
+    renderPlayhead(geometry, playhead),
   ];
 }
 
 /**
  * Renders a line and a label for each moment.
  * @param {Geometry} geometry
- * @param {number} cursor
+ * @param {number} playhead
  * @param {(lane: number, at: number) => string} [clock] gives the time that a real server logged for a moment
  */
-function renderMoments({ moments, bottom, left, right }, cursor, clock) {
+function renderMoments({ moments, bottom, left, right }, playhead, clock) {
   return moments.map(({ at, lane = 0, text, isFailure }, n) => {
     const x = left + fractionOfMoment(n) * (right - left);
-    const className = at > cursor ? "later" : isFailure ? "fault" : "";
+    const className = at > playhead ? "later" : isFailure ? "fault" : "";
     // A narrow timeline only shows the last label, and the one three steps before it if that doesn't run into it.
     const hasRoom =
       textWidth(text, FONT) + NAME_GAP <= (fractionOfMoment(3) - fractionOfMoment(0)) * (right - left);
@@ -244,11 +244,11 @@ function renderRoles({ end, count, bar: thickness, x, y }, window) {
 
 /**
  * @param {Geometry} geometry
- * @param {number} cursor
+ * @param {number} playhead
  */
-function renderPlayhead({ bottom, x }, cursor) {
+function renderPlayhead({ bottom, x }, playhead) {
   return svg`
-    <g class="playhead" transform="translate(${x(cursor)})">
+    <g class="playhead" transform="translate(${x(playhead)})">
       <line y1=${-PLAYHEAD_RISE} y2=${bottom + 3} stroke-width="2"></line>
       <circle cy=${-PLAYHEAD_RISE} r="4.5" stroke="none"></circle>
     </g>`;

@@ -47,7 +47,7 @@ export class Scrubber extends BaseElement {
    *   keeps the function that it started with, so the axis stays fixed
    * @param {number} [end] how far the playhead may be dragged
    */
-  renderSlider({ cursor, scale, visited, state }, content, coordinateAt, end = visited[scale]) {
+  renderSlider({ playhead, scale, visited, state }, content, coordinateAt, end = visited[scale]) {
     /** @param {PointerEvent} press */
     const onPress = (press) => {
       const { x, width } = /** @type {Element} */ (press.currentTarget).getBoundingClientRect();
@@ -55,12 +55,12 @@ export class Scrubber extends BaseElement {
     };
 
     // A screen reader reads out every new value of a focused slider, which would drown the run's announcements.
-    const isFrozen = state === "playing" && this.renderRoot.activeElement !== null;
-    const [now, text] = isFrozen ? [noChange, noChange] : [cursor, formatPosition(scale, cursor)];
+    const isFrozen = state === "started" && this.renderRoot.activeElement !== null;
+    const [now, text] = isFrozen ? [noChange, noChange] : [playhead, formatPosition(scale, playhead)];
 
     return html`
       <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move through the run"
-        aria-valuemin="0" aria-valuemax=${Math.max(1, cursor, end)} aria-valuenow=${now}
+        aria-valuemin="0" aria-valuemax=${Math.max(1, playhead, end)} aria-valuenow=${now}
         aria-valuetext=${text} @pointerdown=${onPress} ${this.box.target}>${content}</div>`;
   }
 }

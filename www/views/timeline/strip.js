@@ -107,7 +107,7 @@ export class Strip extends Scrubber {
     // The same goes for steps in a long run, for which the player keeps its history.
     // An action on the same pixel as the last one adds nothing either, so an extended history survives its hold.
     const { window, baseWindow } = player.run;
-    const isPlaying = player.moving || (player.state === "playing" && baseWindow);
+    const isPlaying = player.isTicking || (player.state === "started" && baseWindow);
     const action = window?.actions.at(-1);
     const version = isPlaying
       ? `${Math.round(x(end))} ${action && x(coordinateOf(action, player.scale))}`
@@ -115,7 +115,7 @@ export class Strip extends Scrubber {
     const keys = [version, baseWindow, axis.coordinateAt(1), width, height, ...inputs];
     const run = svg`
       ${guard(keys, () => history({ end, width, height, row, x, y }))}
-      <line class="playhead" transform="translate(${x(player.cursor)})" y1=${LABELS - 3} y2=${height - 1}
+      <line class="playhead" transform="translate(${x(player.playhead)})" y1=${LABELS - 3} y2=${height - 1}
         stroke-width="3" stroke-linecap="round"></line>`;
     const picture = html`<svg aria-hidden="true" translate="no">${width > 0 ? run : nothing}</svg>`;
     return html`${this.renderSlider(player, picture, axis.coordinateAt, end)}<span class="clock">${clock}</span>`;

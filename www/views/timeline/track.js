@@ -57,7 +57,7 @@ export class Track extends Strip {
     const { player } = this;
     if (!player?.frame || !player.window || !player.info) return nothing;
 
-    const { window, info, cursor, scale, visited } = player;
+    const { window, info, playhead, scale, visited } = player;
     /** @param {Geometry} geometry */
     const history = (geometry) => svg`
       ${renderPartitions(geometry, window, scale)}
@@ -68,7 +68,7 @@ export class Track extends Strip {
       axis: this.axisOf(player),
       end: visited[scale],
       rows: LEADER_ROWS,
-      clock: scale === "time" ? formatSeconds(cursor) : formatPosition(scale, cursor),
+      clock: scale === "time" ? formatSeconds(playhead) : formatPosition(scale, playhead),
       history,
       inputs: [this.flags, this.stops],
     });

@@ -141,7 +141,7 @@ export class ProgramCluster extends RunElement {
     // The new code may send more or fewer messages, so positions only matter where time doesn't pass.
     const moment = { at, position: at === 0 || player.scale === "steps" ? position : Infinity };
     const stepNumber = pause ? story.now : -1;
-    const wasPlaying = player.state === "playing" || position === this.interruptedAt;
+    const wasPlaying = player.state === "started" || position === this.interruptedAt;
 
     try {
       const text = withoutExpectations(await this.run.do("text"));
@@ -176,12 +176,12 @@ export class ProgramCluster extends RunElement {
    */
   async withNewRun(source, prepare) {
     const run = new OpenRun();
-    this.isHeld = true;
+    this.isPreparingRun = true;
     try {
       return await prepare(await run.open(this.connection, source));
     } finally {
       if (run !== this.run) run.close();
-      this.isHeld = false;
+      this.isPreparingRun = false;
       this.redraw();
     }
   }
@@ -243,14 +243,14 @@ export class ProgramCluster extends RunElement {
     if (!frame || !this.program) return;
 
     const [violation] = frame.checks.broken;
-    const isFirstViolation = player.moving && violation && sandbox.violations === 0 && !this.flags;
+    const isFirstViolation = player.isTicking && violation && sandbox.violations === 0 && !this.flags;
     if (this.hasStoryBar) sandbox.violations = frame.checks.broken.length; // a lesson doesn't stop for one
 
     this.followRun(frame, now);
     sandbox.follow(frame, now);
 
     // Playback stops a little after a violation, but the code should show the event that caused it.
-    if (isFirstViolation && !player.moving && !this.hasStoryBar) {
+    if (isFirstViolation && !player.isTicking && !this.hasStoryBar) {
       this.interruptedAt = violation.position;
       this.visit(violation);
     }
@@ -265,7 +265,7 @@ export class ProgramCluster extends RunElement {
    */
   async followEvent(frame) {
     const { player, run } = this;
-    const wanted = player.state === "playing" && player.scale === "time" ? null : frame;
+    const wanted = player.state === "started" && player.scale === "time" ? null : frame;
     if (wanted === this.described) return;
 
     Object.assign(this, { described: wanted, isDescribing: wanted !== null });
@@ -324,7 +324,7 @@ export class ProgramCluster extends RunElement {
   }
 
   shouldUpdate() {
-    return !this.isHeld;
+    return !this.isPreparingRun;
   }
 
   /** The page supplies the task, and the message to show until a program is running. */

@@ -104,7 +104,7 @@ export class ProgramConsole extends BaseElement {
     const { cluster, lines } = this;
     this.isReading = true;
 
-    while (this.isConnected && !cluster.isHeld && !this.isUpToDate) {
+    while (this.isConnected && !cluster.isPreparingRun && !this.isUpToDate) {
       const wanted = { source: cluster.run.revision, until: this.until };
       // The player uses the same engine, and reports its failures.
       const slice = await cluster.run.do("output", wanted.until).catch(() => null);
@@ -212,7 +212,7 @@ export class ProgramConsole extends BaseElement {
   willUpdate() {
     const { current, cluster } = this;
     const { height } = this.room;
-    if (cluster.isHeld || height === 0) return;
+    if (cluster.isPreparingRun || height === 0) return;
 
     if (current !== this.followed) {
       this.isFollowing ||= !cluster.player.isPlaying && !this.isReading;
@@ -225,7 +225,7 @@ export class ProgramConsole extends BaseElement {
 
   /** The player has no frame while a run is opening, so the old lines stay until it has one. */
   shouldUpdate() {
-    return !this.cluster.isHeld || !this.hasUpdated;
+    return !this.cluster.isPreparingRun || !this.hasUpdated;
   }
 
   updated() {

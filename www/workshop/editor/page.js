@@ -112,7 +112,7 @@ export class WritePage extends BaseElement {
     /** @type {MenuView | null} */
     this.menu = null;
 
-    this.cluster.addEventListener("change", () => this.onChange(this.cluster.player.moving));
+    this.cluster.addEventListener("change", () => this.onChange(this.cluster.player.isTicking));
     this.cluster.addEventListener("restart", () => this.workbench.forgetFailure());
     this.cluster.addEventListener("render", () => this.control.requestUpdate());
     // The task is slotted into the cluster, but pressing it doesn't change the run.

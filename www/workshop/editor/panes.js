@@ -32,7 +32,7 @@ export function renderCodePane(page) {
 
   // A narrow screen hides the cluster, and its announcements with it.
   const isStepping = cluster.sandbox.stepper.isInCharge && getComputedStyle(cluster).visibility === "visible";
-  const isClusterSpeaking = isStepping || cluster.player.state === "playing";
+  const isClusterSpeaking = isStepping || cluster.player.state === "started";
 
   const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
     workbench.edit(detail);

@@ -56,7 +56,7 @@ export class Chaos {
   /** Injects the next fault if it's due. */
   async injectIfDue() {
     const { player } = this;
-    if (this.busy || !player.moving || player.at < player.deadline) return;
+    if (this.busy || !player.isTicking || player.at < player.deadline) return;
 
     this.busy = true;
     try {

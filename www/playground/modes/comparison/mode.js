@@ -140,7 +140,7 @@ export class ComparisonMode {
       ...(page.router.returnTo ? [{ kind: "return", words: "Stop comparing" }] : []),
     ];
 
-    const showsSummary = hasStory ? story.isOver && !player.moving : sentence !== content.text;
+    const showsSummary = hasStory ? story.isOver && !player.isTicking : sentence !== content.text;
     const ending = hasStory && showsSummary ? endOfEssentials(player.info?.title ?? "") : "";
     return {
       ...content,

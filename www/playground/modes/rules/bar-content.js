@@ -75,7 +75,7 @@ export function storyContent(mode, content) {
   // On the way to the ending's first step, the last caption is still the other run's failure.
   if (isEnding && content.isPast && story.step.line < info.struck.restoresAt) return { ...words, text: "" };
 
-  const isAtEnd = story.onStory && story.isOver && !player.moving;
+  const isAtEnd = story.onStory && story.isOver && !player.isTicking;
   return isAtEnd ? { ...words, offer: { ...ANSWER, words: "See the answer", lit: true } } : words;
 }
 

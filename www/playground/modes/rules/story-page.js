@@ -61,7 +61,7 @@ export class StoryPage {
     const { player, story, modes } = this.page;
     modes.loaded.get("counterexample")?.leave();
     return player.move(async (cursor) => {
-      if (player.moving) await toStep(cursor, (story.step ?? story.steps[0]).line);
+      if (player.isTicking) await toStep(cursor, (story.step ?? story.steps[0]).line);
       this.answers = await fetchAnswers(this.mode);
       this.coverWith("answer");
     });

@@ -107,7 +107,7 @@ export class RunMode {
     if (!this.page.modes.isProjected || offer.kind !== "act") return {};
     const [back, ...others] = links;
     if (back?.kind === "return") return { offer: { ...back, lit: true }, links: [offer, ...others] };
-    const kind = this.page.player.moving ? "halt" : "play";
+    const kind = this.page.player.isTicking ? "halt" : "play";
     return {
       offer: { kind, words: kind === "halt" ? "Pause" : "Let time run", lit: true },
       links: [offer, ...links],

@@ -75,11 +75,11 @@ function stateInUsersRun({ frame: { attempt, told: latest }, impact, reaction, i
  * @param {Context} context
  * @returns {BarState}
  */
-function stateWithRuleOff({ frame, impact, moving, isStepped }) {
+function stateWithRuleOff({ frame, impact, isPlaying, isStepped }) {
   if (!impact) return "rule-off";
   // One failure violates several invariants in quick succession, so wait for the ending. Step-by-step
   // playback goes on past the script, until the clients have their replies.
-  return moving && (!frame.scriptDone || isStepped) ? "violating" : "violation";
+  return isPlaying && (!frame.scriptDone || isStepped) ? "violating" : "violation";
 }
 
 /**
@@ -87,10 +87,10 @@ function stateWithRuleOff({ frame, impact, moving, isStepped }) {
  * @returns {BarState}
  */
 function stateInStory(context) {
-  const { story, moving, paused } = context;
-  if (isPastStep(context)) return moving ? "between-steps" : "caption";
+  const { story, isPlaying, paused } = context;
+  if (isPastStep(context)) return isPlaying ? "between-steps" : "caption";
   if (story.step && (!paused || story.pause !== null || story.isOver)) return "step";
-  return story.steps.length > 0 && moving ? "before-story" : "caption";
+  return story.steps.length > 0 && isPlaying ? "before-story" : "caption";
 }
 
 /**

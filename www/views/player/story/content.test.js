@@ -19,7 +19,7 @@ test("a question stays visible during playback until the run decides it", () => 
     checks,
   });
   story.update(frame);
-  expect(contentOf({ story, frame, moving: true, offer: OFFER }).text).toBe(text);
+  expect(contentOf({ story, frame, isPlaying: true, offer: OFFER }).text).toBe(text);
 });
 
 /** Returns the context at a step of a story with two captions. */
@@ -43,7 +43,7 @@ function atStep(/** @type {number} */ step, info = {}) {
     checks: { broken: [] },
   });
   story.update(frame);
-  return { story, frame, moving: false, offer: OFFER };
+  return { story, frame, isPlaying: false, offer: OFFER };
 }
 
 test("an author's caption only offers Why? at a violation", () => {
@@ -61,12 +61,12 @@ const ended = (/** @type {object} */ more = {}) => {
   const frame = /** @type {any} */ ({
     ...{ storyWaits: true, scriptDone: true, off: [{}], attempt: null, checks: { broken: [] }, ...more },
   });
-  return { story, frame, moving: false, offer: OFFER };
+  return { story, frame, isPlaying: false, offer: OFFER };
 };
 
 test("with a rule off, the damage isn't described until the last step has played", () => {
   const impact = { harm: "x=1 is lost.", clients: "No client has noticed yet.", faults: [] };
-  const playing = { ...ended(), impact, moving: true };
+  const playing = { ...ended(), impact, isPlaying: true };
   expect(contentOf({ ...playing, isStepped: true })).toMatchObject({ text: UNFOLDING, headline: "" });
   // Playback in real time never ends by itself.
   expect(contentOf(playing).headline).toBe(impact.harm);
@@ -107,7 +107,7 @@ test("a run that continues from the story with a rule off also ends with the eng
   const difference = "c1's “set x=2” still has no answer.";
   const place = { ...ended(), difference, continuesWithoutRule: true };
   expect(contentOf(place).text).toBe(difference);
-  expect(contentOf({ ...place, moving: true }).text).toBe(
+  expect(contentOf({ ...place, isPlaying: true }).text).toBe(
     "The story continues from here, but with one rule switched off.",
   );
 });

@@ -25,7 +25,7 @@
  * @property {Story} story
  * @property {Pick<Frame, "storyWaits" | "attempt" | "off" | "ended" | "scriptDone">} frame
  * @property {boolean} [byHand] true in manual mode
- * @property {boolean} moving true during playback
+ * @property {boolean} isPlaying true during playback
  * @property {boolean} [paused] true if the user has paused playback
  * @property {string} [away] the label of the back button, if the user came here from another run
  * @property {NextLesson | null} [next]
@@ -42,12 +42,12 @@ export const WITHOUT_RULE = { skip: "Skip to the damage", restore: "Switch it on
  * @returns {Offer}
  */
 export function offerOf(context) {
-  const { story, frame, moving, away = "", next = null } = context;
+  const { story, frame, isPlaying, away = "", next = null } = context;
   const { pause, onStory } = story;
   const isOver = onStory && story.isOver;
 
   if (!away && frame.attempt) return offerInPuzzle(context, frame.attempt);
-  if (away) return offer("return", away, !moving);
+  if (away) return offer("return", away, !isPlaying);
   if (!onStory && frame.storyWaits && frame.off.length > 0 && !context.reaction?.phase)
     return offerWithoutRule(context);
 
@@ -56,7 +56,7 @@ export function offerOf(context) {
   if (onStory && pause && !isOver) return offerAt(pause);
   if (story.isFree || (!isOver && !story.hasMoreSteps)) return offerInOwnRun(context);
   if (isOver) return offer("again", "Watch again", true);
-  return moving ? offer("skip", "Skip", false) : offer("play", "Next", true);
+  return isPlaying ? offer("skip", "Skip", false) : offer("play", "Next", true);
 }
 
 /**
@@ -75,8 +75,8 @@ export function offerAt({ kind, text }) {
  * @param {OfferContext} context
  * @returns {Offer}
  */
-function offerWithoutRule({ frame, moving, paused }) {
-  if (moving) return offer("ahead", WITHOUT_RULE.skip, false);
+function offerWithoutRule({ frame, isPlaying, paused }) {
+  if (isPlaying) return offer("ahead", WITHOUT_RULE.skip, false);
   if (paused && !frame.scriptDone) return offer("play", "Resume", true);
   return offer("return", WITHOUT_RULE.restore, true);
 }
@@ -86,12 +86,12 @@ function offerWithoutRule({ frame, moving, paused }) {
  * @param {OfferContext} context
  * @returns {Offer}
  */
-function offerInOwnRun({ frame, moving, byHand, paused, reaction, searches }) {
+function offerInOwnRun({ frame, isPlaying, byHand, paused, reaction, searches }) {
   if (frame.ended) return offer("again", "Start again", true);
-  if (byHand) return moving ? offer("halt", "Pause", false) : offer("moment", "Next", true);
+  if (byHand) return isPlaying ? offer("halt", "Pause", false) : offer("moment", "Next", true);
 
   const act = reaction?.phase ? reaction.next : null;
-  if (!act || paused) return moving ? offer("halt", "Pause", false) : offer("play", "Let time run", true);
+  if (!act || paused) return isPlaying ? offer("halt", "Pause", false) : offer("play", "Let time run", true);
 
   const { phase, seeksHarm } = reaction ?? {};
   if (phase === "waiting") return offer("ahead", seeksHarm ? WITHOUT_RULE.skip : "Skip ahead", false);
@@ -105,12 +105,12 @@ function offerInOwnRun({ frame, moving, byHand, paused, reaction, searches }) {
  * @param {NonNullable<Frame["attempt"]>} attempt
  * @returns {Offer}
  */
-function offerInPuzzle({ moving, byHand, next }, { reached, moves, of }) {
+function offerInPuzzle({ isPlaying, byHand, next }, { reached, moves, of }) {
   if (reached)
     return next
       ? offer("lesson", next.words ?? "Next puzzle", true)
       : offer("return", "Back to the puzzle", true);
-  if (moving) return offer("ahead", "Skip ahead", false);
+  if (isPlaying) return offer("ahead", "Skip ahead", false);
   if (moves >= of) return offer("return", "Try again", true);
   return byHand ? offer("moment", "Next", true) : offer("play", "Let time run", true);
 }

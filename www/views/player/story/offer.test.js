@@ -13,7 +13,12 @@ const story = (/** @type {object} */ more) =>
     ...more,
   });
 const offerWith = (/** @type {object} */ state, /** @type {any} */ { frame, ...more } = {}) =>
-  offerOf({ story: story(state), frame: { storyWaits: false, off: [], ...frame }, moving: false, ...more });
+  offerOf({
+    story: story(state),
+    frame: { storyWaits: false, off: [], ...frame },
+    isPlaying: false,
+    ...more,
+  });
 const OWN = { onStory: false, isFree: true };
 const acted = (/** @type {string} */ phase) => ({
   frame: { storyWaits: true },
@@ -30,15 +35,15 @@ test("the button continues at a pause, and the answers do at a question", () => 
 
 test("the button offers an action in every state", () => {
   expect(offerWith({})).toEqual({ kind: "play", words: "Next", lit: true }); // after a step back
-  expect(offerWith({}, { moving: true }).words).toBe("Skip");
-  expect(offerWith({ isFree: true }, { moving: true }).kind).toBe("halt");
+  expect(offerWith({}, { isPlaying: true }).words).toBe("Skip");
+  expect(offerWith({ isFree: true }, { isPlaying: true }).kind).toBe("halt");
   expect(offerWith({ isFree: true }, { away: "Back to your run" }).words).toBe("Back to your run");
   expect(offerWith({ isOver: true }, { next: NEXT }).words).toBe("Next lesson");
   expect(offerWith({ isOver: true }).kind).toBe("again");
 });
 
 test("after an action, the user is offered another action rather than a way out", () => {
-  expect(offerWith(OWN, { ...acted("waiting"), moving: true })).toEqual({
+  expect(offerWith(OWN, { ...acted("waiting"), isPlaying: true })).toEqual({
     kind: "ahead",
     words: "Skip ahead",
     lit: false,
@@ -63,7 +68,7 @@ test("a search for a violation is only offered where one can be started", () => 
 
 test("with a rule off, the button skips to the violation and then switches the rule back on", () => {
   const frame = { storyWaits: true, off: [{}] };
-  expect(offerWith(OWN, { frame, moving: true }).kind).toBe("ahead");
+  expect(offerWith(OWN, { frame, isPlaying: true }).kind).toBe("ahead");
   expect(offerWith(OWN, { frame })).toEqual({ kind: "return", words: "Switch it on again", lit: true });
 });
 
@@ -80,7 +85,7 @@ test("in a puzzle, the button starts playback but never acts, and leads to the n
       next: NEXT,
       ...more,
     }).words;
-  expect(tried({}, { moving: true })).toBe("Skip ahead");
+  expect(tried({}, { isPlaying: true })).toBe("Skip ahead");
   expect(tried({})).toBe("Let time run");
   expect(tried({ moves: 2 })).toBe("Try again");
   expect(tried({ reached: true })).toBe("Next puzzle");

@@ -3,7 +3,7 @@
 /**
  * An `idle` clock starts when the user acts, but one that they have `paused` doesn't. While it is `seeking`, the
  * cursor is moving to a position from which playback may resume.
- * @typedef {"idle" | "playing" | "seeking" | "paused"} State
+ * @typedef {"idle" | "started" | "seeking" | "paused"} State
  */
 
 /**
@@ -11,14 +11,14 @@
  * @type {Record<string, { to: State, from?: State[] }>}
  */
 const EVENTS = {
-  play: { to: "playing" },
+  play: { to: "started" },
   go: { to: "seeking" },
   pause: { to: "paused" },
-  stop: { to: "idle" },
-  wake: { to: "playing", from: ["idle", "playing"] }, // acting while paused doesn't resume playback
-  arrive: { to: "playing", from: ["seeking"] },
-  jump: { to: "idle", from: ["idle", "playing"] },
-  rest: { to: "idle", from: ["idle", "playing", "seeking"] },
+  reset: { to: "idle" },
+  playUnlessPaused: { to: "started", from: ["idle", "started"] }, // acting while paused doesn't resume playback
+  arrive: { to: "started", from: ["seeking"] },
+  jump: { to: "idle", from: ["idle", "started"] },
+  stop: { to: "idle", from: ["idle", "started", "seeking"] },
 };
 
 export class Clock {
@@ -59,12 +59,12 @@ export class Clock {
   }
 
   /** True while simulated time is advancing on screen. */
-  get isRunning() {
-    return this.state === "playing" && this.holds.length === 0;
+  get isTicking() {
+    return this.state === "started" && this.holds.length === 0;
   }
 
   /** True if playback is running or about to start. */
   get isPlaying() {
-    return this.isRunning || this.state === "seeking";
+    return this.isTicking || this.state === "seeking";
   }
 }

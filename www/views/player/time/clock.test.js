@@ -5,19 +5,19 @@ import { Clock } from "./clock.js";
  * The events that bring a clock into each state.
  * @type {Record<string, Parameters<Clock["send"]>[0][]>}
  */
-const WAYS = { idle: [], playing: ["play"], seeking: ["go"], paused: ["play", "pause"] };
+const WAYS = { idle: [], started: ["play"], seeking: ["go"], paused: ["play", "pause"] };
 
 /** Each transition: the initial state, the event and the resulting state. */
 const STEPS = [
-  "idle wake playing",
-  "playing jump idle",
-  "playing rest idle",
-  "paused wake paused", // a user who paused playback has to resume it
-  "paused rest paused",
-  "paused play playing",
-  "paused stop idle",
+  "idle playUnlessPaused started",
+  "started jump idle",
+  "started stop idle",
+  "paused playUnlessPaused paused", // a user who paused playback has to resume it
+  "paused stop paused",
+  "paused play started",
+  "paused reset idle",
   "seeking jump seeking",
-  "seeking arrive playing",
+  "seeking arrive started",
   "idle arrive idle", // a navigation that was stopped doesn't resume playback on arrival
   "paused arrive paused",
 ].map((step) => step.split(" "));
@@ -33,7 +33,7 @@ test("playback is held until the last hold is released", () => {
   clock.send("play");
   for (const hold of ["menu", "answer", "answer"]) clock.hold(hold);
   for (const hold of ["menu", "answer"]) clock.release(hold);
-  expect(clock.isRunning).toBe(false);
+  expect(clock.isTicking).toBe(false);
   clock.release("answer");
-  expect(clock.isRunning).toBe(true);
+  expect(clock.isTicking).toBe(true);
 });

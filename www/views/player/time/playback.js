@@ -58,7 +58,7 @@ export class Playback {
    */
   async tick(ms) {
     this.#pendingMs = Math.min(this.#pendingMs + ms, MAX_FRAME_MS);
-    if (!this.player.moving || this.#busy || !this.run.frame) return;
+    if (!this.player.isTicking || this.#busy || !this.run.frame) return;
 
     const elapsedMs = this.#pendingMs * this.player.speed;
     this.#pendingMs = 0;
@@ -68,7 +68,7 @@ export class Playback {
     try {
       await (this.run.scale === "time" ? this.#tickTime(elapsedMs) : this.#tickSteps(elapsedMs));
     } catch (error) {
-      if (!(error instanceof Superseded)) this.clock.send("rest");
+      if (!(error instanceof Superseded)) this.clock.send("stop");
       throw error;
     } finally {
       this.#busy = false;
@@ -78,7 +78,7 @@ export class Playback {
   /** @param {number} ms */
   async #tickTime(ms) {
     await this.#lookAhead();
-    if (!this.player.moving) return;
+    if (!this.player.isTicking) return;
 
     const goal = this.#timeAfter(ms);
     if (this.#advanceClock(goal)) return;
@@ -155,7 +155,7 @@ export class Playback {
   #stopIfArrived(frame, before, hasMoved) {
     const isPlayedOut = this.run.isWithoutRule && frame.scriptDone && !before?.scriptDone && !before?.pause;
     const isThere = this.target?.isThere(frame) === true;
-    if (!hasMoved || frame.pause || isPlayedOut || isThere) this.clock.send("rest");
+    if (!hasMoved || frame.pause || isPlayedOut || isThere) this.clock.send("stop");
     if (isThere) this.endTarget(true);
   }
 
