@@ -77,7 +77,7 @@ export class HeadlessFigure extends Host {
   steps = new FigureSteps(this);
   live = new LiveFigure(this);
   toolbar = toolbarFor(this.live);
-  cameFrom = null;
+  opener = { cameFrom: null };
   /** A figure that is out of view goes straight to each result. */
   away = true;
   actOn = Figure.prototype.actOn;

@@ -26,7 +26,7 @@ export function figureContent(figure) {
   const feed = showsHeadline(figure) ? FeedSource.of(player).feed : null;
   const { ending } = lessonAfter(title);
   return figure.presenter.content({
-    away: figure.cameFrom ? "Back to the story" : "",
+    away: figure.opener.cameFrom ? "Back to the story" : "",
     ending,
     title,
     isLive: figure.live.isOn,
@@ -40,10 +40,11 @@ export function figureContent(figure) {
  * them.
  * @param {Figure} figure
  */
-export function showsHeadline({ player, story, steps, live, cameFrom }) {
+export function showsHeadline({ player, story, steps, live, opener }) {
   const { frame, info } = player;
   if (!frame || !info) return false;
-  const isOwnRun = story.isFree && steps.hasLeftSteps && !player.isWithoutRule && !cameFrom && !frame.attempt;
+  const isReplay = player.isWithoutRule || opener.cameFrom !== null;
+  const isOwnRun = story.isFree && steps.hasLeftSteps && !isReplay && !frame.attempt;
   return hasHeadline({ frame, info: isOwnRun || live.isOn ? { ...info, story: [] } : info });
 }
 

@@ -64,7 +64,7 @@ export class FigureInput {
     if (name === "go" || (name === "toggle" && advancesOnSpace)) return this.figure.bar?.press();
     if (name === "toggle" || name === "play") return this.toggle();
 
-    story.autoplay = false; // users who step through the run set their own pace
+    story.stopAutoplay(); // users who step through the run set their own pace
     return name === "back" ? this.back() : this.figure.reportErrors(move(player, name));
   }
 
@@ -87,21 +87,21 @@ export class FigureInput {
    * @param {Offer["kind"]} kind
    */
   go(kind) {
-    const { presenter, steps, live, opener, cameFrom } = this.figure;
-    this.figure.story.autoplay = false;
+    const { presenter, steps, live, opener } = this.figure;
+    this.figure.story.stopAutoplay();
     if (kind === "try") return this.#press((cursor) => live.takeOver(cursor));
     if (kind === "moment" && live.isOn) return this.figure.reportErrors(live.step());
     if (kind === "event") return this.#press((cursor) => steps.startNextEvent(cursor));
     if (kind === "rewind") return this.#press((cursor) => steps.goTo(cursor, 0));
 
-    const leavesWhatIf = kind === "return" && cameFrom;
+    const leavesWhatIf = kind === "return" && opener.cameFrom;
     return this.figure.reportErrors(leavesWhatIf ? opener.leaveWhatIf() : presenter.performOffer(kind));
   }
 
   /** Goes back one step, or one event in a live figure. */
   back() {
     const { story, steps, live, presenter, sandbox } = this.figure;
-    story.autoplay = false;
+    story.stopAutoplay();
     if (live.isOn) return this.figure.reportErrors(live.stepper.back());
 
     const isAtEvents = steps.followsEvents && !steps.hasLeftSteps && !sandbox?.isOpen;
@@ -121,7 +121,8 @@ export class FigureInput {
     const { story, player } = this.figure;
     if (this.figure.canPause) return this.figure.stopTime();
 
-    story.autoplay = story.steps.length > 0 && story.onStory;
+    if (story.steps.length > 0 && story.onStory) story.startAutoplay();
+    else story.stopAutoplay();
     return this.figure.reportErrors(move(player, "play"));
   }
 
@@ -131,7 +132,7 @@ export class FigureInput {
    */
   toStep(line) {
     const { story, steps } = this.figure;
-    story.autoplay = false;
+    story.stopAutoplay();
     return this.#press((cursor) => (steps.hasStory ? toStep(cursor, line) : steps.goTo(cursor, line)));
   }
 }

@@ -85,7 +85,7 @@ function renderPicture(figure, caption) {
  */
 function renderBand(figure, content) {
   const { parts } = figure.shown;
-  const { steps, samples, player, story } = figure;
+  const { steps, opener, player, story } = figure;
   const isLive = figure.live.isOn;
   // In a story or a recording, healing the partition would only derail what the figure is showing.
   const isOwnRun = story.isFree && (steps.hasLeftSteps || !steps.isScripted);
@@ -101,6 +101,6 @@ function renderBand(figure, content) {
     ${hasLink ? figure.playgroundLink.render(isLive) : nothing}`;
 
   const { list, now, hasLeftSteps } = steps;
-  const band = { parts, samples, steps: isLive ? [] : list, now, hasLeftSteps, isLive };
+  const band = { parts, samples: opener.samples, steps: isLive ? [] : list, now, hasLeftSteps, isLive };
   return figureBar(figure, content, tools, band);
 }

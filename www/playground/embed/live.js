@@ -40,9 +40,9 @@ export class LiveFigure {
 
   /** True while a story is replayed to show a wrong answer, or what happens without a rule. */
   get #isReplay() {
-    const { player, story, cameFrom } = this.figure;
+    const { player, story, opener } = this.figure;
     const [now, inStory] = [player.frame, story.last].map((frame) => frame?.off.map(({ key }) => key).join());
-    return cameFrom !== null || (player.isWithoutRule && now !== inStory);
+    return opener.cameFrom !== null || (player.isWithoutRule && now !== inStory);
   }
 
   /** True for a cluster without steps to show. An author who asks for the dots by name keeps them. */
@@ -72,13 +72,13 @@ export class LiveFigure {
   async takeOver(cursor) {
     // A story that ends at a pause would take the first press of Play for itself.
     if (cursor.frame.pause) await cursor.jump(["leave"], ["proceed"]);
-    this.results.latest = { from: cursor.frame.position, at: cursor.frame.at };
+    this.results.restAt(cursor.frame);
     this.figure.redraw();
   }
 
   /** Gives the controls back to the story or the script, unless the user's actions are still on screen. */
   handBack() {
-    this.results.latest = null;
+    this.results.forget();
     this.figure.story.endsFree = false;
     this.stepper.closeCard();
   }
@@ -155,11 +155,11 @@ export class LiveFigure {
    * @param {Cursor} cursor
    */
   async #provideClients(cursor) {
-    const { run, frame, info } = cursor;
+    const { run, frame } = cursor;
     const isChosen = "text" in run.source && CLIENTS_LINE.test(run.source.text);
     if (isChosen || this.figure.steps.hasStory || run.hasBranches || frame.clients.length !== 1) return;
 
-    info.seats = undefined; // the usual seats have room for any number of clients
+    run.forgetSeats(); // the usual seats have room for any number of clients
     await cursor.replace(["fromText", [run.text.replace(PROTOCOL_LINE, "$&\nclients 2")]]);
     await cursor.seekMoment(frame);
   }

@@ -17,6 +17,8 @@ const IDLE_TIMEOUT_MS = 2_000;
  * @type {Set<ConsensusPlayground>}
  */
 const elements = new Set();
+/** @type {WeakMap<Figure, () => void>} the function that unregisters each figure from being printed */
+const unregister = new WeakMap();
 
 /** @param {ConsensusPlayground} element */
 export function includeInPrint(element) {
@@ -36,10 +38,15 @@ export function excludeFromPrint(element) {
  */
 export async function preparePrint(figure) {
   const { printAsPicture } = await track(import("../../views/pictures/print.js"));
-  if (figure.isConnected) figure.stopPrinting = printAsPicture(figure);
+  if (figure.isConnected) unregister.set(figure, printAsPicture(figure));
 
   const savesData = /** @type {*} */ (navigator).connection?.saveData;
   if (!savesData) whenIdle(openNext);
+}
+
+/** @param {Figure} figure one that has been removed from the page */
+export function stopPrinting(figure) {
+  unregister.get(figure)?.();
 }
 
 /** Returns the elements that haven't tried to open their scenario yet. */

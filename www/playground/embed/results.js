@@ -4,7 +4,7 @@
 import { WIDTHS } from "../../engine/window-format.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 
-/** @import { Feed, KeyEventKind, TimelineWindow } from "../../engine/types" */
+/** @import { Feed, Frame, KeyEventKind, TimelineWindow } from "../../engine/types" */
 /** @import { Cursor } from "../../views/player/cursor.js" */
 /** @import { Figure } from "./figure.js" */
 
@@ -49,6 +49,15 @@ export class Results {
   /** True while the figure rests at a result. */
   get isResting() {
     return this.player.state === "idle" && this.player.at === this.latest?.at;
+  }
+
+  /** @param {Frame} frame where the user takes over, which counts as a result */
+  restAt({ position, at }) {
+    this.latest = { from: position, at };
+  }
+
+  forget() {
+    this.latest = null;
   }
 
   /**

@@ -95,6 +95,11 @@ export class OpenRun extends RemoteRun {
     await this.setScale(info.byHand ? "steps" : "time");
   }
 
+  /** Gives the servers and clients their usual seats, instead of those that were chosen for the scenario. */
+  forgetSeats() {
+    if (this.info) this.info.seats = undefined;
+  }
+
   /** Lays the run out by event, because its steps take no time. */
   countInEvents() {
     if (this.info) this.info.byHand = true;

@@ -48,7 +48,7 @@ function renderPause({ player, story, runMode, firstScreen, reportErrors }) {
 
   const pause = () => {
     if (firstScreen.invitation) return firstScreen.end();
-    story.autoplay = false;
+    story.stopAutoplay();
     return reportErrors(runMode.do("halt"));
   };
   return html`<button class="plain" @click=${pause}>Pause</button>`;

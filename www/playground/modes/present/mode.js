@@ -109,7 +109,8 @@ export class Presentation {
   get menu() {
     const { story, modes, redraw } = this.page;
     const autoplay = () => {
-      story.autoplay = !story.autoplay;
+      if (story.autoplay) story.stopAutoplay();
+      else story.startAutoplay();
       redraw(); // a waiting story starts its countdown on the next frame
     };
 

@@ -87,8 +87,7 @@ export class Story {
    * @type {Map<number, Question>}
    */
   asked = new Map();
-  /** True if the story advances automatically. */
-  autoplay = false;
+  #autoplay = false;
   /** Identifies the pause for which the autoplay timer is running, or is empty. */
   waiting = "";
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -122,8 +121,7 @@ export class Story {
    */
   begin(info) {
     this.stopTimer();
-    const { autoplay, endsFree } = this;
-    Object.assign(this, new Story(), { autoplay, endsFree });
+    Object.assign(this, new Story(), { endsFree: this.endsFree }); // this also keeps autoplay, which is private
     this.steps = stepsOf(info);
     this.end = info.story.at(-1)?.line ?? -1;
     this.presetNote = info.synthetic;
@@ -257,11 +255,24 @@ export class Story {
   }
 
   /**
-   * Records the user's answer to the current question.
+   * Records the user's answer to a question, by default the current one.
    * @param {number} choice
    */
-  answer(choice) {
-    if (this.pause?.kind === "ask") this.answers.set(this.pause.line, choice);
+  answer(choice, pause = this.pause) {
+    if (pause?.kind === "ask") this.answers.set(pause.line, choice);
+  }
+
+  /** True if the story advances automatically. The timer follows a change when the next frame is drawn. */
+  get autoplay() {
+    return this.#autoplay;
+  }
+
+  startAutoplay() {
+    this.#autoplay = true;
+  }
+
+  stopAutoplay() {
+    this.#autoplay = false;
   }
 
   /** How long autoplay waits at the current pause, in milliseconds. */

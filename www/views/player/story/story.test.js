@@ -86,7 +86,7 @@ test("autoplay waits for the reading time and only continues once", () => {
   story.scheduleAutoplay(false, advance);
   vi.advanceTimersByTime(60_000);
   expect(advance).not.toHaveBeenCalled();
-  story.autoplay = true;
+  story.startAutoplay();
   story.scheduleAutoplay(false, advance);
   vi.advanceTimersByTime(1_000);
   story.scheduleAutoplay(false, advance);
@@ -99,7 +99,7 @@ test("autoplay waits for the reading time and only continues once", () => {
 test("autoplay waits while the clock is held, off the story and at pauses meant for the user", () => {
   const story = begun();
   const advance = vi.fn();
-  story.autoplay = true;
+  story.startAutoplay();
   story.update(frame({ line: 7, pause: stop }));
   story.scheduleAutoplay(true, advance);
   vi.advanceTimersByTime(60_000);
