@@ -79,7 +79,7 @@ export class HeadlessFigure extends Host {
   toolbar = toolbarFor(this.live);
   opener = { cameFrom: null };
   /** A figure that is out of view goes straight to each result. */
-  away = true;
+  isInView = false;
   actOn = Figure.prototype.actOn;
   perform = Figure.prototype.perform;
   stopTime = Figure.prototype.stopTime;

@@ -5,10 +5,10 @@ import { HeadlessFigure } from "./hosts.js";
 
 /** Presses a button, and then Step a few times before its result has played. */
 async function stepThrough(figure, label, steps) {
-  figure.away = false;
+  figure.isInView = true;
   await figure.press(label);
   for (let n = 0; n < steps; n += 1) await figure.live.step();
-  figure.away = true;
+  figure.isInView = false;
 }
 
 const hasRetries = ({ frame }) => frame.clients.every(({ retriesManually }) => !retriesManually);

@@ -25,7 +25,7 @@ export class Cursor {
   }
 
   /**
-   * Stops playback, makes calls that move the cursor and shows the result.
+   * Stops playback, makes calls that move the playhead and shows the result.
    * @param {Call[]} calls none to fetch the current moment again
    */
   go(...calls) {

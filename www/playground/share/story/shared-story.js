@@ -1,5 +1,5 @@
-// Makes everything that can be shared of a story: its link, pictures, animation and transcript. They all come
-// from one scenario, which plays in an engine of its own so that the run on screen isn't disturbed.
+// Exports a story for sharing, as a link, pictures, an animation or a transcript. They all come from one
+// scenario, which plays in an engine of its own so that the run on screen isn't disturbed.
 
 import { Engine } from "../../../engine/engine.js";
 import { shareHost } from "../../../engine/shared-host.js";
@@ -27,7 +27,7 @@ import { keepingRun, withNamesLine } from "./script.js";
  * @typedef {object} Editable
  * @property {(engine: Scratch) => Promise<Draft>} draft
  * @property {(engine: Scratch) => Promise<Draft>} afresh proposes a story as if nothing had been written yet
- * @property {boolean} hasCaptions true if the scenario has its own, so that any other story is an edit
+ * @property {boolean} hasCaptions true if the scenario has its own captions, so that a fresh proposal counts as an edit
  */
 
 export class SharedStory {
@@ -44,12 +44,12 @@ export class SharedStory {
   /** The author's draft, while a fresh proposal takes its place. */
   replaced = /** @type {Draft | null} */ (null);
   /**
-   * What the story calls its servers.
+   * The story's names for its servers.
    * @type {string[]}
    */
   names = [];
   /**
-   * The last task. Each engine has one run, so tasks take turns.
+   * The most recently queued task. Each engine holds one run, so tasks must run one at a time.
    * @type {Promise<unknown>}
    */
   queue = Promise.resolve();
@@ -64,7 +64,8 @@ export class SharedStory {
   }
 
   /**
-   * Returns a look with the words that a finished story uses for its messages. The look decides about the logs.
+   * Adds a finished story's preset to an appearance, so that pictures label its messages as the story does. The
+   * preset's own logs are switched off, because `appearance.logs` decides whether logs are drawn.
    * @param {Appearance} appearance
    */
   withPreset(appearance) {
@@ -84,7 +85,7 @@ export class SharedStory {
   }
 
   /**
-   * Opens the story as it is now, and does something with it.
+   * Opens the story's current version in the engine, and passes its scenario to `use`.
    * @template T
    * @param {(text: string) => Promise<T>} use
    */
@@ -113,7 +114,7 @@ export class SharedStory {
     return this.inTurn(async () => (await this.draft?.add(this.scratch, moment)) ?? 0);
   }
 
-  /** True if the draft is more than a proposal. */
+  /** True if the draft was edited or comes from an existing story, instead of being an untouched proposal. */
   get isAuthored() {
     return Boolean(this.draft?.isEdited || this.draft?.original);
   }

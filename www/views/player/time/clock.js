@@ -1,8 +1,8 @@
 // The state machine that decides whether playback is running. Only the player sends it events.
 
 /**
- * An `idle` clock starts when the user acts, but one that they have `paused` doesn't. While it is `seeking`, the
- * cursor is moving to a position from which playback may resume.
+ * A `started` clock ticks unless it is held. An `idle` clock starts when the user acts, but one that they have `paused`
+ * doesn't. While it is `seeking`, the playhead is moving to a position from which playback may resume.
  * @typedef {"idle" | "started" | "seeking" | "paused"} State
  */
 
@@ -15,7 +15,7 @@ const EVENTS = {
   go: { to: "seeking" },
   pause: { to: "paused" },
   reset: { to: "idle" },
-  playUnlessPaused: { to: "started", from: ["idle", "started"] }, // acting while paused doesn't resume playback
+  playUnlessPaused: { to: "started", from: ["idle", "started"] },
   arrive: { to: "started", from: ["seeking"] },
   jump: { to: "idle", from: ["idle", "started"] },
   stop: { to: "idle", from: ["idle", "started", "seeking"] },
@@ -63,7 +63,7 @@ export class Clock {
     return this.state === "started" && this.holds.length === 0;
   }
 
-  /** True if playback is running or about to start. */
+  /** True if the clock is ticking, or a move is in progress after which it may. */
   get isPlaying() {
     return this.isTicking || this.state === "seeking";
   }

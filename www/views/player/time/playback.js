@@ -34,7 +34,7 @@ export class Playback {
     this.pacing.isShared = this.run.info?.comparison !== undefined;
   }
 
-  /** Stops playback, because the cursor is about to jump. */
+  /** Stops playback, because the playhead is about to jump. */
   interrupt() {
     this.clock.send("jump");
     this.endTarget(false);
@@ -159,7 +159,7 @@ export class Playback {
     if (isThere) this.endTarget(true);
   }
 
-  /** Fetches the beats (periods of activity) around the cursor. */
+  /** Fetches the beats (periods of activity) around the playhead. */
   async #lookAhead() {
     const wanted = this.pacing.rangeToFetch(this.run.at, this.storyPace.stretch?.end.at);
     if (!wanted) return;
