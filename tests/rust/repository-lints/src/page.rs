@@ -67,7 +67,8 @@ const CLOCK_OWNERS: [&str; 6] = [
 
 #[test]
 fn only_the_clock_owners_control_playback() {
-    let controls_clock = pattern(r"\bplayer\??\.(play|playUnlessPaused|pause|stopUntilAction|resetPlayback)\(");
+    let controls_clock =
+        pattern(r"\bplayer\??\.(play|playUnlessPaused|pause|stopUntilAction|resetPlayback)\(");
     let mut findings = Vec::new();
     for source in sources(|path| is_page(path) && !CLOCK_OWNERS.iter().any(|owner| path.starts_with(owner))) {
         let hits = source.lines().filter(|(_, line)| controls_clock.is_match(line));
