@@ -33,6 +33,7 @@ test("the docs, the element, the engine in Node and their types have the same me
     "back",
     "goToStep",
     "highlight",
+    "ready",
   ]);
   for (const name of [...documented, ...ALIASES]) expect(ConsensusPlayground.prototype).toHaveProperty(name);
   const [{ members }] = manifest("element/embed.js").modules[0].declarations;

@@ -57,7 +57,17 @@ export const METHODS = {
 };
 
 /** The methods that only the element has. */
-export const OWN_METHODS = ["play", "halt", "fromText", "fromLink", "next", "back", "goToStep", "highlight"];
+export const OWN_METHODS = [
+  "play",
+  "halt",
+  "fromText",
+  "fromLink",
+  "next",
+  "back",
+  "goToStep",
+  "highlight",
+  "ready",
+];
 
 /**
  * Adds the engine's methods to a prototype, and makes its own methods warn about surplus arguments as those do.

@@ -28,6 +28,8 @@ export type Asked = {
   goToStep(step: number): Promise<void>;
   /** Outlines a target such as `"n5"` or `"n5.log[2]"`, and dims the rest. Null clears the highlight. */
   highlight(target: string | null): Promise<void>;
+  /** Loads the figure, even if it's out of view, and resolves once its scenario is open. */
+  ready(): Promise<void>;
   /** Opens a scenario. */
   fromText(text: string): Promise<void>;
   /** Opens a link, or the lesson with this name. A program link only opens when the visitor presses Run. */
