@@ -1,4 +1,4 @@
-// Benchmarks the build output: the WebAssembly engine, the page in Chromium, and this Raft against TiKV's.
+// Benchmarks the build output: the WebAssembly engine, the page in Chromium, and the comparisons with other libraries.
 // Pass names from `measures` to run only some of them. A missed target is reported but isn't an error.
 
 import { build } from "../build.mjs";
@@ -23,7 +23,7 @@ import { measureShards } from "./shards.mjs";
 import { measureGif, measureProposal } from "./sharing.mjs";
 
 async function compareWithOthers() {
-  say("comparing this Raft with TiKV's");
+  say("comparing with TiKV's Raft and stateright");
   await run(["cargo", "run", "--locked", "--quiet", "--release", ...OTHER_LIBRARIES]);
 }
 

@@ -2,7 +2,7 @@
 
 use check::Checker;
 use protocol::{ClientId, Fact, Firing, NodeId, Observer, Op, Protocol, Span, Time};
-use sim::{Action, Config, Event, Sim, Watch, What};
+use sim::{Action, Config, Event, Operation, Outcome, Sim, Watch, What};
 
 const COMMAND_EVERY: Span = Span::ms(100);
 const FIRST_COMMAND: Time = Time(1_000_000);
@@ -67,22 +67,39 @@ pub fn checked<P: Protocol>(seconds: u32) -> u32 {
 
 /// Returns the number of messages delivered in the given time.
 pub fn messages<P: Protocol>(seconds: u32) -> u32 {
-    let mut counter = Messages(0);
-    Cluster::<P>::default().run(Time(u64::from(seconds) * 1_000_000), &mut counter);
-    counter.0
+    count::<P>(seconds).messages
 }
 
-struct Messages(u32);
+/// Returns the number of commands that the client saw succeed in the given time.
+pub fn committed<P: Protocol>(seconds: u32) -> u32 {
+    count::<P>(seconds).committed
+}
 
-impl Observer for Messages {
+fn count<P: Protocol>(seconds: u32) -> Counts {
+    let mut counts = Counts::default();
+    Cluster::<P>::default().run(Time(u64::from(seconds) * 1_000_000), &mut counts);
+    counts
+}
+
+#[derive(Default)]
+struct Counts {
+    messages: u32,
+    committed: u32,
+}
+
+impl Observer for Counts {
     const RULES: bool = false;
     const FACTS: bool = false;
     fn rule(&mut self, _: NodeId, _: Firing) {}
     fn fact(&mut self, _: NodeId, _: Fact) {}
 }
 
-impl<P: Protocol> Watch<P> for Messages {
+impl<P: Protocol> Watch<P> for Counts {
     fn begin(&mut self, event: &Event) {
-        self.0 += u32::from(matches!(event.what, What::Delivered(_)));
+        self.messages += u32::from(matches!(event.what, What::Delivered(_)));
+    }
+
+    fn concluded(&mut self, operation: &Operation) {
+        self.committed += u32::from(matches!(operation.outcome, Outcome::Done(_)));
     }
 }

@@ -13,28 +13,28 @@ struct Cluster {
     queue: VecDeque<Message>,
     /// How many entries each node has applied.
     applied: Vec<u32>,
-    delivered: u32,
 }
 
-/// Elects a leader and commits the given number of commands, one at a time. Returns the number of messages
-/// delivered.
+/// Elects a leader and commits the given number of commands, one at a time. Returns the number that the
+/// leader applied.
 pub fn run(commands: u32) -> u32 {
     let mut cluster = Cluster::new();
     cluster.nodes[slot(LEADER)].campaign().expect("the node can start an election");
     cluster.settle(LEADER);
-    for number in 0..commands {
-        let value = format!("set k{0}=v{0}", number % 8);
+
+    for _ in 0..commands {
         cluster.nodes[slot(LEADER)]
-            .propose(Vec::new(), value.into_bytes())
+            .propose(Vec::new(), b"set k0=v0".to_vec())
             .expect("the leader accepts commands");
         cluster.settle(LEADER);
     }
+
     // Followers only learn that the last entry is committed from the next message.
     assert!(
         cluster.applied[slot(LEADER)] == commands
             && cluster.applied.iter().all(|count| count + 1 >= commands)
     );
-    cluster.delivered
+    cluster.applied[slot(LEADER)]
 }
 
 impl Cluster {
@@ -47,7 +47,8 @@ impl Cluster {
                 election_tick: 10,
                 heartbeat_tick: 3,
                 max_size_per_msg: u64::MAX,
-                max_inflight_msgs: 256,
+                // TiKV sets this too. Announcing each commit separately would double the messages.
+                skip_bcast_commit: true,
                 ..Config::default()
             };
             RawNode::new(&config, MemStorage::new_with_conf_state(servers), &quiet)
@@ -57,7 +58,6 @@ impl Cluster {
             nodes: (1..=SERVERS).map(node).collect(),
             queue: VecDeque::new(),
             applied: vec![0; slot(SERVERS) + 1],
-            delivered: 0,
         }
     }
 
@@ -66,7 +66,6 @@ impl Cluster {
         self.work(id);
         while let Some(message) = self.queue.pop_front() {
             let to = message.to;
-            self.delivered += 1;
             self.nodes[slot(to)].step(message).expect("members accept each other's messages");
             self.work(to);
         }
@@ -91,7 +90,7 @@ impl Cluster {
             }
         }
         self.queue.extend(ready.take_persisted_messages());
-        let mut light = node.advance(ready);
+        let mut light = node.advance_append(ready);
         if let Some(commit) = light.commit_index() {
             node.raft.raft_log.store.wl().mut_hard_state().set_commit(commit);
         }

@@ -1,29 +1,20 @@
 //! Compares this project's simulated Raft with TiKV's `raft` crate, and its exhaustive search with
-//! stateright.
-//!
-//! Both Rafts have five servers and handle one command at a time. They're compiled with the same settings and
-//! run alternately in one process. TiKV's harness delivers messages instantly and in order, with no clock,
-//! latency, loss or timers. The benchmark counts the messages received, which for the simulator includes
-//! client requests and responses.
-//!
-//! Both searches explore the same Raft within the same bounds, on one thread. Messages can arrive in any
-//! order, at most once each. The searches must find the same number of states, and are compared by CPU time.
+//! stateright. `tests/benches/README.md` describes the method and the remaining differences.
 
 mod cluster;
-mod states;
+mod model;
+mod steps;
 
-use load::cluster as ours;
+use cpu_time::ProcessTime;
+use exhaustive::{Bounds, Copies, ExhaustiveSearch, Verdict};
+use explore::SearchSpec;
 use load::table::{Bar, Table};
-use load::timing::best_of;
+use protocol::RuleSet;
 use raft::Raft;
 use std::hint::black_box;
 
-/// The amount of work per timed round.
+/// The simulated time in each run of our Raft.
 const SECONDS: u32 = 50;
-const COMMANDS: u32 = 1_000;
-
-/// The bounds for both searches. With much larger bounds, stateright runs out of memory on a typical machine.
-const BOUNDS: states::Bounds = states::Bounds { servers: 3, terms: 2, commands: 2, crashes: 1, moves: 9 };
 
 fn main() {
     compare_with_tikv();
@@ -31,42 +22,65 @@ fn main() {
 }
 
 fn compare_with_tikv() {
-    let [simulated, theirs] =
-        best_of([|| _ = black_box(ours::unwatched::<Raft>(SECONDS)), || _ = black_box(cluster::run(COMMANDS))]);
-    let simulated = f64::from(ours::messages::<Raft>(SECONDS)) / simulated;
-    let theirs = f64::from(cluster::run(COMMANDS)) / theirs;
+    let commands = load::cluster::committed::<Raft>(SECONDS);
+    let [ours, theirs] =
+        median_seconds(201, [&|| load::cluster::unwatched::<Raft>(SECONDS), &|| cluster::run(commands)]);
+
     let mut table = Table::default();
-    table.row("TiKV's raft 0.7 in memory, messages per second", theirs, "", Bar::None);
-    table.row("this Raft, simulated and unchecked, messages per second", simulated, "", Bar::AtLeast(3.0 * theirs));
-    table.row("  ratio", simulated / theirs, "", Bar::AtLeast(3.0));
+    table.row("commands committed in each run", commands.into(), "", Bar::None);
+    table.row("TiKV's raft 0.7, commands per CPU second", f64::from(commands) / theirs, "", Bar::None);
+    table.row("this Raft, unchecked, commands per CPU second", f64::from(commands) / ours, "", Bar::None);
+    table.row("our speed relative to TiKV's", theirs / ours * 100.0, "%", Bar::None);
     table.print("Comparison with TiKV's raft");
 }
 
 fn compare_with_stateright() {
+    // These are the bounds of `consensus explore raft --exhaustive --once --no-symmetry --depth 9 --ticks 9`.
+    // Nine moves can't exceed nine ticks, so the model doesn't have to count them.
+    let bounds =
+        Bounds { copies: Copies::One, ticks: Some(9), symmetry: false, depth: Some(9), ..Bounds::default() };
+
+    let their_states = model::search(bounds);
+    let without_checker = search(Bounds { checker_states: false, ..bounds });
+    assert_eq!(their_states, without_checker, "both searches have the same servers and messages");
+
+    let [ours, theirs] = median_seconds(9, [&|| search(bounds), &|| model::search(bounds)]);
+
     let mut table = Table::default();
-    let mut row = |name: &str, work: &dyn Fn() -> u64, bar: Bar| {
-        let before = cpu_seconds();
-        let count = work() as f64;
-        let rate = count / (cpu_seconds() - before).max(0.01);
-        table.row(&format!("{name}, states"), count, "", Bar::None);
-        table.row("  states per CPU second", rate, "", bar);
-        (count, rate)
-    };
-    let (theirs, rate) = row("stateright 0.31", &|| states::theirs(BOUNDS), Bar::None);
-    let three_times = Bar::AtLeast(3.0 * rate);
-    let (ours, _) = row("this search", &|| states::ours(BOUNDS, false, false), three_times);
-    assert_eq!(ours, theirs, "both searches find the same number of states");
-    row("  including the checker's state", &|| states::ours(BOUNDS, true, false), three_times);
-    row("  and with symmetry reduction", &|| states::ours(BOUNDS, true, true), Bar::None);
+    table.row("stateright 0.31, states", their_states as f64, "", Bar::None);
+    table.row("  CPU time", theirs * 1e3, "ms", Bar::None);
+    table.row("this search, states including the checker's", search(bounds) as f64, "", Bar::None);
+    table.row("  CPU time", ours * 1e3, "ms", Bar::None);
+    // Comparing states per second would reward our search for distinguishing more states.
+    table.row("our speed relative to stateright's", theirs / ours * 100.0, "%", Bar::None);
     table.print("Comparison with stateright");
 }
 
-/// Returns the CPU time that this process has used, in seconds.
-fn cpu_seconds() -> f64 {
-    let text = std::fs::read_to_string("/proc/self/stat").unwrap_or_default();
-    let fields: Vec<&str> = text.rsplit(')').next().unwrap_or_default().split_whitespace().collect();
-    let ticks =
-        |index: usize| fields.get(index).and_then(|ticks| ticks.parse::<f64>().ok()).unwrap_or_default();
-    // User and system time, in hundredths of a second.
-    (ticks(11) + ticks(12)) / 100.0
+/// Runs our search on three servers, and returns the number of distinct states.
+fn search(bounds: Bounds) -> u64 {
+    let spec = SearchSpec { off: RuleSet::default(), config: None, seed: 1, runs: 0..1, promise: None };
+    let mut search = ExhaustiveSearch::<Raft>::new(&spec, &bounds).expect("Raft has no channels");
+    while search.advance(1 << 20) {}
+
+    let extent = search.extent();
+    assert_eq!(extent.verdict, Verdict::DepthReached);
+    extent.states
+}
+
+/// Returns each task's median CPU time in seconds. The tasks alternate, so that background load affects them
+/// equally.
+fn median_seconds<T>(rounds: usize, tasks: [&dyn Fn() -> T; 2]) -> [f64; 2] {
+    let mut times = [Vec::new(), Vec::new()];
+    for _ in 0..rounds {
+        for (task, times) in tasks.iter().zip(&mut times) {
+            let start = ProcessTime::now();
+            black_box(task());
+            times.push(start.elapsed());
+        }
+    }
+
+    times.map(|mut times| {
+        times.sort();
+        times[rounds / 2].as_secs_f64()
+    })
 }
