@@ -51,7 +51,7 @@ impl<P: Protocol, R: Protocol> ExhaustiveSearch<P, R> {
             states: self.visited.len() as u64,
             steps: self.taken,
             depth: self.depth,
-            waiting: self.parents.len() as u64 - u64::from(self.number),
+            waiting: self.waiting(),
             merged: false,
             names: self.steps.names.len(),
             parts: [servers, envelopes, steps, self.checker_states.len()],
@@ -70,6 +70,11 @@ impl<P: Protocol, R: Protocol> ExhaustiveSearch<P, R> {
             bytes: bytes as u64,
             ..plain
         }
+    }
+
+    /// Returns the number of states that have been reached but not visited.
+    pub(super) fn waiting(&self) -> u64 {
+        self.parents.len() as u64 - u64::from(self.number)
     }
 
     /// Returns the approximate memory use in bytes.

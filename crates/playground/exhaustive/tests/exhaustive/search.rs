@@ -176,6 +176,50 @@ fn a_space_that_is_too_large_is_not_called_complete() {
 }
 
 #[test]
+fn a_limit_on_moves_gives_the_first_layers_of_the_unlimited_search() {
+    let once = Bounds { copies: Copies::One, ticks: Some(0), ..elections() };
+    for bounds in [once, Bounds { over_approximation: false, ..elections() }] {
+        let mut unlimited = ExhaustiveSearch::<Raft, AnyNode>::new(&spec::<Raft>(&[]), &bounds)
+            .expect("the search is supported");
+        let mut progress = Vec::new();
+        while unlimited.advance(1) {
+            progress.push(unlimited.extent());
+        }
+        let whole = unlimited.extent();
+
+        for limit in 1..=whole.depth + 1 {
+            let (limited, _) = sweep::<Raft>(&[], Bounds { depth: Some(limit), ..bounds });
+            let layers = progress.iter().rfind(|extent| extent.depth < limit).expect("it starts at depth 0");
+            let verdict = if limit > whole.depth { Verdict::Complete } else { Verdict::DepthReached };
+            assert_eq!(
+                (limited.verdict, limited.states, limited.steps),
+                (verdict, layers.states, layers.steps),
+                "{limit} moves, {bounds:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_violation_on_the_last_allowed_move_is_found() {
+    // The rule breaks another invariant sooner, which would also count unless one is named.
+    let spec = SearchSpec { promise: Some("election-safety"), ..spec::<Raft>(&["one-vote-per-term"]) };
+    let within = |depth| {
+        let mut search = ExhaustiveSearch::<Raft, AnyNode>::new(&spec, &Bounds { depth, ..elections() })
+            .expect("the search is supported");
+        while search.advance(50_000) {}
+        (search.extent(), search.found().map(|found| found.schedule.steps.clone()))
+    };
+    let (unlimited, shortest) = within(None);
+    let moves = unlimited.depth + 1;
+
+    let (at_limit, found) = within(Some(moves));
+    assert_eq!((at_limit.verdict, at_limit.states), (Verdict::Broken, unlimited.states));
+    assert_eq!(found.expect("a counterexample"), shortest.expect("a counterexample"));
+    assert_eq!(within(Some(moves - 1)).0.verdict, Verdict::DepthReached);
+}
+
+#[test]
 fn unsupported_settings_are_rejected() {
     assert!(
         ExhaustiveSearch::<Zab, AnyNode>::new(&spec::<Zab>(&[]), &Bounds::default()).is_err(),
