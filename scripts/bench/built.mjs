@@ -1,4 +1,4 @@
-// Benchmarks the build output: the WebAssembly engine, the page in Chromium, and the comparisons with other libraries.
+// Benchmarks the WebAssembly engine and the page in Chromium, and runs the comparisons with other libraries.
 // Pass names from `measures` to run only some of them. A missed target is reported but isn't an error.
 
 import { build } from "../build.mjs";

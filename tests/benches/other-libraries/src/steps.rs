@@ -7,10 +7,10 @@ use protocol::{
 };
 use raft::{Durable, Message, Raft};
 use smallvec::SmallVec;
-use std::collections::HashMap;
 use std::hash::{BuildHasherDefault, Hash};
 
-type Map<K, V> = HashMap<K, V, BuildHasherDefault<Digest>>;
+#[expect(clippy::disallowed_types, reason = "the maps are never iterated")]
+type Map<K, V> = std::collections::HashMap<K, V, BuildHasherDefault<Digest>>;
 
 /// The complete state of a server.
 #[derive(Clone, Hash)]
