@@ -1,9 +1,9 @@
 //! Checks that the introductory docs stay in sync with the repository.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::crates::FOLDERS;
-use crate::sources::{assert_no_findings, is_in, paths, pattern, read, sources};
+use crate::sources::{Source, assert_no_findings, is_in, paths, pattern, read, sources};
 
 #[test]
 fn the_readme_maps_every_folder() {
@@ -57,21 +57,37 @@ fn exists() -> impl Fn(&str) -> bool {
     move |path| known.contains(path)
 }
 
+/// Returns the anchors that GitHub gives to a document's headings.
+fn anchors(document: &Source) -> BTreeSet<String> {
+    let headings = document.prose().filter(|(_, line)| line.starts_with('#'));
+    let anchor = |heading: &str| {
+        let title = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+        title.replace(|c: char| !c.is_alphanumeric() && !"-_".contains(c), "")
+    };
+    headings.map(|(_, heading)| anchor(heading)).collect()
+}
+
 #[test]
 fn every_local_link_in_the_documents_resolves() {
     // The first alternative skips inline code, and captures nothing.
-    let link = pattern(r"`[^`]*`|\]\(([^)#:\s]+)(#[^)]*)?\)");
+    let link = pattern(r"`[^`]*`|\]\(([^)#:\s]*)(?:#([^)]*))?\)");
+    let documents = sources(|path| path.ends_with(".md"));
+    let anchors: BTreeMap<&str, _> = documents.iter().map(|doc| (doc.path.as_str(), anchors(doc))).collect();
     let exists = exists();
 
     let mut findings = Vec::new();
-    for source in sources(|path| path.ends_with(".md")) {
-        let links =
-            source.prose().flat_map(|(n, line)| link.captures_iter(line).map(move |found| (n, found)));
-        let dead =
-            links.filter(|(_, found)| found.get(1).is_some_and(|to| !exists(&source.resolve(to.as_str()))));
-        findings.extend(dead.map(|(n, found)| source.at(n, format!("`{}`", &found[1]))));
+    for source in &documents {
+        for (n, found) in source.prose().flat_map(|(n, line)| link.captures_iter(line).map(move |c| (n, c))) {
+            let Some(file) = found.get(1).map(|file| file.as_str()) else { continue };
+            let path = if file.is_empty() { source.path.clone() } else { source.resolve(file) };
+
+            let anchor = anchors.get(path.as_str()).zip(found.get(2));
+            if !exists(&path) || anchor.is_some_and(|(known, anchor)| !known.contains(anchor.as_str())) {
+                findings.push(source.at(n, &found[0]));
+            }
+        }
     }
-    assert_no_findings(&findings, "fix the link, or add the missing file");
+    assert_no_findings(&findings, "fix the link, or add the missing file or heading");
 }
 
 /// The pages in `docs` are exempt, because they also name files that the user creates.
