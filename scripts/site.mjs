@@ -5,7 +5,7 @@
 //
 // Link previews need absolute URLs, so pages only get a preview image if --address is given.
 
-import { openAsBlob, writeFileSync } from "node:fs";
+import { mkdirSync, openAsBlob, writeFileSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { build } from "./build.mjs";
@@ -60,6 +60,7 @@ async function writePlayer({ out }) {
 await main(async (args) => {
   const { isOne, isPlayer, ...site } = read(args);
   await build();
+  if (isOne || isPlayer) mkdirSync(site.out, { recursive: true });
   if (isPlayer) return writePlayer(site);
   if (isOne) return writeSingleFile(site);
   say("generating a page for each lesson and each rule's question");
