@@ -6,29 +6,13 @@ import { opening } from "virtual:opening";
 import { track } from "../ui/pending.js";
 import { courseProgress, moveProgress } from "./progress.js";
 import { FIRST } from "./protocols.js";
-import { FREE } from "./titles.js";
 
 /** Loaders for each protocol's first scenario, by file name. The default one is bundled with the page. */
 const STARTS = import.meta.glob("./starts/*.scenario", { query: "?raw", import: "default" });
-/** The number of servers in the first scenario's story. */
-const STORY_SERVERS = 3;
-/** Matches the first line of a story. */
-const FIRST_CAPTION = /^caption /m;
 
 /** The scenario that the page opens with. */
 export function openingScenario() {
   return opening;
-}
-
-/**
- * Returns a plain cluster with the same setup as the protocol's first scenario, but no story.
- * @param {string} protocol
- * @param {number} [servers]
- */
-export async function freePlay(protocol, servers = STORY_SERVERS) {
-  const text = await firstStory(protocol);
-  const setup = text.slice(0, text.search(FIRST_CAPTION)).replace(/^expect .*$/gm, "");
-  return setup.replace(/^title .*$/m, `title "${FREE}"`).replace(/^protocol .*$/m, `$&\nservers ${servers}`);
 }
 
 /**

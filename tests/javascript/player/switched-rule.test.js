@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { freePlay, openingScenario } from "../../../www/content/scenarios.js";
+import { openingScenario } from "../../../www/content/scenarios.js";
 import { Screen } from "./screen.js";
 
 afterEach(() => vi.useRealTimers());
@@ -49,7 +49,8 @@ test("switching off a rule after the story shows the failure, and stepping back 
 });
 
 test("if switching off a rule has caused no failure, the page offers to search for one", async () => {
-  const { screen } = await withoutRule(await freePlay("raft"), async (player) => player.play());
+  const text = 'consensus 1\ntitle "Free play"\nprotocol raft\nuntil leader within 2s\n';
+  const { screen } = await withoutRule(text, async (player) => player.play());
   expect(screen.content.headline).toBe("Nothing has gone wrong without that rule so far.");
   expect(screen.presenter.content({ searches: true }).offer).toMatchObject({ kind: "breaks", lit: true });
 });
