@@ -32,6 +32,7 @@ pub(super) const UNMARKED: Rows = &[
     ("on stream * (context canceled)", Ignored),
     // A client's certificate, or a probe that doesn't speak TLS, doesn't affect the cluster.
     ("tls: &rejected connection on client endpoint", Error),
+    ("x509: &rejected connection on client endpoint", Error),
     ("tls: &certificate&rejected connection", WRONG_CERTIFICATE),
     // Only the peer listener checks that the caller's address is in its certificate.
     ("tls: *does not match any of DNSNames", WRONG_CERTIFICATE),

@@ -62,7 +62,12 @@ pub(super) const VOCABULARY: Vocabulary = Vocabulary {
         "SendAckRequestProcessor",
         "ReadOnlyZooKeeperServer",
         "FollowerZooKeeperServer",
-        ", exiting abnormally",
+        // Other programs in a shared log may exit abnormally too, so only ZooKeeper's whole messages count.
+        "Invalid arguments, exiting abnormally",
+        "Invalid config, exiting abnormally",
+        "Unable to access datadir, exiting abnormally",
+        "Unable to start AdminServer, exiting abnormally",
+        "Unexpected exception, exiting abnormally",
     ],
     writer: &[
         "[myid:$]",
