@@ -3,9 +3,9 @@
 // with tests/data/addresses.txt.
 
 /** Matches a short link, followed only by punctuation or other people's parameters. A URL's scheme isn't one. */
-const SHORT_LINK = /^([a-z][a-z\d/-]*[a-z\d])(?!:\/\/)[^\w%=]*?(?:[?&:][^#]*)?$/;
+const SHORT_LINK = /^([a-z][a-z\d/-]*[a-z\d])(?!:\/\/)[^\w%=]*?(?:[?&:][^#]*)?$/i;
 /** Matches a fragment that is more than a step, because the playground itself may be in a folder called `lessons`. */
-const OWN_LINK = /#[\d_-]*[a-z]/i;
+const OWN_LINK = /#[\d_-]*(?:\.\d[\d_-]*)?[a-z]/i;
 /** Matches a bare fragment with scenario text, which may quote any address. */
 const SCENARIO_TEXT = /^text\d*(?:=|%3D)/i;
 /** Matches Proofpoint's redirect, and captures the URL inside it, which has `*` in place of `#`. */
@@ -24,16 +24,8 @@ export function fragmentOf(link) {
 
   const address = restored(link);
   const story = OWN_LINK.test(address) ? "" : storyOfPage(address);
-  return story || (SHORT_LINK.exec(address.replace(/^[^#]*#/, ""))?.[1] ?? fragment);
-}
-
-/**
- * True if a URL has a fragment or leads to a story's page, even through a redirect.
- * @param {string} url
- */
-export function namesRun(url) {
-  const address = restored(url);
-  return address.includes("#") || storyOfPage(address) !== "";
+  const short = story || SHORT_LINK.exec(address.replace(/^[^#]*#/, ""))?.[1];
+  return short?.toLowerCase() ?? fragment;
 }
 
 /**
@@ -55,8 +47,8 @@ export function storyOfPage(address) {
  * so other characters aren't decoded properly.
  * @param {string} link
  */
-function restored(link) {
+export function restored(link) {
   const url = PROOFPOINT.exec(link)?.[1].replace("*", "#") ?? link;
-  const withoutHashtags = url.replaceAll("=%23", "="); // a parameter's value doesn't start a fragment
+  const withoutHashtags = url.replace(/=%23|%3D%2523/g, "="); // a parameter's value doesn't start a fragment
   return withoutHashtags.replace(ESCAPE, (_, byte) => String.fromCharCode(Number.parseInt(byte, 16)));
 }

@@ -1,6 +1,7 @@
 // Finds a figure's embed code in pasted text, so that its author can edit the figure again.
 
-import { fragmentOf, namesRun } from "../../content/story-address.js";
+import { linksToRun } from "../../content/run-links.js";
+import { fragmentOf } from "../../content/story-address.js";
 
 /** Matches a figure's iframe or element. An element that isn't closed has no content, because prose may mention it. */
 const FIGURE = /<iframe\s[^<]*embed\.html[^<]*|<(consensus-playground)[\s>](?:(?:(?!<\1).)*?<\/\1|[^<]*)/gis;
@@ -22,7 +23,8 @@ export function figureIn(pasted) {
 
   for (const [figure] of pasted.matchAll(FIGURE)) {
     const { src, link, ...own } = attributesIn(figure);
-    const address = src ?? attributesIn(ANCHOR.exec(figure)?.[0] ?? "").href ?? "";
+    const { href = "" } = attributesIn(ANCHOR.exec(figure)?.[0] ?? "");
+    const address = src ?? (linksToRun(href) ? href : "");
     const [, query, inAddress] = /^[^?#]*([^#]*)#(.*)/s.exec(address) ?? [];
     const given = link ?? (inAddress && address);
 
@@ -33,7 +35,7 @@ export function figureIn(pasted) {
 
     const [, text] = INLINE.exec(figure) ?? [];
     if (text) return { run: { text }, attributes };
-    if (!src && namesRun(address)) return { run: { link: fragmentOf(address) }, attributes };
+    if (!src && address) return { run: { link: fragmentOf(address) }, attributes };
   }
   return null;
 }

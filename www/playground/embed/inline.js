@@ -2,7 +2,8 @@
 // altered the text on its way to the page. For example, a blank line ends an HTML block in Markdown, and what
 // follows becomes a paragraph or a code block.
 
-import { fragmentOf, namesRun } from "../../content/story-address.js";
+import { linksToRun } from "../../content/run-links.js";
+import { fragmentOf } from "../../content/story-address.js";
 
 /** @import { Source } from "../../engine/remote-run.js" */
 
@@ -57,7 +58,7 @@ function linkIn(element, text, script) {
   // A scenario may mention a lesson's page, in a link beside its script or in a caption that Markdown has linked.
   const isMention = (/** @type {string} */ address) =>
     Boolean(script) || text.match(QUOTED)?.some((quoted) => quoted.includes(address));
-  return addresses.find((address) => address.includes("#") || (namesRun(address) && !isMention(address)));
+  return addresses.find((address) => linksToRun(address) && (address.includes("#") || !isMention(address)));
 }
 
 /**

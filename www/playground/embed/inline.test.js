@@ -119,3 +119,17 @@ test("a scenario isn't replaced by a lesson that it mentions", () => {
   expect(sourceOf('caption "See ', link, '"')).toEqual({ text: `caption "See ${LESSON_PAGE}"` });
   expect(sourceOf(element("SCRIPT", ["servers 5"]), link)).toEqual({ text: "servers 5" });
 });
+
+test("somebody else's lesson is ignored, but not a run on a site in the same folder", () => {
+  const sourceOf = (address) => inlineSource(element("CONSENSUS-PLAYGROUND", [element("A", [], address)]));
+  for (const path of [
+    "raft.png",
+    "my-raft.html",
+    "raft.html#3",
+    "raft/#leader-election",
+    "rules/chess/pawns",
+  ])
+    expect(sourceOf(`/lessons/${path}`), path).toBe(null);
+  for (const link of ["2.174reZ", "a-crash.1727Zx", "text7=consensus%201", "make-n3-lead", "rules/raft/vote"])
+    expect(sourceOf(`/lessons/raft/#${link}`)).toEqual({ link });
+});

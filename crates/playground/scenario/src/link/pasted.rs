@@ -41,7 +41,7 @@ pub(super) fn restored_url(url: &str) -> String {
     let url =
         behind_proofpoint(url).map_or_else(|| url.to_owned(), |original| original.replacen('*', "#", 1));
     // A hashtag in a parameter's value doesn't start a fragment.
-    unwrapped(&restored(&url.replace("=%23", "=")))
+    unwrapped(&restored(&url.replace("=%23", "=").replace("%3D%2523", "=")))
 }
 
 /// Returns the URL inside Proofpoint's redirect, which replaces the `#` with `*` and appends its own data after `__;`.

@@ -11,8 +11,7 @@ pub(super) fn short_link(link: &str) -> Option<String> {
 
     // The playground itself may be in a folder called `lessons`, and so may an author's own files.
     let after_step = fragment.trim_start_matches(|c: char| c.is_ascii_digit());
-    let has_own_link = after_step.trim_start_matches(|c| "#_-0123456789".contains(c)).starts_with(is_letter);
-    if has_own_link || address.contains(".scenario") {
+    if is_own_link(fragment) || address.contains(".scenario") {
         return None;
     }
 
@@ -23,8 +22,12 @@ pub(super) fn short_link(link: &str) -> Option<String> {
     Some(if step.is_empty() { story } else { format!("{story}/{step}") })
 }
 
-fn is_letter(c: char) -> bool {
-    c.is_ascii_alphabetic()
+/// Whether a fragment is more than a step. A run's code has letters, and its slug may be just a number.
+fn is_own_link(fragment: &str) -> bool {
+    let is_numeric = |c: char| "#_-0123456789".contains(c);
+    let rest = fragment.trim_start_matches(is_numeric);
+    let code = rest.strip_prefix('.').filter(|code| code.starts_with(|c: char| c.is_ascii_digit()));
+    code.unwrap_or(rest).trim_start_matches(is_numeric).starts_with(|c: char| c.is_ascii_alphabetic())
 }
 
 /// Returns the story whose page a path ends with.
