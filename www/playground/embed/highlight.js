@@ -5,19 +5,20 @@
 /** Matches `n5`, `c1`, `n5.log[2]` and `log[2]`. */
 const TARGET = /^(?:([nc]\d+)|(?:(n\d+)\.)?log\[([1-9]\d*)\])$/;
 
-/** Matches a role at the start of a target, as in `leader` or `follower.1.log[2]`. */
-const ROLE = /(?<=^|[\s,])(?:leader|follower\.\d+|last-crashed)(?=$|[\s,.])/g;
+const ROLES = ["leader", String.raw`follower\.\d+`, "last-crashed"];
 
 /**
- * Replaces each role with the name of the server that has it.
+ * Replaces each role or given name at the start of a target, as in `follower.1.log[2]`, with that server's own name.
  * @param {unknown} targets
  * @param {(role: string) => Promise<{ name: string }>} serverOf
+ * @param {string[]} [labels] the servers' given names
  */
-export async function withServerNames(targets, serverOf) {
+export async function withServerNames(targets, serverOf, labels = []) {
   if (typeof targets !== "string") return targets;
 
-  const servers = await Promise.all((targets.match(ROLE) ?? []).map((role) => serverOf(role)));
-  return targets.replace(ROLE, () => servers.shift()?.name ?? "");
+  const pattern = new RegExp(String.raw`(?<=^|[\s,])(?:${[...ROLES, ...labels].join("|")})(?=$|[\s,.])`, "g");
+  const servers = await Promise.all((targets.match(pattern) ?? []).map((role) => serverOf(role)));
+  return targets.replace(pattern, () => servers.shift()?.name ?? "");
 }
 
 /**

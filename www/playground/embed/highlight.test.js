@@ -33,3 +33,8 @@ test.each([
 ])("%j is rejected", (target, message) => {
   expect(() => looksOf(target, FRAME)).toThrow(message);
 });
+
+test("a given name stands for its server", async () => {
+  const serverOf = async (name) => ({ name: name.replace("s", "n") });
+  expect(await withServerNames("s1, s2.log[1] s10", serverOf, ["s1", "s2"])).toBe("n1, n2.log[1] s10");
+});

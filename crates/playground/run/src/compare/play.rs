@@ -69,7 +69,7 @@ impl Play {
         if !has_values(caption) {
             return (words_of(caption), Vec::new());
         }
-        let pieces = parse_caption(caption, self.runner.spec(), &scenario.config).unwrap_or_default();
+        let pieces = parse_caption(caption, self.runner.spec(), &scenario.config, &[]).unwrap_or_default();
         fill(&pieces, &ConditionContext::of(&self.runner), &self.runner.monitor, self.runner.spec())
     }
 

@@ -79,7 +79,7 @@ impl Menu<'_> {
     /// Creates an item from a label and a scenario line. It is disabled if the action is impossible right
     /// now.
     fn entry(&self, label: impl Into<String>, line: String) -> ActionView {
-        let action = parse_action(&line, self.session.spec(), &self.session.scenario.config);
+        let action = parse_action(&line, self.session.spec(), &self.session.scenario.config, &[]);
         let rank = action.as_ref().ok().and_then(rank);
         let refused = match action {
             Ok(action) => self.session.cluster().check(&action).err().map(|refusal| refusal.to_string()),

@@ -28,7 +28,7 @@ use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
 use crate::views::Error;
 use protocol::{NodeId, Time, TimerId};
-use scenario::{Expr, Field, Monitor, Part, Piece, World, eval, parse_caption};
+use scenario::{Expr, Field, Monitor, Part, Piece, Scenario, World, eval, parse_caption};
 use serde::Serialize;
 use sim::{MessageRow, Timer, What};
 
@@ -148,7 +148,8 @@ fn parse_subject(session: &RunSession, about: &str) -> Result<About, Error> {
         return session.server_named(name).map(|node| About::Timer(node, timer));
     }
 
-    let pieces = parse_caption(&format!("{{{about}}}"), session.spec(), &session.scenario.config);
+    let Scenario { config, names, .. } = &session.scenario;
+    let pieces = parse_caption(&format!("{{{about}}}"), session.spec(), config, names);
     match pieces.map_err(|error| error.to_string())?.pop() {
         Some(Piece::Value(expr)) => Ok(About::Value(expr)),
         _ => Err(format!("“{about}” isn't a value in this run")),

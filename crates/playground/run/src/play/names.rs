@@ -7,12 +7,12 @@ use scenario::parse_endpoint;
 use sim::Place;
 
 impl RunSession {
-    /// Returns the server that a name such as `n1`, `leader` or `follower.2` refers to at the cursor.
+    /// Returns the server that a name such as `n1`, `leader`, `follower.2` or a given `s1` refers to at the cursor.
     ///
     /// # Errors
     /// Fails if the name isn't a server's, or if no server has that role at the moment.
     pub(crate) fn server_named(&self, name: &str) -> Result<NodeId, Error> {
-        match parse_endpoint(name, self.spec(), &self.scenario.config) {
+        match parse_endpoint(name, self.spec(), &self.scenario.config, &self.scenario.names) {
             Ok(Place::Server(target)) => self.cluster().node(target).map_err(|refusal| refusal.to_string()),
             _ => Err(format!("there is no server {name} in this run")),
         }

@@ -12,7 +12,7 @@ pub(crate) fn counters(scenario: &Scenario, spec: &ProtocolSpec) -> bool {
 /// Returns the expressions in the captions' `{…}` placeholders.
 fn caption_expressions(scenario: &Scenario, spec: &ProtocolSpec) -> Vec<Expr> {
     let captions = scenario.lines.iter().filter_map(|line| match line {
-        Line::Caption(text) if has_values(text) => parse_caption(text, spec, &scenario.config).ok(),
+        Line::Caption(text) if has_values(text) => parse_caption(text, spec, &scenario.config, &[]).ok(),
         _ => None,
     });
     let values = captions.flatten().filter_map(|piece| match piece {

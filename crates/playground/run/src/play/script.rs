@@ -572,7 +572,7 @@ impl ScriptRunner {
         }
 
         // The caption was validated when the scenario was parsed.
-        let pieces = parse_caption(caption, self.spec(), &scenario.config).unwrap_or_default();
+        let pieces = parse_caption(caption, self.spec(), &scenario.config, &[]).unwrap_or_default();
         let (text, lacking) = fill(&pieces, &ConditionContext::of(self), &self.monitor, self.spec());
         self.filled_captions.push((self.line, text.into()));
         lacking.into_iter().for_each(|lack| self.fail(lack));

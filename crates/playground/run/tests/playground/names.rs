@@ -1,4 +1,4 @@
-//! Tests that a role such as `leader` can be used wherever a server can be named.
+//! Tests that a role such as `leader`, or a given name, can be used wherever a server can be named.
 
 use playground::Run;
 use protocols::PROTOCOLS;
@@ -34,4 +34,14 @@ fn a_role_that_no_server_has_is_reported_as_vacant() {
     assert_eq!(run.inside("leader"), Err("no server leads at this moment".to_owned()));
     assert_eq!(run.inside("n9"), Err("there is no server n9 in this run".to_owned()));
     assert!(run.actions("leader").is_empty() && run.actions("last-crashed").is_empty());
+}
+
+#[test]
+fn calls_accept_a_given_name_and_answer_with_the_number() {
+    let mut run = after("names s1 s2 s3\nfire s2 election\ndeliver all\n");
+    assert_eq!(run.inside("s2"), Ok(run.inside("n2").unwrap()));
+    assert_eq!(run.why("s2.term").unwrap().steps, run.why("n2.term").unwrap().steps);
+
+    run.act("crash s3").expect("s3 is up");
+    assert!(run.text().contains("fire n2 election") && run.text().contains("crash n3"), "{}", run.text());
 }

@@ -173,7 +173,7 @@ impl Lockstep<'_> {
 
     /// Performs an action, unless it is impossible right now.
     fn act(&mut self, line: &str) {
-        let action = scenario::parse_action(line, self.sim.spec(), self.sim.config());
+        let action = scenario::parse_action(line, self.sim.spec(), self.sim.config(), &[]);
         if let (Ok(action), Ok(())) = (action, self.run.act(line)) {
             self.sim.act(&action, &mut self.truth).expect("the playground accepted this action");
             self.check_event();

@@ -1,12 +1,12 @@
 //! Parses actions, such as `crash n1` or `submit c1 set x=1`.
 
 use super::cursor::{excerpt, is_quote};
-use super::endpoint::ENDPOINT;
+use super::endpoint::{ENDPOINT, is_numbered};
 use super::error::ParseResult;
 use super::header::names_links;
 use super::parser::Parser;
 use crate::limits;
-use protocol::{Op, ProtocolSpec, Span};
+use protocol::{ClientId, Op, ProtocolSpec, Span};
 use sim::{Action, Change, Place, Target};
 use std::sync::Arc;
 
@@ -149,7 +149,7 @@ impl Parser<'_> {
     }
 
     fn submit(&mut self) -> ParseResult<Action> {
-        let client = self.client()?;
+        let client = self.submitter()?;
         let to = if self.cursor.eat("->") { Some(self.target()?) } else { None };
         let op = self.command()?;
 
@@ -161,6 +161,25 @@ impl Parser<'_> {
                 .unexpected("quotes around a value with spaces, as in `set x=\"two words\"`"));
         }
         Ok(Action::Submit { client, to, op })
+    }
+
+    /// Parses the client that submits a command. It's c1 if the line doesn't name one.
+    fn submitter(&mut self) -> ParseResult<ClientId> {
+        let at = self.cursor.here();
+        self.offer_clients();
+        let mut ahead = self.cursor;
+        let word = ahead.word().unwrap_or("");
+        if is_numbered(word, 'c') && !ahead.is_next("=") {
+            return self.client();
+        }
+
+        let is_operation = self.is_bare_write() || OPERATIONS.iter().any(|(name, _)| *name == word);
+        if !is_operation && self.is_endpoint(word) {
+            let expected = format!("an arrow before it, as in `submit -> {word} x=1`");
+            return Err(self.cursor.error(at, format!("{word} is a server"), &expected));
+        }
+
+        if self.scope.clients == 0 { Err(self.missing_endpoint(at, "c1", "c")) } else { Ok(ClientId(1)) }
     }
 
     /// Parses an operation and checks its size.
@@ -297,7 +316,7 @@ impl Parser<'_> {
     /// Parses the settings for one link or for all links.
     fn network(&mut self) -> ParseResult<Action> {
         self.cursor.offer_words(["all"]);
-        if !names_links(self.cursor) {
+        if !names_links(self.cursor, self.scope.names) {
             return Err(self.cursor.unexpected("`all`, or a link such as `n1<->n2`"));
         }
         let ends = if self.cursor.eat_word("all") { None } else { Some(self.ends()?) };

@@ -5,6 +5,7 @@ use super::condition::RESERVED;
 use super::cursor::Cursor;
 use super::diagnostics::Diagnostics;
 use super::error::ParseResult;
+use super::given_names::without_names;
 use super::parser::{Parser, Scope};
 use super::suggest::unknown;
 use crate::caption::Piece;
@@ -14,20 +15,23 @@ use sim::Config;
 
 const LOOKED_UP: &str = "a value from the run, such as `leader` or `n1.term`";
 
-/// Splits a caption into literal text and expressions.
+/// Splits a caption into literal text and expressions. `names` are the servers' given names, if it may use them.
 ///
 /// # Errors
 ///
 /// Fails if an expression in braces is invalid. The error is reported on line 1.
-pub fn parse_caption(caption: &str, spec: &ProtocolSpec, config: &Config) -> Result<Vec<Piece>, TextError> {
-    let servers = config.servers;
-    let clients = config.clients;
-    let scope = Scope { spec, servers, clients, off: config.off, sides: Vec::new(), names: Vec::new() };
-    Parser::new(Cursor::new(caption, 1), &scope).pieces().map_err(|error| *error)
+pub fn parse_caption(
+    caption: &str,
+    spec: &ProtocolSpec,
+    config: &Config,
+    names: &[String],
+) -> Result<Vec<Piece>, TextError> {
+    Parser::new(Cursor::new(caption, 1), &Scope::new(spec, config, names)).pieces().map_err(|error| *error)
 }
 
 impl Parser<'_> {
-    /// Parses a quoted caption. Its expressions are parsed too, so that mistakes get an exact column.
+    /// Parses a quoted caption. Its expressions are parsed too, so that mistakes get an exact column, and
+    /// they are stored with `n1` in place of a given name.
     pub(super) fn caption(&mut self) -> ParseResult<String> {
         let quote = self.cursor.here();
         if let Some(written) = self.cursor.unfinished() {
@@ -39,6 +43,7 @@ impl Parser<'_> {
         let mut inside = Parser::new(Cursor::new(&text, 1).with_diagnostics(&diagnostics), self.scope);
         let read = inside.pieces();
         self.caption_values += inside.caption_values;
+        let stored = without_names(&text, inside.used_names);
         let (read, mistakes) = diagnostics.finish(read);
 
         let at = |error: &TextError| self.cursor.offset_after(quote, error.column as usize);
@@ -46,7 +51,12 @@ impl Parser<'_> {
         for warning in mistakes {
             self.cursor.warn(at(&warning), warning.message, &warning.expected);
         }
-        Ok(text)
+
+        if stored.chars().count() > limits::CAPTION {
+            let message = format!("this caption is too long; the limit is {} characters", limits::CAPTION);
+            return Err(self.cursor.error(quote, message, ""));
+        }
+        Ok(stored)
     }
 
     /// Parses alternating text and expressions. `{{` is a literal brace.
@@ -80,7 +90,8 @@ impl Parser<'_> {
             return Err(unclosed(self, brace));
         }
 
-        let expr = self.value()?;
+        let mut expr = self.value()?;
+        self.name_server(at, &mut expr)?;
         if let Expr::Literal(literal) = &expr {
             let message = match literal {
                 Literal::Text(word) => unknown("value", word, "", &RESERVED),

@@ -31,7 +31,7 @@ impl Parser<'_> {
     }
 
     /// Returns the type of an expression, if it's known statically.
-    fn kind_of(&self, value: &Expr) -> Option<FactKind> {
+    pub(super) fn kind_of(&self, value: &Expr) -> Option<FactKind> {
         match value {
             Expr::Server(_) | Expr::Field { field: Field::Leader, .. } => Some(FactKind::Server),
             Expr::Field { field: Field::Role | Field::Up, .. } => None,

@@ -140,7 +140,8 @@ impl Parser<'_> {
         let bang_at = self.cursor.here();
         self.cursor.eat("!");
         let at = self.cursor.here();
-        let inner = self.nested(Parser::value)?;
+        let mut inner = self.nested(Parser::value)?;
+        self.name_server(at, &mut inner)?;
 
         if self.comparison_operator()?.is_some() {
             let message = "`!` before a comparison is ambiguous".into();
@@ -161,7 +162,10 @@ impl Parser<'_> {
         let mut left = self.value()?;
 
         self.cursor.offer_words(Comparison::ALL.iter().map(|(operator, _)| *operator));
-        let Some(by) = self.comparison_operator()? else { return Ok(left) };
+        let Some(by) = self.comparison_operator()? else {
+            self.name_server(at, &mut left)?;
+            return Ok(left);
+        };
 
         self.offer_words_for(&left);
         let right_at = self.cursor.here();
@@ -169,6 +173,13 @@ impl Parser<'_> {
         if self.named > named {
             let message = "a condition on a named protocol can't be used in a comparison";
             return Err(self.cursor.error(at, message.into(), "the comparison inside the parentheses"));
+        }
+
+        // Next to anything but a server, a given name is a string, as in `n1.kv[owner] == s1`.
+        if self.kind_of(&left) == Some(FactKind::Server) {
+            self.name_server(right_at, &mut right)?;
+        } else if self.kind_of(&right) == Some(FactKind::Server) {
+            self.name_server(at, &mut left)?;
         }
 
         self.name_role(&left, &mut right);
@@ -322,6 +333,9 @@ impl Parser<'_> {
         }
 
         self.offer_values();
+        if let Some(server) = self.given_name_before_field()? {
+            return self.server_value(server);
+        }
         if let Some(word) = self.cursor.non_ascii_word() {
             return self.unquoted_text(word, at);
         }
@@ -375,16 +389,11 @@ impl Parser<'_> {
     }
 
     /// Returns the string for a word that has just been read, and that has no other meaning.
-    fn unquoted_text(&mut self, word: &str, at: usize) -> ParseResult<Expr> {
+    fn unquoted_text(&self, word: &str, at: usize) -> ParseResult<Expr> {
         if word.len() > limits::NAME {
             let unit = if word.is_ascii() { "characters" } else { "bytes" };
             let message = format!("this word is longer than {} {unit}", limits::NAME);
             return Err(self.cursor.error(at, message, ""));
-        }
-
-        // On its own, a name such as `A` may be a value.
-        if self.cursor.is_next(".") {
-            self.refuse_display_name(word, at)?;
         }
         Ok(Expr::Literal(Literal::Text(word.to_owned())))
     }

@@ -1,8 +1,9 @@
 //! Parses the operands of actions and conditions: servers, clients, links, messages, timers and strings.
 
+use super::TextError;
 use super::cursor::excerpt;
 use super::error::ParseResult;
-use super::parser::Parser;
+use super::parser::{Parser, Scope};
 use super::suggest::{did_you_mean, unknown};
 use crate::{LookAt, limits};
 use protocol::{ClientId, NodeId, TimerId};
@@ -15,6 +16,17 @@ pub(super) const ENDPOINT: &str = "a server or a client: n1, leader, follower.1,
 pub(crate) const REQUEST: &str = "ClientRequest";
 pub(crate) const REPLY: &str = "ClientReply";
 
+/// Whether a word is a letter followed by a number, such as `n1` or `c1`.
+pub(super) fn is_numbered(word: &str, letter: char) -> bool {
+    let is_number = |digits: &str| !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+    word.strip_prefix(letter).is_some_and(is_number)
+}
+
+/// Whether a word starts a server in every scenario.
+pub(super) fn is_server(word: &str) -> bool {
+    is_numbered(word, 'n') || matches!(word, "leader" | "follower" | "last-crashed")
+}
+
 impl Parser<'_> {
     /// Parses a server or a client.
     pub(super) fn endpoint(&mut self) -> ParseResult<Place> {
@@ -25,6 +37,10 @@ impl Parser<'_> {
     /// Offers every server and client as completions.
     pub(super) fn offer_endpoints(&self) {
         self.offer_servers();
+        self.offer_clients();
+    }
+
+    pub(super) fn offer_clients(&self) {
         let clients: Vec<String> = (1..=self.scope.clients).map(|number| format!("c{number}")).collect();
         self.cursor.offer(clients.iter().map(|name| (name.as_str(), "a client")));
     }
@@ -38,29 +54,29 @@ impl Parser<'_> {
         ]);
         let servers: Vec<String> = (1..=self.scope.servers).map(|number| format!("n{number}")).collect();
         self.cursor.offer(servers.iter().map(|name| (name.as_str(), "a server")));
+        self.cursor.offer(self.scope.names.iter().zip(&servers).map(|(given, own)| (&**given, &**own)));
     }
 
     fn endpoint_or(&mut self, expected: &str) -> ParseResult<Place> {
+        if let Some(server) = self.given_name()? {
+            return Ok(Place::Server(server));
+        }
+
         let at = self.cursor.here();
         let Some(word) = self.cursor.peek_word() else { return Err(self.cursor.unexpected(expected)) };
         if let Some(place) = self.named_endpoint(word)? {
             return Ok(place);
         }
 
-        self.refuse_display_name(word, at)?;
         if word.split('-').all(|part| self.is_endpoint(part)) {
             let message = format!("`{}` isn't a server", excerpt(word));
             return Err(self.cursor.error(at, message, "an arrow between two servers, as in `n1->n2`"));
         }
-        let hint = did_you_mean(word, &["leader", "follower.1", "last-crashed"]);
-        Err(self.cursor.error(at, format!("`{}` isn't a server{hint}", excerpt(word)), expected))
-    }
 
-    /// Fails if `word`, which is at offset `at`, is from the `names` line.
-    pub(super) fn refuse_display_name(&self, word: &str, at: usize) -> ParseResult<()> {
-        let Some(n) = self.scope.names.iter().position(|name| name == word) else { return Ok(()) };
-        let message = format!("`{word}` is only the server's name on screen; write `n{}`", n + 1);
-        Err(self.cursor.error(at, message, ""))
+        let mut known = vec!["leader", "follower.1", "last-crashed"];
+        known.extend(self.scope.names.iter().map(String::as_str));
+        let hint = did_you_mean(word, &known);
+        Err(self.cursor.error(at, format!("`{}` isn't a server{hint}", excerpt(word)), expected))
     }
 
     /// Parses a server or client if `word`, which must be the next word, starts one.
@@ -98,32 +114,36 @@ impl Parser<'_> {
     fn numbered_endpoint(&mut self, word: &str) -> ParseResult<Option<Place>> {
         let at = self.cursor.here();
         let Some((letter, digits)) = word.split_at_checked(1) else { return Ok(None) };
-        let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-
-        let (count, things) = match letter {
-            "n" if is_number => (self.scope.servers, "server"),
-            "c" if is_number => (self.scope.clients, "client"),
+        let count = match letter {
+            "n" if is_numbered(word, 'n') => self.scope.servers,
+            "c" if is_numbered(word, 'c') => self.scope.clients,
             _ => return Ok(None),
         };
 
         let number =
             digits.parse().ok().filter(|number| (1..=count).contains(number) && !digits.starts_with('0'));
-        let Some(number) = number else {
-            let plural = if count == 1 { "" } else { "s" };
-            let message = format!("there is no {}: this cluster has {count} {things}{plural}", excerpt(word));
-            let expected = match count {
-                0 => String::new(),
-                1 => format!("{letter}1"),
-                _ => format!("{letter}1 to {letter}{count}"),
-            };
-            return Err(self.cursor.error(at, message, &expected));
-        };
+        let Some(number) = number else { return Err(self.missing_endpoint(at, word, letter)) };
 
         self.cursor.word();
         Ok(Some(match letter {
             "n" => Place::Server(Target::Node(NodeId(number))),
             _ => Place::Client(ClientId(number)),
         }))
+    }
+
+    /// Returns the error for a server or a client that the cluster doesn't have. `letter` is `n` or `c`.
+    pub(super) fn missing_endpoint(&self, at: usize, name: &str, letter: &str) -> Box<TextError> {
+        let Scope { servers, clients, .. } = *self.scope;
+        let (count, things) = if letter == "n" { (servers, "server") } else { (clients, "client") };
+
+        let plural = if count == 1 { "" } else { "s" };
+        let message = format!("there is no {}: this cluster has {count} {things}{plural}", excerpt(name));
+        let expected = match count {
+            0 => String::new(),
+            1 => format!("{letter}1"),
+            _ => format!("{letter}1 to {letter}{count}"),
+        };
+        self.cursor.error(at, message, &expected)
     }
 
     /// Parses a server.
@@ -139,16 +159,14 @@ impl Parser<'_> {
     /// Parses a client.
     pub(super) fn client(&mut self) -> ParseResult<ClientId> {
         let at = self.cursor.here();
-        let clients: Vec<String> = (1..=self.scope.clients).map(|number| format!("c{number}")).collect();
-        self.cursor.offer_words(clients.iter().map(String::as_str));
+        self.offer_clients();
         let word = self.cursor.peek_word().unwrap_or("");
-        match self.numbered_endpoint(word) {
-            Ok(Some(Place::Client(client))) => Ok(client),
-            Err(error) => Err(error),
-            Ok(Some(Place::Server(_))) => {
+        match self.numbered_endpoint(word)? {
+            Some(Place::Client(client)) => Ok(client),
+            Some(Place::Server(_)) => {
                 Err(self.cursor.error(at, format!("{word} is a server"), "a client: c1"))
             }
-            Ok(None) => Err(self.cursor.unexpected("a client: c1")),
+            None => Err(self.cursor.unexpected("a client: c1")),
         }
     }
 
@@ -243,12 +261,9 @@ impl Parser<'_> {
         self.offer_kinds();
 
         let word = self.cursor.peek_word().unwrap_or("");
-        let is_kind = !word.is_empty() && (self.kind_named(word).is_some() || !self.is_endpoint(word));
+        let is_sender = word.is_empty() || self.is_endpoint(word) || self.is_at_given_name();
+        let is_kind = self.kind_named(word).is_some() || !is_sender;
         if is_kind {
-            if self.kind_named(word).is_none() {
-                let at = self.cursor.here();
-                self.refuse_display_name(word, at)?;
-            }
             filter.kind = Some(self.kind()?);
             if comma && !self.cursor.eat(",") {
                 return Ok(filter);
@@ -275,10 +290,8 @@ impl Parser<'_> {
         Ok(filter)
     }
 
-    fn is_endpoint(&self, word: &str) -> bool {
-        let digits = word.strip_prefix(['n', 'c']).unwrap_or("");
-        let numbered = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-        numbered || matches!(word, "leader" | "follower" | "last-crashed")
+    pub(super) fn is_endpoint(&self, word: &str) -> bool {
+        is_numbered(word, 'c') || is_server(word) || self.scope.names.iter().any(|name| name == word)
     }
 
     fn endpoint_or_wildcard(&mut self) -> ParseResult<Option<Place>> {

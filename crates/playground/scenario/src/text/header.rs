@@ -1,7 +1,9 @@
 //! Parses the header: the language version, the protocol and the settings that come before the script.
 
 use super::cursor::Cursor;
+use super::endpoint::is_server;
 use super::error::ParseResult;
+use super::given_names::next_name;
 use super::parser::{Lines, Parser, Scope, likely_keyword, unknown_keyword};
 use super::preset::Presets;
 use super::specs::ProtocolSpecs;
@@ -33,18 +35,20 @@ fn is_setting(word: &str) -> bool {
 /// Returns true if a line starting with `word` belongs to the header. Unknown words do, so that a misspelled
 /// setting doesn't end the header. `network` and `disk` are also actions: they're settings unless they're
 /// followed by a link, `all` or a server.
-fn is_header_line(word: &str, rest: Cursor<'_>) -> bool {
+fn is_header_line(word: &str, rest: Cursor<'_>, names: &[String]) -> bool {
     match word {
-        "network" => !names_links(rest),
-        "disk" => !names_server(rest),
+        "network" => !names_links(rest, names),
+        "disk" => !names_server(rest, names),
         _ => is_setting(word) || !keywords().contains(&word),
     }
 }
 
-/// Parses the header, and leaves the first line of the script to be read next.
+/// Parses the header, and leaves the first line of the script to be read next. `given` are the names that stand for
+/// servers.
 pub(super) fn read(
     lines: &mut Lines<'_>,
     specs: &dyn ProtocolSpecs,
+    given: &[String],
 ) -> ParseResult<(Scenario, &'static ProtocolSpec)> {
     version(lines)?;
 
@@ -81,7 +85,7 @@ pub(super) fn read(
         options: Vec::new(),
     };
 
-    header.settings(lines, &key, specs)?;
+    header.settings(lines, &key, specs, given)?;
     if header.config.engine < FIRST_ENGINE_WITH_WARNINGS {
         lines.diagnostics.ignore_warnings();
     }
@@ -138,8 +142,7 @@ fn version(lines: &mut Lines<'_>) -> ParseResult<()> {
 
 fn quoted_title(line: Cursor<'_>) -> ParseResult<String> {
     let off = protocol::RuleSet::default();
-    let nothing =
-        Scope { spec: &EMPTY_SPEC, servers: 0, clients: 0, off, sides: Vec::new(), names: Vec::new() };
+    let nothing = Scope { spec: &EMPTY_SPEC, servers: 0, clients: 0, off, sides: Vec::new(), names: &[] };
     let mut parser = Parser::new(line, &nothing);
     let title = parser.quoted("the title", limits::CAPTION)?;
     parser.end()?;
@@ -217,15 +220,8 @@ impl<'a> Header<'a> {
     }
 
     /// Parses the rest of a setting whose keyword, `word`, is at offset `at`.
-    fn line(&mut self, line: Cursor<'a>, word: &str, at: usize) -> ParseResult<()> {
-        let scope = Scope {
-            spec: self.spec,
-            servers: self.config.servers,
-            clients: self.config.clients,
-            off: self.config.off,
-            sides: Vec::new(),
-            names: self.names.clone(),
-        };
+    fn line(&mut self, line: Cursor<'a>, word: &str, at: usize, given: &[String]) -> ParseResult<()> {
+        let scope = Scope::new(self.spec, &self.config, given);
         let mut parser = Parser::new(line, &scope);
 
         if let Some(above) = self.ordering_hint(word) {
@@ -300,13 +296,19 @@ impl<'a> Header<'a> {
     }
 
     /// Parses settings up to the first line that isn't one.
-    fn settings(&mut self, lines: &mut Lines<'a>, own: &str, specs: &dyn ProtocolSpecs) -> ParseResult<()> {
+    fn settings(
+        &mut self,
+        lines: &mut Lines<'a>,
+        own: &str,
+        specs: &dyn ProtocolSpecs,
+        given: &[String],
+    ) -> ParseResult<()> {
         while let Some(mut line) = lines.next() {
             let mut ahead = line;
             let at = line.here();
             let settings = SETTINGS.into_iter().filter(|(word, _)| is_supported(word, self.spec));
             line.offer(settings.filter(|(word, _)| !matches!(*word, "protocol" | "consensus")));
-            let Some(word) = ahead.word().filter(|word| is_header_line(word, ahead)) else {
+            let Some(word) = ahead.word().filter(|word| is_header_line(word, ahead, given)) else {
                 lines.push_back(line);
                 break;
             };
@@ -314,7 +316,7 @@ impl<'a> Header<'a> {
             line.word();
             let read = match word {
                 "compare" | "beside" => self.compared_protocols(line, word, at, own, specs),
-                _ if is_setting(word) => self.line(line, word, at),
+                _ if is_setting(word) => self.line(line, word, at, given),
                 _ => Err(line.error(at, unknown_keyword(word, self.spec), "")),
             };
             if let Err(error) = read {
@@ -371,17 +373,15 @@ impl<'a> Header<'a> {
 }
 
 /// Returns true if `network` is followed by `all` or an endpoint rather than a link setting.
-pub(super) fn names_links(mut line: Cursor<'_>) -> bool {
-    line.word().is_some_and(|word| !LINK_WORDS.contains(&word))
+pub(super) fn names_links(mut line: Cursor<'_>, names: &[String]) -> bool {
+    next_name(line, names).is_some_and(|(_, mut after)| after.eat("<->"))
+        || line.word().is_some_and(|word| !LINK_WORDS.contains(&word))
 }
 
-/// Returns true if the next word names a server.
-fn names_server(mut line: Cursor<'_>) -> bool {
-    let is_number = |digits: &str| !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-    line.word().is_some_and(|word| {
-        matches!(word, "leader" | "follower" | "last-crashed")
-            || word.strip_prefix('n').is_some_and(is_number)
-    })
+/// Returns true if `disk` is followed by a server rather than by a setting alone.
+fn names_server(mut line: Cursor<'_>, names: &[String]) -> bool {
+    next_name(line, names).is_some_and(|(_, mut after)| after.peek_char() != Some('.') && !after.at_end())
+        || line.word().is_some_and(is_server)
 }
 
 fn saturating_u8(number: u64) -> u8 {
@@ -430,8 +430,10 @@ impl Parser<'_> {
             return Err(self.cursor.error(at, message, ""));
         }
 
-        let twin = NodeId(self.scope.servers + 1).to_string();
-        if !self.cursor.eat_word(&twin) {
+        let twin = NodeId(self.scope.servers + 1);
+        if let Some((_, after)) = next_name(self.cursor, self.scope.names).filter(|(node, _)| *node == twin) {
+            self.cursor = after;
+        } else if !self.cursor.eat_word(&twin.to_string()) {
             let expected = format!("the first name after the cluster's servers, as in `twin {twin} of n1`");
             return Err(self.cursor.unexpected(&expected));
         }

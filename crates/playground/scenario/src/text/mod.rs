@@ -10,6 +10,7 @@ mod diagnostics;
 mod ending;
 mod endpoint;
 mod error;
+mod given_names;
 mod header;
 mod lines;
 mod names;
@@ -43,13 +44,18 @@ use parser::{Parser, Scope};
 use protocol::ProtocolSpec;
 use sim::{Action, Config};
 
-/// Parses a single action, such as `crash n1`.
+/// Parses a single action, such as `crash n1`. `names` are the servers' given names, if they have any.
 ///
 /// # Errors
 ///
 /// Fails if the text is invalid. The error is reported on line 1.
-pub fn parse_action(text: &str, spec: &ProtocolSpec, config: &Config) -> Result<Action, TextError> {
-    one_line(text, spec, config, |parser| {
+pub fn parse_action(
+    text: &str,
+    spec: &ProtocolSpec,
+    config: &Config,
+    names: &[String],
+) -> Result<Action, TextError> {
+    one_line(text, &Scope::new(spec, config, names), |parser| {
         let at = parser.cursor.here();
         let word = parser.cursor.word().unwrap_or("");
         parser.action(word)?.ok_or_else(|| parser.no_action(word, at))
@@ -62,28 +68,29 @@ pub fn parse_action(text: &str, spec: &ProtocolSpec, config: &Config) -> Result<
 ///
 /// Fails if the text is invalid. The error is reported on line 1.
 pub fn parse_condition(text: &str, spec: &ProtocolSpec, config: &Config) -> Result<crate::Expr, TextError> {
-    one_line(text, spec, config, |parser| parser.condition())
+    one_line(text, &Scope::new(spec, config, &[]), |parser| parser.condition())
 }
 
-/// Parses the name of a server or a client, such as `n1`, `leader` or `c1`.
+/// Parses the name of a server or a client, such as `n1`, `leader`, `c1` or one of the given `names`.
 ///
 /// # Errors
 ///
 /// Fails if the text is invalid. The error is reported on line 1.
-pub fn parse_endpoint(text: &str, spec: &ProtocolSpec, config: &Config) -> Result<sim::Place, TextError> {
-    one_line(text, spec, config, |parser| parser.endpoint())
+pub fn parse_endpoint(
+    text: &str,
+    spec: &ProtocolSpec,
+    config: &Config,
+    names: &[String],
+) -> Result<sim::Place, TextError> {
+    one_line(text, &Scope::new(spec, config, names), |parser| parser.endpoint())
 }
 
 fn one_line<T>(
     text: &str,
-    spec: &ProtocolSpec,
-    config: &Config,
+    scope: &Scope<'_>,
     read: impl FnOnce(&mut Parser<'_>) -> error::ParseResult<T>,
 ) -> Result<T, TextError> {
-    let servers = config.servers;
-    let clients = config.clients;
-    let scope = Scope { spec, servers, clients, off: config.off, sides: Vec::new(), names: Vec::new() };
-    let mut parser = Parser::new(Cursor::new(text, 1), &scope);
+    let mut parser = Parser::new(Cursor::new(text, 1), scope);
     let whole = characters::check_text(text).and_then(|()| read(&mut parser));
     whole.and_then(|read| parser.end().map(|()| read)).map_err(|error| *error)
 }

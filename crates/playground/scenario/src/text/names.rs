@@ -1,4 +1,4 @@
-//! Parses the `names` line, which says what to call the servers on screen.
+//! Parses the `names` line, which says what to call the servers.
 
 use super::characters::is_in_word;
 use super::cursor::{Cursor, excerpt};
@@ -46,7 +46,7 @@ pub(super) fn read(line: &mut Cursor<'_>) -> ParseResult<Vec<String>> {
     }
 }
 
-fn is_in_name(c: char) -> bool {
+pub(super) fn is_in_name(c: char) -> bool {
     is_in_word(c) || c == '-'
 }
 

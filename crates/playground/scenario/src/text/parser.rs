@@ -3,10 +3,12 @@
 use super::cursor::{Cursor, excerpt};
 use super::diagnostics::Diagnostics;
 use super::error::ParseResult;
+use super::given_names::UsedName;
 use super::specs::ProtocolSpecs;
 use super::{TextError, characters, vocabulary};
 use crate::{Scenario, limits};
 use protocol::{ProtocolSpec, RuleSet};
+use sim::Config;
 use std::fmt;
 
 /// The context used to resolve the names in a line.
@@ -18,8 +20,16 @@ pub(crate) struct Scope<'a> {
     pub(crate) off: RuleSet,
     /// The protocols being compared, or an empty list if there is no comparison.
     pub(crate) sides: Vec<&'a str>,
-    /// What the `names` line calls the servers, for the error about using one of those names.
-    pub(crate) names: Vec<String>,
+    /// The given names that stand for n1, n2 and so on.
+    pub(crate) names: &'a [String],
+}
+
+impl<'a> Scope<'a> {
+    /// Returns the scope of a run that isn't compared with other protocols.
+    pub(crate) fn new(spec: &'a ProtocolSpec, config: &Config, names: &'a [String]) -> Scope<'a> {
+        let Config { servers, clients, off, .. } = *config;
+        Scope { spec, servers, clients, off, sides: Vec::new(), names }
+    }
 }
 
 /// Parses one line. Sibling modules add the methods for their own parts of the grammar.
@@ -41,6 +51,8 @@ pub(crate) struct Parser<'a> {
     pub(crate) named: usize,
     /// True inside a condition on a named protocol, where protocol-specific names aren't available.
     pub(crate) in_named_protocol: bool,
+    /// The given names that have been resolved so far.
+    pub(crate) used_names: Vec<UsedName>,
 }
 
 impl<'a> Parser<'a> {
@@ -56,6 +68,7 @@ impl<'a> Parser<'a> {
             compares: false,
             named: 0,
             in_named_protocol: false,
+            used_names: Vec::new(),
         }
     }
 
@@ -130,7 +143,6 @@ pub fn read(text: &str, specs: &dyn ProtocolSpecs) -> Reading {
 
 /// Like [`read`], but with a custom size limit in bytes.
 pub(crate) fn read_within(max: usize, text: &str, specs: &dyn ProtocolSpecs) -> Reading {
-    let diagnostics = Diagnostics::default();
     // Some editors start files with a byte order mark.
     let normalized = characters::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
 
@@ -142,9 +154,16 @@ pub(crate) fn read_within(max: usize, text: &str, specs: &dyn ProtocolSpecs) -> 
         characters::check_text(&normalized)
     };
 
-    let read = checked.and_then(|()| read_all(&normalized, &diagnostics, specs));
-    let (source, mistakes) = diagnostics.finish(read);
-    Reading { source, mistakes }
+    let reading = |uses_names| {
+        let diagnostics = Diagnostics::default();
+        let read = checked.clone().and_then(|()| read_all(&normalized, &diagnostics, specs, uses_names));
+        let (source, mistakes) = diagnostics.finish(read);
+        Reading { source, mistakes }
+    };
+
+    // A text that is valid without the servers' given names keeps that meaning.
+    let plain = reading(false);
+    if plain.source.is_ok() { plain } else { reading(true) }
 }
 
 /// Parses a scenario and its rival. The caller must already have checked for forbidden characters.
@@ -152,8 +171,9 @@ pub(super) fn read_all(
     text: &str,
     diagnostics: &Diagnostics,
     specs: &dyn ProtocolSpecs,
+    uses_names: bool,
 ) -> ParseResult<Source> {
-    let mut lines = Lines { rest: text.lines(), number: 0, back: None, diagnostics };
+    let mut lines = Lines { rest: text.lines(), number: 0, back: None, diagnostics, uses_names };
     let (mut scenario, places) = read_one(&mut lines, specs)?;
 
     let Some(mut rival) = lines.next() else { return Ok(Source { scenario, places }) };
@@ -185,27 +205,29 @@ pub(super) fn read_all(
 
 /// Parses one scenario, up to `rival` or the end of the text.
 fn read_one(lines: &mut Lines<'_>, specs: &dyn ProtocolSpecs) -> ParseResult<(Scenario, Vec<TextPlace>)> {
-    let (mut scenario, spec) = super::header::read(lines, specs)?;
+    let names = lines.given_names().unwrap_or_default();
+    let (mut scenario, spec) = super::header::read(lines, specs, &names)?;
     let Scenario { config, protocol, beside, .. } = &scenario;
     let protocol = protocol.clone();
     let beside = beside.clone();
     let is_comparison = !beside.is_empty();
     let sides =
         [&protocol].into_iter().chain(&beside).filter(|_| is_comparison).map(String::as_str).collect();
-    let names = scenario.names.clone();
-    let scope =
-        Scope { spec, servers: config.servers, clients: config.clients, off: config.off, sides, names };
+    let scope = Scope { sides, ..Scope::new(spec, config, &names) };
 
     let places = super::lines::read(lines, &scope, &mut scenario)?;
     Ok((scenario, places))
 }
 
 /// Iterates over the lines that aren't blank or comments, with one line of pushback.
+#[derive(Clone)]
 pub(super) struct Lines<'a> {
     rest: std::str::Lines<'a>,
     number: u32,
     back: Option<Cursor<'a>>,
     pub(super) diagnostics: &'a Diagnostics,
+    /// True if the servers' given names stand for those servers.
+    uses_names: bool,
 }
 
 impl<'a> Lines<'a> {
@@ -222,6 +244,19 @@ impl<'a> Lines<'a> {
             }
         }
         None
+    }
+
+    /// Looks ahead for the next run's `names` line, because the settings above that line may use the names too.
+    fn given_names(&self) -> Option<Vec<String>> {
+        let mut ahead = self.uses_names.then(|| self.clone())?;
+        loop {
+            let mut line = ahead.next()?;
+            match line.word() {
+                Some("names") => return super::names::read(&mut line).ok(),
+                Some("rival") => return None,
+                _ => {}
+            }
+        }
     }
 
     /// Pushes a line back, so that it's returned next.

@@ -7,6 +7,7 @@ mod bounds;
 mod common;
 mod conditions;
 mod errors;
+mod given_names;
 mod link;
 mod pasted;
 mod round_trips;

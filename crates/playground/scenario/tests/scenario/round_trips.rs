@@ -56,7 +56,7 @@ proptest! {
     fn actions_round_trip_through_text(action in action()) {
         let config = read("clients 3\n").config;
         let text = print_action(&action, &TOY);
-        match parse_action(&text, &TOY, &config) {
+        match parse_action(&text, &TOY, &config, &[]) {
             Ok(read) => prop_assert_eq!(read, action),
             Err(error) => prop_assert!(false, "{}\n{}", error, text),
         }
