@@ -99,6 +99,19 @@ fn an_idle_cluster_shows_one_round_of_heartbeats_at_a_time() {
 }
 
 #[test]
+fn a_cluster_that_sends_nothing_moves_by_one_timer() {
+    for (cluster, script) in [("zab", "run 1s\ncrash n1\ncrash n2"), ("raft\nservers 1", "run 1s")] {
+        // This is far enough from the last new event for *Back* not to find it.
+        let mut run = played(cluster, &format!("{script}\nrun 1000s"));
+        for forward in [false, false, true, true, true, true] {
+            let before = run.frame().at;
+            assert!(run.skip_broadcast(forward));
+            assert!(run.frame().at.abs_diff(before) < 1_000_000, "{cluster}");
+        }
+    }
+}
+
+#[test]
 fn stepping_stops_where_the_story_waits_and_then_continues() {
     let mut run = sandbox("raft", "run 2s\nstop\nrun 1s\ncrash n1");
     run.seek_time(playground::Time::ms(1_500));

@@ -44,8 +44,8 @@ struct Scan {
 
 impl RunSession {
     /// Moves to the next or previous event that shows something new, or to where the story waits. If there is none
-    /// nearby, it moves by one round of heartbeats. Returns false at either end of the run. With `combines`, it
-    /// only stops at the last of several events that differ only in the server.
+    /// nearby, it moves by one round of heartbeats, or by one timer if nothing is sent. Returns false at either end of
+    /// the run. With `combines`, it only stops at the last of several events that differ only in the server.
     pub(crate) fn skip_repeats(&mut self, forward: bool, combines: bool) -> bool {
         if !forward {
             return self.previous_stop(combines).map(|event| self.seek(event + 1)).is_some();
@@ -101,7 +101,7 @@ impl RunSession {
             end += 1;
         }
 
-        (here..end).find(|event| self.starts_round(*event)).or((here..end).next_back())
+        self.first_repeat(here..end)
     }
 
     fn previous_stop(&mut self, combines: bool) -> Option<u32> {
@@ -111,13 +111,19 @@ impl RunSession {
 
         let stop =
             earlier.clone().rfind(|event| self.is_stop(*event) && !(combines && self.is_echoed(*event)));
-        stop.or_else(|| earlier.clone().rfind(|event| self.starts_round(*event))).or(earlier.min())
+        stop.or_else(|| self.first_repeat(earlier.rev()))
     }
 
-    /// Whether an event is a timer that sends messages.
-    fn starts_round(&self, event: u32) -> bool {
-        matches!(self.trace.records[event as usize].what, What::Timer(..))
-            && self.trace.messages.binary_search_by_key(&event, |message| message.sent_in).is_ok()
+    /// Returns where to stop among events that show nothing new: at the first timer that sends messages, or else at the
+    /// first timer, or else at the last event.
+    fn first_repeat(&self, events: impl Iterator<Item = u32> + Clone) -> Option<u32> {
+        let mut timers = events
+            .clone()
+            .filter(|event| matches!(self.trace.records[*event as usize].what, What::Timer(..)));
+        let sends =
+            |event: &u32| self.trace.messages.binary_search_by_key(event, |sent| sent.sent_in).is_ok();
+
+        timers.clone().find(sends).or_else(|| timers.next()).or_else(|| events.last())
     }
 
     /// Whether stepping stops after an event, which must have been computed.
