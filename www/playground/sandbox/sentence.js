@@ -17,7 +17,7 @@ export function sentence(parts, frame) {
   return withTerms(parts, commandStates(frame)).map((part) => {
     if (part.kind === "plain") return part.text;
     if (part.kind === "emphasis") return html`<b>${part.text}</b>`;
-    return chip(part.text, part.state, part.term);
+    return chip(part);
   });
 }
 

@@ -1,5 +1,6 @@
 // Shortens a label that doesn't fit, so that it still differs from the labels around it.
 
+import { cached } from "./cached.js";
 import { textWidth } from "./labels.js";
 
 /**
@@ -11,6 +12,16 @@ import { textWidth } from "./labels.js";
 const SIMPLE = /^[ -~]*$/;
 /** @type {Intl.Segmenter | undefined} */
 let segmenter;
+/** The most room that a label may claim in order to differ from the others, in ems. Three of these fit on a phone. */
+const MAX_CLAIM = 6;
+
+/** Splits a text into the letters that a user sees, so that an emoji or an accented letter stays in one piece. */
+const lettersOf = cached((text) => {
+  if (SIMPLE.test(text)) return text.split("");
+
+  segmenter ??= new Intl.Segmenter();
+  return Array.from(segmenter.segment(text), ({ segment }) => segment);
+});
 
 /**
  * Returns a label that fits a width. It loses its middle, because names and commands mostly differ at their ends. If
@@ -30,7 +41,7 @@ export function shortened(text, room, size, others = []) {
 
 /**
  * Returns the least width, from `room` up, in which a shortened label can't be mistaken for any of the others. It is
- * never more than the whole label needs.
+ * never more than the whole label needs. If `MAX_CLAIM` isn't enough, the label makes do with `room`.
  * @param {string} text
  * @param {number} room in pixels
  * @param {number} size the font size
@@ -38,9 +49,12 @@ export function shortened(text, room, size, others = []) {
  */
 export function roomToDiffer(text, room, size, others) {
   const whole = textWidth(text, size);
+  const most = Math.max(room, MAX_CLAIM * size);
+  if (whole > most && !ownCut(text, most, size, others)) return room;
+
   let needed = room;
-  while (needed < whole && !ownCut(text, needed, size, others)) needed += size / 2;
-  return Math.min(needed, whole);
+  while (needed < Math.min(whole, most) && !ownCut(text, needed, size, others)) needed += size / 2;
+  return Math.min(needed, whole, most);
 }
 
 /**
@@ -57,30 +71,18 @@ function ownCut(text, room, size, others) {
   while (most < letters.length - 1 && fits(cutOf(letters, most + 1, backsOf(letters, most + 1)[0])))
     most += 1;
 
-  const rivals = others.filter((other) => other !== text);
+  const rivals = [...new Set(others)].filter((other) => other !== text);
   /** @param {Cut} cut */
   const isOwn = (cut) => !rivals.some((rival) => couldStandFor(cut, rival)) && fits(cut);
   /** @param {string[]} rival */
   const differenceFrom = (rival) => letters.findIndex((letter, n) => letter !== rival[n]);
+  const differences = [...new Set(rivals.map(lettersOf).map(differenceFrom))];
 
   for (let kept = most; kept > 0; kept -= 1) {
-    const own =
-      cutsOf(letters, kept, [-1]).find(isOwn) ??
-      cutsOf(letters, kept, rivals.map(lettersOf).map(differenceFrom)).find(isOwn);
+    const own = cutsOf(letters, kept, [-1]).find(isOwn) ?? cutsOf(letters, kept, differences).find(isOwn);
     if (own) return own;
   }
   return undefined;
-}
-
-/**
- * Splits a text into the letters that a user sees, so that an emoji or an accented letter stays in one piece.
- * @param {string} text
- */
-function lettersOf(text) {
-  if (SIMPLE.test(text)) return text.split("");
-
-  segmenter ??= new Intl.Segmenter();
-  return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }
 
 /**
@@ -91,7 +93,7 @@ function lettersOf(text) {
  */
 function cutsOf(letters, kept, ends) {
   const backs = backsOf(letters, kept);
-  const cuts = [...new Set(ends)].flatMap((end) => backs.map((back) => cutOf(letters, kept, back, end)));
+  const cuts = ends.flatMap((end) => backs.map((back) => cutOf(letters, kept, back, end)));
   return cuts.filter(({ from }) => from + kept < letters.length);
 }
 

@@ -46,7 +46,7 @@ export class TextOnScreen {
     const { player, caption, survey } = this.host;
     const headline = !player || player.isFixed || caption || survey ? null : this.headlineOf(player);
     const named = { ...this.named, variables: this.variables };
-    return merged(named, mentionsInLooks(frame), ...(headline ? [mentionsInHeadline(headline, frame)] : []));
+    return merged(named, mentionsInLooks(frame), ...(headline ? [mentionsInHeadline(headline)] : []));
   }
 
   /**

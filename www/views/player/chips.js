@@ -24,12 +24,12 @@ const TOOLTIPS = {
 export const chipClasses = (state, term) => (state ? `chip ${entryClasses({ state, term })}` : "chip");
 
 /**
- * @param {string} text
- * @param {EntryState | null} state null for a neutral chip
- * @param {string} [term]
+ * Renders a chip, which is neutral if its state is null. Its tooltip has the whole of a shortened command.
+ * @param {{ text: string, command?: string, state: EntryState | null, term?: string }} entry
  */
-export function chip(text, state, term) {
-  return html`<span class=${chipClasses(state, term)} title=${state ? TOOLTIPS[state] : nothing}>${text}</span>`;
+export function chip({ text, command, state, term }) {
+  const tooltip = [state && TOOLTIPS[state], command].filter(Boolean).join(": ");
+  return html`<span class=${chipClasses(state, term)} title=${tooltip || nothing}>${text}</span>`;
 }
 
 /**
@@ -38,9 +38,7 @@ export function chip(text, state, term) {
  * @param {CommandStates} stateOf
  */
 export function withChips(sentence, stateOf) {
-  return partsOf(sentence, stateOf).map((part) =>
-    part.kind === "entry" ? chip(part.text, part.state, part.term) : part.text,
-  );
+  return partsOf(sentence, stateOf).map((part) => (part.kind === "entry" ? chip(part) : part.text));
 }
 
 const shapeStyles = css`

@@ -3,6 +3,8 @@
 
 import { IN_LATIN_WORD, IN_SPACED_WORD, wholeWord } from "../../ui/letters.js";
 import { stateOfEntry } from "../draw/entry.js";
+import { textWidth } from "../draw/labels.js";
+import { shortened } from "../draw/shorten.js";
 import { openAnswers } from "./story/picture-answers.js";
 
 /** @import { EntryState, EntryStatus } from "../draw/entry.js" */
@@ -17,8 +19,11 @@ import { openAnswers } from "./story/picture-answers.js";
 /**
  * A piece of a sentence. A command whose state is unknown or ambiguous is an entry without a state.
  * @typedef {Exclude<SentencePart, { kind: "entry" }>
- *   | { kind: "entry", text: string, state: EntryState | null, term?: string }} Part
+ *   | { kind: "entry", text: string, command?: string, state: EntryState | null, term?: string }} Part
  */
+
+/** The widest chip that fits in a title on a phone, in ems. The engine shortens its own sentences' commands to match. */
+const MAX_CHIP = 15;
 
 const LATIN_KEY = String.raw`(?<!${IN_LATIN_WORD})(?=\p{Ll})${IN_LATIN_WORD}+`;
 const OTHER_KEY = String.raw`(?<!${IN_SPACED_WORD})(?=[\p{Ll}\p{Lo}])(?:(?!\p{sc=Latin})${IN_SPACED_WORD})+`;
@@ -51,10 +56,27 @@ export function partsOf(text, stateOf) {
     .split(patternFor(text, stateOf))
     .map((piece, n) =>
       n % 2 === 1
-        ? { kind: "entry", text: piece, state: null, ...stateOf(piece) }
+        ? { kind: "entry", ...labelOf(piece, stateOf), state: null, ...stateOf(piece) }
         : { kind: "plain", text: piece },
     );
 }
+
+/**
+ * Returns the text of a command's chip, along with the whole command if that had to be shortened.
+ * @param {string} command
+ * @param {CommandStates} stateOf
+ * @returns {{ text: string, command?: string }}
+ */
+export function labelOf(command, { commands }) {
+  if (textWidth(command, 1) <= MAX_CHIP) return { text: command };
+  return { text: shortened(command, MAX_CHIP, 1, commands?.()), command };
+}
+
+/**
+ * Returns the whole command that a sentence's entry stands for.
+ * @param {{ text: string, command?: string }} entry
+ */
+export const commandOf = ({ text, command = text }) => command;
 
 /**
  * Adds the terms that tint the uncommitted entries in one of the engine's sentences.
@@ -65,7 +87,7 @@ export function partsOf(text, stateOf) {
 export function withTerms(parts, stateOf) {
   return parts.map((part) =>
     part.kind === "entry" && part.state === "uncommitted"
-      ? { ...part, term: stateOf(part.text)?.term }
+      ? { ...part, term: stateOf(commandOf(part))?.term }
       : part,
   );
 }
@@ -154,7 +176,7 @@ function stateIn(frame, command, history) {
   if (states.length > 0) return sharedState(states);
 
   return sharedState(
-    history.flatMap((part) => (part.kind === "entry" && part.text === command ? part.state : [])),
+    history.flatMap((part) => (part.kind === "entry" && commandOf(part) === command ? part.state : [])),
   );
 }
 

@@ -3,18 +3,16 @@
 use super::Narrator;
 use super::rows::entry_of;
 use super::sentence::{Phrase, say};
+use super::shorten::shortened;
 use super::views::{EntryState, SentencePart};
 use crate::explain::words::saved;
 use crate::play::journal::{CommitStatus, Entry, Happening, UserAction};
 use protocol::{Command, Content, Op};
 
-/// How many characters a long command keeps at its start and at its end, where its value is.
-const KEPT_AT_START: usize = 8;
-const KEPT_AT_END: usize = 12;
 /// How many key events are searched for commands that a shortened one could be mistaken for, and how many of those
-/// are compared with it. Two labels differ as long as one of the commands is among them.
+/// are compared with it.
 const MAX_EVENTS: usize = 500;
-const MAX_COMPARED: usize = 64;
+const MAX_COMPARED: usize = 32;
 
 impl Narrator<'_> {
     /// Returns a log entry as the page draws it, like a cell of the log.
@@ -23,13 +21,16 @@ impl Narrator<'_> {
     }
 
     pub(super) fn chip_as(&self, content: &Content, state: EntryState) -> Phrase {
-        Phrase(vec![SentencePart::Entry { text: self.content_label(content), state }])
+        let whole = content.command().map(|command| full_label(command.op()));
+        let text = self.content_label(content);
+        let command = whole.filter(|whole| *whole != text);
+        Phrase(vec![SentencePart::Entry { text, state, command }])
     }
 
     /// Returns a write's chip. If a rival in the same headline reads alike, the chip follows its client's name.
     pub(super) fn chip_beside(&self, write: &Command, state: EntryState, rival: Option<&Command>) -> Phrase {
         let chip = self.chip_as(&Content::Command(write.clone()), state);
-        let Some(rival) = rival.filter(|rival| rival.op() == write.op()) else { return chip };
+        let Some(rival) = rival.filter(|rival| self.reads_alike(write, rival)) else { return chip };
 
         let template = match write.seq().cmp(&rival.seq()) {
             _ if write.client() != rival.client() => "{0}'s {1}",
@@ -46,11 +47,16 @@ impl Narrator<'_> {
         Phrase(match *writes {
             [] => Vec::new(),
             [only] => chip(only).0,
-            [first, second] if first.op() != second.op() => {
+            [first, second] if !self.reads_alike(first, second) => {
                 say("{0} and {1}", &[&chip(first), &chip(second)])
             }
             [first, ..] => say("{0} and {1} more", &[&chip(first), &(writes.len() - 1)]),
         })
+    }
+
+    /// Whether two commands have the same label, because they are identical or only differ where they are shortened.
+    pub(super) fn reads_alike(&self, one: &Command, other: &Command) -> bool {
+        self.op_label(one.op()) == self.op_label(other.op())
     }
 
     pub(super) fn state_of(&self, entry: &Entry) -> EntryState {
@@ -88,63 +94,4 @@ impl Narrator<'_> {
 
 pub(super) fn full_label(op: &Op) -> String {
     saved(op).unwrap_or_else(|| op.to_string())
-}
-
-/// Keeps both ends of a label. If any of the others has the same ends, it also keeps the word in which they differ.
-fn shortened(text: &str, others: impl Iterator<Item = String>) -> String {
-    let mut offsets = text.char_indices().map(|(offset, _)| offset);
-    let (Some(from), Some(to)) = (offsets.nth(KEPT_AT_START), offsets.nth_back(KEPT_AT_END - 1)) else {
-        return text.to_owned();
-    };
-
-    let is_alike =
-        |other: &String| other != text && other.starts_with(&text[..from]) && other.ends_with(&text[to..]);
-    let from = others.filter(is_alike).map(|other| end_of_difference(text, &other)).fold(from, usize::max);
-
-    match text.get(from..to) {
-        Some(middle) if middle.chars().count() > 1 => format!("{}…{}", &text[..from], &text[to..]),
-        _ => text.to_owned(),
-    }
-}
-
-/// Returns the offset just after the first word in which a label differs from another.
-fn end_of_difference(text: &str, other: &str) -> usize {
-    let shared = text.chars().zip(other.chars()).take_while(|(own, theirs)| own == theirs).count();
-    let mut rest = text.char_indices().skip(shared + 1);
-    rest.find(|(_, letter)| !letter.is_alphanumeric()).map_or(text.len(), |(offset, _)| offset)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::shortened;
-
-    fn labels(texts: &[&str]) -> Vec<String> {
-        texts.iter().map(|text| shortened(text, texts.iter().map(ToString::to_string))).collect()
-    }
-
-    #[test]
-    fn a_long_command_keeps_its_ends() {
-        assert_eq!(
-            labels(&[
-                "config/cluster/leader=node-b",
-                "config/cluster/leader=node-c",
-                "twenty-one=characters"
-            ]),
-            ["config/c…eader=node-b", "config/c…eader=node-c", "twenty-one=characters"]
-        );
-    }
-
-    #[test]
-    fn commands_with_the_same_ends_keep_what_differs() {
-        let accounts = ["account:1001:balance=100", "account:2002:balance=100"];
-        assert_eq!(labels(&accounts), accounts);
-
-        assert_eq!(
-            labels(&["заказы/север/1041/склад/статус=отправлен", "заказы/север/1042/склад/статус=отправлен"]),
-            ["заказы/север/1041…ус=отправлен", "заказы/север/1042…ус=отправлен"]
-        );
-
-        let [short, long] = [30, 31].map(|length| format!("x={}", "a".repeat(length)));
-        assert_eq!(labels(&[&short, &long]), [short, long]);
-    }
 }

@@ -10,6 +10,7 @@ mod labels;
 mod requests;
 mod rows;
 mod sentence;
+mod shorten;
 mod views;
 
 pub use views::{

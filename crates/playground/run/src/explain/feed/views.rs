@@ -25,6 +25,10 @@ pub enum SentencePart {
         text: String,
         /// What has become of the entry.
         state: EntryState,
+        /// The whole command, as on its entry in a log. Absent unless `text` is shortened.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(feature = "types", ts(optional))]
+        command: Option<String>,
     },
 }
 

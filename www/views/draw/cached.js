@@ -1,0 +1,23 @@
+// Caches what has been worked out about a text, because every frame draws nearly the same labels.
+
+const MAX_ENTRIES = 2_000;
+
+/**
+ * @template T
+ * @param {(text: string) => T} compute
+ * @returns {(text: string) => T} a function with the same results, which callers mustn't modify
+ */
+export function cached(compute) {
+  /** @type {Map<string, T>} */
+  const results = new Map();
+
+  return (text) => {
+    const known = results.get(text);
+    if (known !== undefined) return known;
+
+    if (results.size >= MAX_ENTRIES) results.clear();
+    const result = compute(text);
+    results.set(text, result);
+    return result;
+  };
+}
