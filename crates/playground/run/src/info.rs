@@ -3,12 +3,14 @@
 
 use crate::display::sheet::SheetLineView;
 use crate::explain::rules::kind_name;
+use crate::explain::words::saved;
 use crate::run::{ENGINE, Run};
 use crate::text::is_manual;
 use crate::views::{NetworkView, OpenAt};
 use protocol::{KindInfo, OptionInfo, OptionKind, ProtocolSpec, TimerInfo};
 use scenario::{Line, Scenario, print, words_of};
 use serde::Serialize;
+use sim::Action;
 
 /// A protocol's name and terminology.
 #[derive(Clone, Debug, Serialize)]
@@ -147,6 +149,8 @@ pub struct Info {
     pub client_retries: u8,
     /// True if the script never advances the clock (manual mode).
     pub by_hand: bool,
+    /// The number of characters in the longest write that the script submits, such as 3 for `x=1`.
+    pub longest_write: usize,
     /// The position at which the link opens.
     pub open_at: Option<OpenAt>,
     /// The steps of the story.
@@ -175,6 +179,7 @@ pub fn info(run: &dyn Run, open_at: Option<OpenAt>) -> Info {
         client_timeout: config.client_timeout.0,
         client_retries: config.client_retries,
         by_hand: is_manual(scenario),
+        longest_write: scenario.lines.iter().filter_map(write_length).max().unwrap_or(0),
         open_at,
         story: story(&scenario.lines),
         struck: struck(run),
@@ -237,11 +242,17 @@ pub fn recorded_info(spec: &'static ProtocolSpec, title: String, servers: u8) ->
         client_timeout: 0,
         client_retries: 0,
         by_hand: false,
+        longest_write: 0,
         open_at: None,
         story: Vec::new(),
         struck: None,
         engine: EngineInfo { version: ENGINE, format: 1 },
     }
+}
+
+fn write_length(line: &Line) -> Option<usize> {
+    let Line::Act { action: Action::Submit { op, .. }, .. } = line else { return None };
+    Some(saved(op)?.chars().count())
 }
 
 fn story(lines: &[Line]) -> Vec<StoryStep> {
