@@ -13,9 +13,11 @@ let previousDrag = new AbortController();
  * @param {(event: MouseEvent) => void} follow
  */
 export function drag(press, follow) {
-  if (press.button !== 0 || !press.isPrimary) return;
+  if (press.button !== 0) return;
 
   previousDrag.abort();
+  if (!press.isPrimary) return; // a second finger makes a pinch
+
   previousDrag = new AbortController();
   const { signal } = previousDrag;
 

@@ -96,6 +96,31 @@ test("the page scrolls from an embedded sandbox's ring and tabs, and no link is 
   expect((await callFigure(page, "frame")).cuts).toEqual([]);
 });
 
+for (const [zoom, viewport] of [
+  ["zooms the page", "width=device-width"],
+  ["does nothing if the page can't be zoomed", "width=device-width, user-scalable=no"],
+])
+  test(`a pinch on a figure ${zoom}, and cuts no link`, async ({ page, show }) => {
+    await show(figureWith(three), `<meta name="viewport" content="${viewport}">`);
+    await callFigure(page, "halt");
+    await settled(page);
+
+    const { x, y } = await middleOf(page.locator("playground-stage"));
+    const session = await page.context().newCDPSession(page);
+    const touch = (type, ...offsets) =>
+      session.send("Input.dispatchTouchEvent", {
+        type,
+        touchPoints: offsets.map((offset, id) => ({ x: x + offset, y, id })),
+      });
+    await touch("touchStart", -10, 10);
+    for (let offset = 30; offset <= 130; offset += 20) await touch("touchMove", -offset, offset);
+    await touch("touchEnd");
+
+    await expect.poll(() => page.evaluate(() => visualViewport.scale > 1)).toBe(viewport.endsWith("width"));
+    await settled(page);
+    expect((await callFigure(page, "frame")).cuts).toEqual([]);
+  });
+
 test("a server's menu opens in view in an iframe that is taller than the screen", async ({
   page,
   show,

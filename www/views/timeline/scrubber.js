@@ -15,7 +15,7 @@ export const scrubberStyles = css`
   [role="slider"] {
     border-radius: 4px;
     cursor: ew-resize;
-    touch-action: pan-y;
+    touch-action: pan-y pinch-zoom;
     user-select: none;
     -webkit-user-select: none;
   }
