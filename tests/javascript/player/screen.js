@@ -21,7 +21,7 @@ export class Screen {
   /** @param {string} text a scenario */
   static async open(text) {
     vi.useFakeTimers();
-    const screen = new Screen(Run);
+    const screen = new this(Run);
     await screen.wait(openPlayer(screen.connection, text, screen.player));
     screen.presenter.reset();
     screen.story.begin(screen.player.info);

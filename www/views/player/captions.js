@@ -60,6 +60,11 @@ export class Captions {
   /** True once a run with a rule off has started. */
   hasForked = false;
 
+  /** Leaves time for the current caption, because the user may not have seen it while playback was stopped. */
+  readAgain() {
+    this.said = null;
+  }
+
   /** @param {Player} player */
   follow(player) {
     const { frame, isPlaying, hasTarget } = player;

@@ -337,7 +337,7 @@ export class RunElement extends BaseElement {
   }
 
   /**
-   * Updates the story and the user's state for a new frame.
+   * Updates the story and the user's state for a new frame. This may stop playback, but only a press or a call starts it.
    * @param {Frame} frame
    * @param {number} now
    */
@@ -348,11 +348,9 @@ export class RunElement extends BaseElement {
     // Without a story bar there is nothing to read, so playback doesn't wait for the user.
     if (!this.hasStoryBar) return presenter.followImpact(frame);
 
-    if (story.hasJustEnded) {
-      // After a free ending, the cluster keeps running under the user's control.
-      if (story.endsFree) player.playUnlessPaused();
-      else if (player.isTicking && !player.hasTarget) player.stopUntilAction();
-    }
+    // After a free ending, the cluster keeps running under the user's control.
+    const isAtEnd = story.hasJustEnded && !story.endsFree;
+    if (isAtEnd && player.isTicking && !player.hasTarget) player.stopUntilAction();
     presenter.follow(frame, now);
   }
 

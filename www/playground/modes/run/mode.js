@@ -166,16 +166,20 @@ export class RunMode {
    * @param {unknown} [detail]
    */
   async do(kind, detail) {
-    const { firstScreen, modes, player, presenter } = this.page;
+    const { firstScreen, modes, player, presenter, story } = this.page;
     // The first press also ends the first screen's replay, and applies to the moment at which that stops.
     if (firstScreen.invitation) await player.caughtUp();
 
+    const wasOver = player.isStoryOver;
     const own = modes.handlerFor(kind);
     if (own) await own(detail);
     else if (kind === "back") await presenter.goBack();
     else if (kind === "answer") await presenter.answer(Number(detail));
     else if (kind === "step") await player.move((cursor) => toStep(cursor, Number(detail)));
     else await this.go(kind);
+
+    // The first story ends by handing a running cluster to the user.
+    if (story.endsFree && player.isStoryOver && !wasOver) player.playUnlessPaused();
   }
 
   /** @param {string} kind */
