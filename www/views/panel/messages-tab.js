@@ -7,8 +7,9 @@ import { isManual, manualModeCalls } from "../../engine/manual-mode.js";
 import { formatTime } from "../../ui/format.js";
 import { templateWithNames } from "../../ui/names.js";
 import { fieldsTextOf, messageText } from "../stage/message-text.js";
+import { messageRows } from "./message-rows.js";
 
-/** @import { MessageFrame, NodeFrame } from "../../engine/types" */
+/** @import { NodeFrame } from "../../engine/types" */
 /** @import { PanelView, Sender } from "./panel.js" */
 
 /**
@@ -17,22 +18,22 @@ import { fieldsTextOf, messageText } from "../stage/message-text.js";
  */
 export function messagesTab({ frame, info }, send) {
   const isTimed = !isManual(frame);
-  const messages = [...frame.messages].sort((a, b) => a.dueAt - b.dueAt);
-  const order = isTimed && messages.length > 1 ? ", in order of arrival" : "";
+  const rows = messageRows(frame.messages, isTimed, info.protocol.term);
+  const order = rows.length < 2 ? "" : isTimed ? ", in order of arrival" : ", oldest first";
   const toggle = send("manual", { calls: manualModeCalls(frame, isTimed), on: isTimed });
 
   return html`
     <div class="switch-row">
-      <p class="hint">${messages.length} in flight${order}</p>
+      <p class="hint">${rows.length} in flight${order}</p>
       <label>
         Deliver manually <input type="checkbox" role="switch" .checked=${!isTimed} @change=${toggle}>
       </label>
     </div>
     <ul class="held">
       ${repeat(
-        messages,
-        ({ id }) => id,
-        (message) => templateWithNames(messageTemplate(message, isTimed, send), info),
+        rows,
+        ({ message }) => message.id,
+        (row) => templateWithNames(messageTemplate(row, isTimed, send), info),
       )}
       ${repeat(
         isTimed ? [] : frame.nodes,
@@ -43,13 +44,14 @@ export function messagesTab({ frame, info }, send) {
 }
 
 /**
- * @param {MessageFrame} message
+ * @param {import("./message-rows.js").MessageRow} row
  * @param {boolean} isTimed false with manual delivery, where a message has no arrival time
  * @param {Sender} send
  */
-function messageTemplate(message, isTimed, send) {
+function messageTemplate({ message, note }, isTimed, send) {
   const { id, from, to, kind, says, lost, sentAt, dueAt } = message;
   const text = messageText(message);
+  const remark = [note, lost && "will be lost"].filter(Boolean).join(", ");
   /** @param {Event} event */
   const openMenu = (event) => send("ask", { target: `m${id}`, element: event.currentTarget })();
   const times = `Sent at ${formatTime(sentAt)}, ${lost ? "lost" : "arrives"} at ${formatTime(dueAt)}.`;
@@ -58,14 +60,14 @@ function messageTemplate(message, isTimed, send) {
     <li>
       <span class="route" translate="no">${from} → ${to}</span>
       <details>
-        <summary><b>${kind}</b>${lost ? html` <span class="dim">will be lost</span>` : nothing}</summary>
+        <summary><b>${kind}</b>${remark ? html` <span class="dim">${remark}</span>` : nothing}</summary>
         <p class="hint">${fieldsTextOf(message)}${says ? ". " : ""}${isTimed ? times : ""}</p>
       </details>
       <span class="moves">
         <button class="plain" aria-label="Deliver ${text}" ?disabled=${lost}
           @click=${send("step", ["deliver", [id]])}>Deliver</button>
         <button class="plain" aria-label="Drop ${text}" @click=${send("do", ["drop", [id]])}>Drop</button>
-        <button class="plain" aria-haspopup="menu" aria-label="More actions for ${kind} to ${to}"
+        <button class="plain" aria-haspopup="menu" aria-label="More actions for ${kind} to ${to}${note && `, ${note}`}"
           @click=${openMenu}>More</button>
       </span>
     </li>`;
