@@ -93,6 +93,24 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
     },
   );
 
+  test.each([3, 5, 9])(
+    "a message to or from one of %i servers that is cut off ends on the border",
+    (count) => {
+      for (const alone of named("n", count)) {
+        const others = named("n", count).filter((name) => name !== alone);
+        const layout = computeLayout(cluster(count, [[alone], others]), SANDBOX, width, height);
+
+        for (const ends of others.flatMap((other) => [
+          [alone, other],
+          [other, alone],
+        ])) {
+          const { path, end } = linkOf(...ends, layout).toBorder;
+          expect(distanceToLines(layout.border, pointAt(path, end)), ends.join(" to ")).toBeLessThan(2);
+        }
+      }
+    },
+  );
+
   test.each([2, 3, 4, 5])("with %i servers, every arrow is readable and has its own lane", (count) => {
     for (const preset of [SANDBOX, STORY]) {
       const layout = computeLayout(cluster(count), preset, width, height);

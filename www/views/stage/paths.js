@@ -10,8 +10,15 @@ import { boxOf, discRadius, headOf, isServer, positionOf } from "./layout.js";
 
 /** @typedef {Point & { dx: number, dy: number, r: number }} Body the area within `r` of the box x ± dx, y ± dy */
 /**
- * A path, how far along it the border is, and some points on the part before the border.
- * @typedef {{ path: Curve, border: number | null, points: Point[] }} Link
+ * @typedef {object} Link
+ * @property {Curve} path
+ * @property {Point[]} points some points on the part of the path before the border
+ * @property {{ path: Curve, end: number } | null} toBorder the path of a message that the border stops, and how far
+ *   along it that happens
+ */
+/**
+ * A curve between two centres, and the part of it that is drawn, as fractions of the curve.
+ * @typedef {{ curve: Curve, start: number, end: number }} Lane
  */
 
 /** How far to pull a pair of lanes towards the centre of the ring, in server radii, straightest first. */
@@ -22,7 +29,7 @@ const LANE = { end: 0.75, control: 2 };
 const READABLE = 4;
 /** The width of a long term or entry, such as `ballot 2.3`, in ems. */
 const ATTACHMENT_WIDTH = 5.5;
-/** How far a message gets if the border is right next to its sender. A shorter arrow would have no direction. */
+/** An arrow that the border stops within this fraction of its path is too short to have a direction. */
 const MIN_FLIGHT = 0.15;
 /** The space between an arrow and a server's halo or a client's card, in pixels. */
 const CLEARANCE = 4;
@@ -41,26 +48,63 @@ export function linkOf(from, to, layout) {
   const key = `${from}-${to}`;
   if (!links.has(key)) {
     const [a, b] = [from, to].sort();
-    const [there, back] = lanesBetween(a, b, layout).map((path) => linkAlong(path, layout));
-    linksByLayout.set(layout, links.set(`${a}-${b}`, there).set(`${b}-${a}`, back));
+    const [there, back] = lanesBetween(a, b, layout);
+    links.set(`${a}-${b}`, linkAlong(there, layout)).set(`${b}-${a}`, linkAlong(back, layout));
+    linksByLayout.set(layout, links);
   }
   return links.get(key);
 }
 
+/** @param {Lane} lane */
+const pathOf = ({ curve, start, end }) => section(curve, start, end);
+
 /**
- * @param {Curve} path
+ * @param {Lane} lane
  * @param {Layout} layout
  * @returns {Link}
  */
-function linkAlong(path, layout) {
+function linkAlong(lane, layout) {
+  const path = pathOf(lane);
   const points = pointsAlong(path);
+  const end = borderOn(path, layout);
+  if (end === null) return { path, points, toBorder: stretchedToBorder(lane, layout) };
+
+  return {
+    path,
+    points: points.slice(0, Math.ceil(end * (points.length - 1)) + 1),
+    toBorder: end < MIN_FLIGHT ? stretchedToBorder(lane, layout) : { path, end },
+  };
+}
+
+/**
+ * Lengthens a lane's path to reach a border that hugs its sender or its recipient.
+ * @param {Lane} lane
+ * @param {Layout} layout
+ * @returns {Link["toBorder"]} null if the lane doesn't cross the border
+ */
+function stretchedToBorder({ curve, start, end }, layout) {
+  const border = borderOn(curve, layout);
+  if (border === null) return null;
+
+  // Near its start, a curve advances by twice the distance to its control point.
+  const rim = layout.radius / (2 * distance(curve.a, curve.c));
+  const first = border > end ? start : Math.min(start, rim, border);
+  const last = Math.max(end, border);
+  return { path: section(curve, first, last), end: (border - first) / (last - first) };
+}
+
+/**
+ * Returns how far along a curve it first crosses the border, or null if it doesn't.
+ * @param {Curve} curve
+ * @param {Layout} layout
+ */
+function borderOn(curve, { border }) {
+  const points = pointsAlong(curve);
   for (let n = 1; n < points.length; n += 1) {
-    const share = crossingAt(layout.border, points[n - 1], points[n]);
-    if (share === null) continue;
-    const border = Math.max((n - 1 + share) / (points.length - 1), MIN_FLIGHT);
-    return { path, border, points: points.slice(0, n + 1) };
+    const share = crossingAt(border, points[n - 1], points[n]);
+    if (share !== null) return (n - 1 + share) / (points.length - 1);
   }
-  return { path, border: null, points };
+  return null;
 }
 
 /**
@@ -99,7 +143,7 @@ function cheapest(choices, costOf) {
 }
 
 /**
- * Returns the paths there and back.
+ * Returns the lanes there and back.
  * @param {string} from a server or a client
  * @param {string} to a server
  * @param {Layout} layout
@@ -132,27 +176,31 @@ function lanesBetween(from, to, layout) {
   const costOf = (path) =>
     Math.max(0, READABLE * discRadius(layout) - distance(path.a, path.b)) +
     3 * pointsAlong(path).filter(isHit).length;
-  return lanesOf(cheapest(middles, (middle) => Math.max(...lanesOf(middle).map(costOf))));
+  return lanesOf(cheapest(middles, (middle) => Math.max(...lanesOf(middle).map(pathOf).map(costOf))));
 }
 
 /**
- * Returns the right-hand lane of a curve, from where it leaves its sender to where it reaches its recipient.
+ * Returns the right-hand lane of a curve, which is drawn from where it leaves its sender to where it reaches its
+ * recipient.
  * @param {Curve} middle
  * @param {string} from
  * @param {string} to
  * @param {Layout} layout
+ * @returns {Lane}
  */
 function laneOf({ a, c, b }, from, to, layout) {
   const head = headOf(layout);
-  const lane = {
+  const curve = {
     a: toRight(a, a, c, head * LANE.end),
     c: toRight(c, a, b, head * LANE.control),
     b: toRight(b, c, b, head * LANE.end),
   };
 
   const ends = [...bodiesOf(from, layout, discRadius(layout)), ...bodiesOf(to, layout, CLEARANCE)];
-  const parts = partsOutside(lane, ends).sort((p, q) => distance(q.a, q.b) - distance(p.a, p.b));
-  return parts[0] ?? section(lane, 0.49, 0.51);
+  const lengthOf = (/** @type {Lane} */ { start, end }) =>
+    distance(pointAt(curve, start), pointAt(curve, end));
+  const [longest] = lanesOutside(curve, ends).sort((p, q) => lengthOf(q) - lengthOf(p));
+  return longest ?? { curve, start: 0.49, end: 0.51 };
 }
 
 /**
@@ -208,13 +256,22 @@ function gapTo(bodies, point) {
  * @param {Body[]} bodies
  */
 export function partsOutside(curve, bodies) {
+  return lanesOutside(curve, bodies).map(pathOf);
+}
+
+/**
+ * @param {Curve} curve
+ * @param {Body[]} bodies
+ * @returns {Lane[]}
+ */
+function lanesOutside(curve, bodies) {
   const maxSpeed = 2 * Math.max(1, distance(curve.a, curve.c), distance(curve.c, curve.b));
   const parts = [];
   let start = null;
 
   for (let t = 0; t < 1; ) {
     const gap = gapTo(bodies, pointAt(curve, t));
-    if (gap < 0 && start !== null) parts.push(section(curve, start, t));
+    if (gap < 0 && start !== null) parts.push({ curve, start, end: t });
     start = gap < 0 ? null : (start ?? t);
     // No edge is nearer than the gap, so a step of that length can't skip one.
     t += Math.max(1, Math.abs(gap)) / maxSpeed;

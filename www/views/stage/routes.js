@@ -18,7 +18,7 @@ import { discOf, drawnMessages, isLookedAt, isOutsideSpotlight } from "./spotlig
  * @property {"yes" | "no" | null} disc what the message answers, if it is a reply
  */
 
-/** How far along its path a lost message disappears, on a cut link and on a lossy one. */
+/** How far along its path a lost message disappears, on a cut link without a border and on a lossy one. */
 const LOST_AT = { cut: 0.5, loss: 0.74 };
 
 /** With more messages than this, those that a step doesn't name are only drawn as short arrows. */
@@ -38,15 +38,16 @@ export function routesOf({ frame, layout }, terms) {
     .filter(isPlaced)
     .map((message) => {
       const { from, to, lost, family, term } = message;
-      const { path, border } = linkOf(from, to, layout);
+      const { path, toBorder } = linkOf(from, to, layout);
       const isCut = lost && frame.cuts.some((cut) => cut.from === from && cut.to === to);
-      const lostAt = isCut ? (border ?? LOST_AT.cut) : LOST_AT.loss;
+      const lostAt = isCut ? LOST_AT.cut : LOST_AT.loss;
+      const flight = (isCut && toBorder) || { path, end: lost ? lostAt : 1 };
       const tone = family === "client" ? "request" : terms.current.has(term) ? "current" : "old";
       const emphasis = isLookedAt(message, frame)
         ? "looked"
         : isOutsideSpotlight(message, frame)
           ? "aside"
           : "";
-      return { message, path, end: lost ? lostAt : 1, tone, emphasis, disc: discOf(message, frame) };
+      return { message, ...flight, tone, emphasis, disc: discOf(message, frame) };
     });
 }
