@@ -212,6 +212,33 @@ function played(protocol, script) {
   return run;
 }
 
+test("a story doesn't count the running servers halfway through simultaneous crashes", async () => {
+  const run = played("raft", "servers 5; run 1500ms; crash n2; crash n3; crash n4; crash n5; run 1s");
+  expect(
+    captionsOf(await propose(run))
+      .join(" ")
+      .match(/\d of 5 servers \w+ running/g),
+  ).toEqual(["1 of 5 servers is running"]);
+});
+
+test("a long story tells the partition that one of its steps shows", async () => {
+  const writes = [2, 3, 4, 5].map((n) => `submit c1 -> n3 set x=${n}; run 1s`).join("; ");
+  const early = "run 1500ms; partition n2; run 700ms; heal; run 1500ms";
+  const run = played(
+    "multi-paxos",
+    `clients 2; seed 43; auto-retry off; ${early}; partition n1; crash n1; restart n1; submit c1 -> n3 set x=1; run 1500ms; ${writes}`,
+  );
+  const { steps } = await propose(run);
+
+  const shown = steps.map(({ position }) => {
+    run.seek(position);
+    return run.frame().cuts.length > 0;
+  });
+  const changes = steps.filter((_, n) => shown[n] !== (shown[n - 1] ?? false));
+  for (const { caption } of changes) expect(caption).toMatch(/cut off|healed/);
+  expect(changes.length).toBeGreaterThan(0);
+});
+
 /** Opens the story that is proposed for a run, at its last step. */
 async function storyAtEnd(run) {
   const draft = await propose(run);

@@ -31,6 +31,7 @@ export const shareChooser = new StepChooser({
   isRequest: ({ info }) => info?.effect === "request",
   isResult: (event) =>
     event.isEnding || event.kind === "answered" || (event.kind === "committed" && isWrite(event)),
+  isBackdrop: (act) => keywordOf(act) === "partition",
   reactions: [
     ["elected", "recovered", "truncated", "stalled"],
     ["stepped-down", "cannot-commit", "caught-up"],

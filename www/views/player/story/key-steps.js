@@ -23,6 +23,8 @@
  * @property {(event: StoryEvent) => boolean} isResult true for an outcome that must be told
  * @property {KeyEventKind[][]} reactions the kinds of event that fill spare steps, in order of importance
  * @property {(act: StoryEvent) => string[] | null} repairsOf the kinds of action that end a lasting one, or else null
+ * @property {(act: StoryEvent) => boolean} [isBackdrop] true for a lasting fault that is told, with its repair, if any
+ *   step shows it
  * @property {(last: StoryEvent, event: StoryEvent) => boolean} isSameStep true if an event shares the last one's step
  */
 
@@ -131,7 +133,7 @@ export class StepChooser {
    *   position at which each act's episode is over
    */
   #tiersFrom(start, { acts, ends, outcomes, harm }) {
-    const { isResult, reactions } = this.tables;
+    const { isResult, isBackdrop, reactions } = this.tables;
     const kept = acts.filter((_, n) => ends[n] >= start);
 
     // The leader and the last write set the scene, even if they come from an episode that is left out.
@@ -148,7 +150,17 @@ export class StepChooser {
     const tiers = reactions.map((kinds) =>
       recent.filter((event) => kinds.some((kind) => kind === event.kind)),
     );
-    return [kept.concat(recent.filter(isResult), harm), ...tiers];
+    const told = kept.concat(recent.filter(isResult), harm);
+
+    const backdrops = acts.flatMap((act, n) => {
+      const isShown = [...told, ...recent].some(
+        ({ position }) => position > act.position && position < ends[n],
+      );
+      return isShown && isBackdrop?.(act)
+        ? [act, ...acts.filter(({ position }) => position === ends[n])]
+        : [];
+    });
+    return [[...new Set(told.concat(backdrops))], ...tiers];
   }
 
   /**
