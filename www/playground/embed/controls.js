@@ -43,6 +43,9 @@ export function figureContent(figure) {
 export function showsHeadline({ player, story, steps, live, opener }) {
   const { frame, info } = player;
   if (!frame || !info) return false;
+  // After a violation, only the headline acknowledges the user's actions.
+  if (live.isOn && frame.harm) return true;
+
   const isReplay = player.isWithoutRule || opener.cameFrom !== null;
   const isOwnRun = story.isFree && steps.hasLeftSteps && !isReplay && !frame.attempt;
   return hasHeadline({ frame, info: isOwnRun || live.isOn ? { ...info, story: [] } : info });

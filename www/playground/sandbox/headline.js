@@ -111,7 +111,8 @@ export class PlaygroundHeadline extends FeedElement {
     const earlier = id < 0 ? none : `Back to: ${plainText(sentence)}`;
     const text = id < this.action.id ? earlier : plainText(sentence);
 
-    const isUnheard = headline.title === this.lastTitle;
+    const isInDetails = this.activity !== "playing" && id > this.action.id && headline.action.length > 0;
+    const isUnheard = headline.title === this.lastTitle && !isInDetails;
     if (id !== this.action.id) this.action = { id, text: isUnheard ? text : "" };
     this.lastTitle = headline.title;
   }

@@ -17,7 +17,8 @@ import { stepPicture } from "./story.js";
 export function momentPicture(moment, appearance = {}, sentence = "") {
   const { frame, info } = moment;
   const { harm } = frame;
-  const violation = harm ? `${harm.harm} ${harm.clients} ${harm.how} That breaks ${harm.promise}.` : "";
+  const account = harm ? [harm.harm, harm.now, harm.clients, harm.how, `That breaks ${harm.promise}.`] : [];
+  const violation = account.filter(Boolean).join(" ");
   const given = sentence || captionAt(moment);
   const caption = withNames(given || violation, info);
 

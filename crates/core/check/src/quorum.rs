@@ -5,7 +5,7 @@
 
 use crate::checker::Checker;
 use crate::invariant::Invariant;
-use crate::violation::{Subject, Witness, with_commas};
+use crate::violation::{Evidence, Subject, Witness, with_commas};
 use protocol::{Index, Members, NodeId, NodeSet, is_majority};
 
 /// An entry that is short of a majority because of disk damage.
@@ -138,7 +138,8 @@ impl Checker {
             return;
         };
 
-        self.violate(Invariant::QuorumDurability, shortfall.culprit, commit.node, |checker| {
+        let invariant = Invariant::QuorumDurability;
+        self.violate_with(Evidence::Damage, invariant, shortfall.culprit, commit.node, |checker| {
             let committed = checker.spec.committed;
             let (what, index_text) = checker.entry_text(commit.entry);
             let first =

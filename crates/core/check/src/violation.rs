@@ -56,6 +56,8 @@ pub enum Evidence {
     RanTwice(ClientId),
     /// A server skipped this index and applied a later one.
     LeftOut(Index),
+    /// Damage to the second witness's log left an entry on too few disks. The entry itself may be intact.
+    Damage,
     /// A majority accepted a different value for the same slot.
     TwoChosen,
     /// This server returned an older state than the client had already seen.

@@ -44,7 +44,7 @@ fn waiting(cluster: &dyn Cluster, server: &dyn Server) -> Vec<String> {
 pub(crate) fn note(cluster: &dyn Cluster, server: &dyn Server) -> Option<String> {
     let disk = disk(cluster, server).filter(|_| server.disk_latency() != cluster.config().disk)?;
     let waits = match (&disk.waiting[..], server.unsynced()) {
-        ([], 0) => return server.disk_latency().waits().then(|| "its disk hangs".to_owned()),
+        ([], 0) => return Some(format!("its disk {}", disk.state)),
         ([], 1) => "a write is pending".to_owned(),
         ([], writes) => format!("{writes} writes are pending"),
         ([one], _) => format!("{one} is waiting"),

@@ -8,6 +8,7 @@
 //! longer on screen, such as an entry that was committed and then overwritten, the sentences have to state
 //! it.
 
+mod disks;
 mod inner;
 mod replies;
 
@@ -18,6 +19,7 @@ use crate::explain::words::{
 };
 use crate::frame::{Fault, Frame, ImpactView, NodeFrame};
 use crate::play::cluster::{Cluster, Server};
+use crate::play::session::RunSession;
 use crate::text::{listed, with_full_stop};
 use check::{Checker, Evidence, Subject, Violation, Witness};
 use protocol::{NodeId, Op, ProtocolSpec};
@@ -65,13 +67,9 @@ pub(crate) fn in_order<'a>(checker: &'a Checker, spec: &ProtocolSpec) -> Vec<&'a
 }
 
 /// Explains the violations in a frame. Returns `None` if all invariants hold.
-pub(crate) fn impact(
-    cluster: &dyn Cluster,
-    checker: &Checker,
-    frame: &Frame,
-    violations: &[&Violation],
-) -> Option<ImpactView> {
+pub(crate) fn impact(session: &RunSession, frame: &Frame, violations: &[&Violation]) -> Option<ImpactView> {
     let first = *violations.first()?;
+    let (cluster, checker) = (session.cluster(), &session.cursor.checker);
     let scene = Scene { cluster, checker, frame, violations };
     let is_seen = violations.iter().any(|violation| SEEN_BY_CLIENTS.contains(&violation.promise));
 
@@ -90,6 +88,9 @@ pub(crate) fn impact(
 
     Some(ImpactView {
         harm: impact,
+        now: disks::whereabouts(session, broken)
+            .filter(|_| lost.is_none() && faults.is_empty())
+            .unwrap_or_default(),
         reaches_client: is_seen || !acknowledged.is_empty() && !faults.is_empty(),
         clients: clients.unwrap_or_else(|| {
             if !acknowledged.is_empty() {
@@ -100,7 +101,7 @@ pub(crate) fn impact(
                 "No client has noticed yet.".to_owned()
             }
         }),
-        how,
+        how: disks::broken_assumption(session).unwrap_or(how),
         promise: invariant.name,
         says: invariant.words,
         faults,
@@ -235,10 +236,11 @@ impl<'a> Scene<'a> {
         let pair = saved(op)?;
 
         let elected = about(op).find(|violation| violation.promise == "leader-completeness");
-        let leader = &self.leaders().first()?.name;
-        let how = match elected.and_then(|elected| elected.witnesses[1].place) {
-            Some(leader) => format!("{leader} became the leader without it."),
-            None => format!("{leader} is the leader and doesn't have it."),
+        let leader = self.leaders().first().map(|leader| &leader.name);
+        let how = match (elected.and_then(|elected| elected.witnesses[1].place), leader) {
+            (Some(leader), _) => format!("{leader} became the leader without it."),
+            (None, Some(leader)) => format!("{leader} is the leader and doesn't have it."),
+            (None, None) => "No server has it any more.".to_owned(),
         };
 
         let read = self.wrong_read(op.key()).filter(|(reader, _)| *reader != client || !is_done(operation));
@@ -255,7 +257,7 @@ impl<'a> Scene<'a> {
         };
 
         let clients = clients.as_deref().map(capitalise);
-        let faults = vec![lack(leader, &pair)];
+        let faults = leader.map(|leader| lack(leader, &pair)).into_iter().collect();
         let account =
             Account { impact, clients, how, faults, writes: Some(vec![pair.clone()]), lost: Some(pair) };
         Some((elected.or_else(|| about(op).next()).or(self.violations.first())?, account))
@@ -264,7 +266,13 @@ impl<'a> Scene<'a> {
     /// Returns true if a write is gone for good: either no log has it, or the leader has committed a
     /// conflicting entry at or before its index.
     fn is_lost(&self, pair: &str) -> bool {
-        let Some(leader) = self.leaders().first().copied() else { return false };
+        let Some(leader) = self.leaders().first().copied() else {
+            let mut in_flight = self.frame.messages.iter().flat_map(|message| &message.entries);
+            let has_it = |node: &NodeFrame| self.may_have(node, pair) || self.holds(&node.name, pair);
+            return self.cluster.spec().has_leader
+                && !self.frame.nodes.iter().any(has_it)
+                && !in_flight.any(|entry| entry.chip == pair);
+        };
         if self.may_have(leader, pair) || self.holds(&leader.name, pair) {
             return false;
         }
@@ -411,7 +419,7 @@ impl<'a> Scene<'a> {
         if has(|subject| matches!(subject, Subject::Members(_))) {
             return Account {
                 impact: format!(
-                    "{} and {} disagree about who is in the cluster.",
+                    "{} and {} disagreed about who is in the cluster.",
                     name_of(one),
                     name_of(other)
                 ),
@@ -436,7 +444,7 @@ impl<'a> Scene<'a> {
         } else if spec.has_leader {
             "Two different commands took the same position in the log.".to_owned()
         } else {
-            "The servers disagree about which value was chosen.".to_owned()
+            "The servers learned different values.".to_owned()
         };
 
         let choice = if is_choice { "Two values were chosen: " } else { "" };

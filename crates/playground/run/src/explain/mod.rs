@@ -11,6 +11,7 @@
 
 pub(crate) mod branch_names;
 pub(crate) mod caption;
+mod copies;
 mod counts;
 pub(crate) mod difference;
 pub(crate) mod event;

@@ -18,6 +18,8 @@ mod leaders;
 mod replies;
 mod values;
 
+pub(crate) use hardware::failed_disk;
+
 use crate::explain::caption;
 use crate::explain::event::lane_name;
 use crate::frame::RuleCite;

@@ -49,6 +49,8 @@ pub struct WitnessView {
 pub struct ImpactView {
     /// The impact, in one short sentence.
     pub harm: String,
+    /// Where a committed write is now, if the impact only says what happened to it earlier. Otherwise empty.
+    pub now: String,
     /// What clients have seen of it.
     pub clients: String,
     /// True once a client has received a reply that is false or has since become false.
@@ -63,7 +65,7 @@ pub struct ImpactView {
     pub faults: Vec<Fault>,
     /// The replies that clients have received and that can't be correct.
     pub false_answers: Vec<OpName>,
-    /// The write that is gone for good, such as `x=1`, if that is the impact. The fault is then at the leader.
+    /// The write that is gone for good, such as `x=1`, if that is the impact. The fault is then at the leader, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub lost: Option<String>,

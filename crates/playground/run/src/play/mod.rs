@@ -1,6 +1,7 @@
 //! Plays a scenario line by line, checks its invariants, and manages checkpoints and branches.
 
 pub(crate) mod action_text;
+pub(crate) mod blame;
 pub(crate) mod budget;
 pub(crate) mod cluster;
 pub(crate) mod conditions;

@@ -6,6 +6,7 @@
 //! and any later lines of the scenario are kept as a branch.
 
 use crate::play::action_text::PastAction;
+use crate::play::blame::Blame;
 use crate::play::budget;
 use crate::play::cluster::Cluster;
 use crate::play::ending::{TwoRunStory, without_ending};
@@ -71,6 +72,7 @@ pub(crate) struct RunSession {
     /// The runner that the sequence diagram last replayed with, so that its next event needs no checkpoint.
     pub(crate) diagram_replay: Option<Box<ScriptRunner>>,
     pub(super) stops: Stops,
+    pub(crate) blame: Blame,
     /// The playback time, which is never before the cursor's last event.
     pub(crate) at: Time,
     /// The user has continued past every waiting line (such as `stop`) before this one.
@@ -102,6 +104,7 @@ impl RunSession {
             cursor: start.clone(),
             diagram_replay: None,
             stops: Stops::default(),
+            blame: Blame::default(),
             checkpoints: vec![start],
             spacing: FIRST_SPACING,
             past_actions: Vec::new(),

@@ -201,7 +201,7 @@ fn a_snapshot_transfer_goes_back_to_the_offset_that_the_follower_asks_for() {
     assert_eq!(
         stuck_in_engine_6("raft\noption snapshot-chunk 1", &script),
         "n3 isn't catching up. n3 is connected to the leader, n1, but it's behind and has made no progress for at \
-         least 2 s."
+         least 2 s. n3 restarted."
     );
 }
 

@@ -31,7 +31,8 @@ fn the_headline_says_why_a_wiped_follower_stays_empty() {
     let script = format!("{WRITTEN}\n{WIPED}\nexpect n3.last == 0");
     assert_eq!(
         headline(played(settings, &script).as_mut()),
-        "n3 isn't catching up. n1 didn't resend the entries that n3 lost, because the rule for that is switched off."
+        "n3 isn't catching up. n1 didn't resend the entries that n3 lost, because the rule for that is switched off. \
+         n3 restarted."
     );
     let replaced = format!("{script}\nfire n2 election\nrun 1s\nexpect n3.kv[x] == 1");
     assert!(!headline(played(settings, &replaced).as_mut()).contains("resend"));

@@ -2,11 +2,12 @@
 //!
 //! The title is the most important fact, in the order of [`HeadlineKind`]. Whatever the title, the body also
 //! reports the latest change of leader, discarded entry and retry since the last action, unless they are old
-//! news by now. Background is only included if there's room for it.
+//! news by now, and that action itself if nothing else answers it. Background is only included if there's room for it.
 //!
 //! `Draft::cluster` chooses the subject, and each submodule has the sentences for one subject. A method that
 //! is named after a subject sets the title, and one that starts with `add_` only extends the body.
 
+mod action;
 mod answers;
 mod commits;
 mod decree;
@@ -31,7 +32,7 @@ use super::sentence::{Sentence, Value, append, plain, say, text_of, unemphasised
 use super::views::{HeadlineKind, HeadlineView};
 use crate::explain::rules::has_needed_setup;
 use crate::frame::ImpactView;
-use crate::play::journal::{Entry, Happening, KeyEvent, Retry, ServerState, Style, UserAction};
+use crate::play::journal::{Entry, Happening, KeyEvent, Retry, ServerState, Style};
 use protocol::{Content, NodeId, NodeSet, RoleKind};
 use sim::Outcome;
 
@@ -42,10 +43,8 @@ const MAX_EVENTS: usize = 500;
 
 pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> HeadlineView {
     let latest: Vec<&KeyEvent> = narrator.journal.events.iter().rev().take(MAX_EVENTS).collect();
-    // A figure switches retries along with the user's own action, which is the one to answer.
-    let is_action = |event: &&KeyEvent| matches!(&event.what, Happening::Acted(action) if *action != UserAction::SwitchRetries);
     // The news is whatever has happened since the last action.
-    let news = &latest[..latest.iter().position(is_action).unwrap_or(latest.len())];
+    let news = &latest[..action::last_action_in(&latest).unwrap_or(latest.len())];
 
     let mut draft = Draft {
         narrator,
@@ -53,6 +52,8 @@ pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> H
         news,
         kind: HeadlineKind::Steady,
         title: Sentence::new(),
+        subject: None,
+        starts_with_action: false,
         hint: "",
         body: Vec::new(),
         reported: Vec::new(),
@@ -65,7 +66,7 @@ pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> H
         (None, Some(limit)) => {
             draft.title(HeadlineKind::Steady, "This run ends here.", &[]);
             draft.state("It has reached a limit: {0}.", &[&limit]);
-            return draft.finish();
+            return draft.finish(Sentence::new());
         }
         _ if narrator.style == Style::Program => draft.program(),
         _ => draft.built_in(),
@@ -73,7 +74,13 @@ pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> H
 
     draft.add_news();
     draft.add_dormant_rules();
-    draft.finish()
+    let action = draft.add_action().unwrap_or_default();
+    draft.finish(action)
+}
+
+/// Returns the number of characters in some sentences, with a space after each.
+fn length_of<'a>(sentences: impl Iterator<Item = &'a Sentence>) -> usize {
+    sentences.map(|sentence| text_of(sentence).chars().count() + 1).sum()
 }
 
 fn is_leader_change(what: &Happening) -> bool {
@@ -95,6 +102,10 @@ struct Draft<'a> {
     news: &'a [&'a KeyEvent],
     kind: HeadlineKind,
     title: Sentence,
+    /// The key event that the title is about.
+    subject: Option<&'a KeyEvent>,
+    /// True if the body doesn't refer back to the title, so that the last action can go before it.
+    starts_with_action: bool,
     hint: &'static str,
     /// The sentences of the body, each with whether it has to stay.
     body: Vec<(Sentence, bool)>,
@@ -108,6 +119,12 @@ impl<'a> Draft<'a> {
     fn title(&mut self, kind: HeadlineKind, template: &'static str, values: &[&dyn Value]) {
         self.kind = kind;
         self.title = say(template, values);
+        self.subject = None;
+    }
+
+    /// Notes that the title is about the newest matching event since the last action, if there is one.
+    fn title_is_about(&mut self, is_wanted: impl Fn(&Happening) -> bool) {
+        self.subject = self.news.iter().copied().find(|event| is_wanted(&event.what));
     }
 
     /// Adds a sentence that is left out if there's no room for it.
@@ -195,6 +212,7 @@ impl<'a> Draft<'a> {
             if !self.discarded_write(discard) {
                 self.discard(discard);
             }
+            self.subject = Some(event);
             if self.narrator.journal.is_stalled {
                 self.add_stall();
             }
@@ -213,6 +231,7 @@ impl<'a> Draft<'a> {
                 Some(disruption) => self.disrupted(disruption),
                 None => self.step_down(node, reason),
             }
+            self.subject = Some(event);
             return match leaders.first() {
                 _ if self.narrator.journal.is_stalled => self.add_stall(),
                 Some(leader) => self.add_leader(leader),
@@ -319,18 +338,16 @@ impl<'a> Draft<'a> {
         self.hint = "";
     }
 
-    fn finish(mut self) -> HeadlineView {
-        let length = |body: &[(Sentence, bool)]| -> usize {
-            body.iter().map(|(sentence, _)| text_of(sentence).chars().count() + 1).sum()
-        };
+    fn finish(mut self, action: Sentence) -> HeadlineView {
         // Drop details from the end until the body fits, but never leave it empty.
-        while length(&self.body) > MAX_BODY
+        while length_of(self.body.iter().map(|(sentence, _)| sentence)) > MAX_BODY
             && self.body.len() > 1
             && let Some(last) = self.body.iter().rposition(|(_, must_stay)| !must_stay)
         {
             self.body.remove(last);
         }
 
+        let first_write = self.first_write();
         let sentences: Vec<Sentence> = self.body.into_iter().map(|(sentence, _)| sentence).collect();
         let mut body = Sentence::new();
         for sentence in &sentences {
@@ -344,8 +361,11 @@ impl<'a> Draft<'a> {
             kind: self.kind,
             title: text_of(&self.title),
             title_parts: self.title,
+            key_event: self.subject.map(|event| event.id),
             body,
             sentences,
+            action,
+            first_write,
             hint: self.hint.to_owned(),
             dormant: self
                 .narrator

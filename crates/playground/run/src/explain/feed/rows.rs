@@ -545,8 +545,10 @@ fn targets(action: &UserAction) -> NodeSet {
         UserAction::Cut { from, to } | UserAction::Restore(from, to) => {
             NodeSet::of([*from, *to].into_iter().filter_map(server_of))
         }
-        UserAction::Heal | UserAction::Snapshot(..) | UserAction::SwitchRetries | UserAction::Other => {
-            NodeSet::default()
-        }
+        UserAction::Heal
+        | UserAction::Snapshot(..)
+        | UserAction::SwitchRetries
+        | UserAction::ReleaseTimers
+        | UserAction::Other => NodeSet::default(),
     }
 }

@@ -91,6 +91,16 @@ pub(super) fn text_of(sentence: &[SentencePart]) -> String {
     sentence.iter().map(SentencePart::text).collect()
 }
 
+/// Drops whatever follows the first sentence of a plain text.
+pub(super) fn first_sentence(text: Sentence) -> Sentence {
+    match &text[..] {
+        [SentencePart::Plain { text }] => {
+            vec![plain(text.split_inclusive(". ").next().unwrap_or(text).trim_end())]
+        }
+        _ => text,
+    }
+}
+
 /// Removes the emphasis from a sentence.
 pub(super) fn unemphasised(sentence: Sentence) -> Sentence {
     let mut result = Sentence::new();

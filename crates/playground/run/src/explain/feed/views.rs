@@ -25,10 +25,6 @@ pub enum SentencePart {
         text: String,
         /// What has become of the entry.
         state: EntryState,
-        /// The whole command, as on its entry in a log. Absent unless `text` is shortened.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        #[cfg_attr(feature = "types", ts(optional))]
-        command: Option<String>,
     },
 }
 
@@ -171,10 +167,18 @@ pub struct HeadlineView {
     pub title: String,
     /// The title, with the entries that it names.
     pub title_parts: Vec<SentencePart>,
+    /// The ID of the key event that the title is about. Absent if the title describes a state or an action.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub key_event: Option<usize>,
     /// The details, including any change of leader, discarded entry or retry since the last action.
     pub body: Vec<SentencePart>,
     /// The same details sentence by sentence, for a view that only has room for the first few.
     pub sentences: Vec<Vec<SentencePart>>,
+    /// The sentence among them that only acknowledges the last action. Empty if the others answer it.
+    pub action: Vec<SentencePart>,
+    /// A sentence on how many disks have the run's first committed write. Empty until there is one.
+    pub first_write: Vec<SentencePart>,
     /// What to try first in an untouched cluster, or empty. An interactive view can show it in place of the
     /// body.
     pub hint: String,
@@ -199,6 +203,9 @@ pub struct FeedView {
     pub valid_from: u32,
     /// The first later position at which they may differ, unless the run is changed.
     pub valid_until: u32,
+    /// Each entry that these sentences have shortened, with its whole command. A label that could stand for several
+    /// commands is left out.
+    pub shortened: Vec<(String, String)>,
 }
 
 /// Something that led to a key event.

@@ -4,35 +4,43 @@
 
 use super::Account;
 use crate::explain::words::{content, name_of};
-use check::Violation;
+use check::{Evidence, Violation};
 use protocol::{ProtocolSpec, Quorums};
 
 /// Three templates for each invariant: what the first witness had established, if that is worth a sentence,
-/// what has gone wrong, and what that means or which requirement it breaks. See [`inner_sentences`] for the
-/// placeholders.
-const SENTENCES: [(&str, [&str; 3]); 20] = [
+/// what went wrong, and what that meant or which requirement it breaks. What went wrong is in the past tense, because
+/// the sentence stays on screen whatever the servers do next. See [`inner_sentences`] for the placeholders.
+const SENTENCES: [(&str, [&str; 3]); 21] = [
     (
         "learned-is-chosen",
-        ["", "$a has applied $x before a $q stored it.", "A server may only apply a chosen value."],
+        ["", "$a applied $x before a $q stored it.", "A server may only apply a chosen value."],
     ),
     (
         "commit-on-majority",
         [
             "",
-            "$a has treated $x as committed too early.",
+            "$a treated $x as committed too early.",
             "A $q has to save the log up to an entry from $a's term first.",
         ],
     ),
-    ("commit-on-quorum", ["", "$a has treated $x as committed too early.", "A $q has to save it first."]),
+    ("commit-on-quorum", ["", "$a treated $x as committed too early.", "A $q has to save it first."]),
     (
         "quorum-durability",
-        ["$a commits $x.", "$b has lost $x, which was committed.", "A committed entry has to stay on a $q."],
+        ["$a commits $x.", "$b lost $x, which was committed.", "A committed entry has to stay on a $q."],
+    ),
+    (
+        "quorum-durability-damage",
+        [
+            "$a commits $x.",
+            "Damage to $b's log left $x on too few disks.",
+            "A committed entry has to stay on a $q.",
+        ],
     ),
     (
         "same-state",
         [
             "",
-            "$a and $b have applied the same commands but have different data.",
+            "$a and $b applied the same commands but got different data.",
             "The same commands have to give the same data.",
         ],
     ),
@@ -40,60 +48,56 @@ const SENTENCES: [(&str, [&str; 3]); 20] = [
         "commit-never-goes-back",
         [
             "$a learns how much of its log is committed.",
-            "$a has forgotten that some of its entries are committed.",
+            "$a forgot that some of its entries were committed.",
             "A running server's commit index may only go up.",
         ],
     ),
-    ("validity", ["", "$a has settled on a value that nobody sent.", "The clients asked for other values."]),
+    ("validity", ["", "$a settled on a value that nobody sent.", "The clients asked for other values."]),
     (
         "integrity",
-        [
-            "",
-            "$a has applied a value that no leader proposed.",
-            "A server may only apply a leader's proposals.",
-        ],
+        ["", "$a applied a value that no leader proposed.", "A server may only apply a leader's proposals."],
     ),
     (
         "log-matching",
         [
             "$a stores $x in $t.",
-            "The logs of $a and $b match at one entry but differ before it.",
-            "Their histories have diverged.",
+            "The logs of $a and $b matched at one entry but differed before it.",
+            "Their histories had diverged.",
         ],
     ),
     (
         "log-matching-alone",
         [
             "$a stores $x in $t.",
-            "$a has kept $x but not the entries before it.",
-            "Its log now mixes two histories.",
+            "$a kept $x but not the entries before it.",
+            "That mixed two histories in its log.",
         ],
     ),
     (
         "log-terms-never-decrease",
         [
             "$a stores $x in $t.",
-            "$b has stored $y, from $u, after a newer entry.",
-            "Its log is now out of order.",
+            "$b stored $y, from $u, after a newer entry.",
+            "That put its log out of order.",
         ],
     ),
     (
         "global-primary-order",
-        ["", "$b has applied $y, from $u, after an entry from $t.", "Its history is out of order."],
+        ["", "$b applied $y, from $u, after an entry from $t.", "That put its history out of order."],
     ),
     (
         "local-primary-order",
         [
             "$a proposes $x.",
-            "$b has applied $y out of order.",
-            "It doesn't directly follow the proposal before it.",
+            "$b applied $y out of order.",
+            "It didn't directly follow the proposal before it.",
         ],
     ),
     (
         "primary-integrity",
         [
             "$a starts proposing in $t without $y.",
-            "$b has applied $y, but $a started $t without it.",
+            "$b applied $y, but $a started $t without it.",
             "That entry is from $u, so $a's proposals were based on the wrong state.",
         ],
     ),
@@ -101,7 +105,7 @@ const SENTENCES: [(&str, [&str; 3]); 20] = [
         "leader-append-only",
         [
             "$a becomes the leader for $t.",
-            "$a has deleted entries from its own log while leading.",
+            "$a deleted entries from its own log while leading.",
             "A leader may only append to its log.",
         ],
     ),
@@ -109,28 +113,28 @@ const SENTENCES: [(&str, [&str; 3]); 20] = [
         "safe-to-propose",
         [
             "$a proposes $x in $t, which a $q has accepted or may still accept.",
-            "$b has proposed $y in $u, although $x may be chosen.",
+            "$b proposed $y in $u, although $x might have been chosen.",
             "A later proposal has to keep such a value.",
         ],
     ),
     (
         "one-value-a-",
-        ["$a proposes $x in $t.", "Both $x and $y have been proposed in $t.", "Only one of them is allowed."],
+        ["$a proposes $x in $t.", "Both $x and $y were proposed in $t.", "Only one of them is allowed."],
     ),
-    ("vote-once-a-", ["$a votes in $t.", "$a has voted twice in $t.", "It only has one vote."]),
+    ("vote-once-a-", ["$a votes in $t.", "$a voted twice in $t.", "It only has one vote."]),
     (
         "promise-never-goes-back",
         [
             "$a promises to ignore anything older than $t.",
-            "$a has gone back from $t to $u.",
-            "That breaks its promise to ignore older messages.",
+            "$a went back from $t to $u.",
+            "That broke its promise to ignore older messages.",
         ],
     ),
     (
         "persist-before-send",
         [
             "",
-            "$a has sent a message before saving its state to disk.",
+            "$a sent a message before saving its state to disk.",
             "What a server says has to survive a crash.",
         ],
     ),
@@ -148,8 +152,11 @@ pub(super) fn account(violation: &Violation, spec: &ProtocolSpec, quorums: Quoru
 /// with the word for a quorum.
 pub(crate) fn inner_sentences(violation: &Violation, spec: &ProtocolSpec, quorums: Quorums) -> [String; 3] {
     let [one, other] = &violation.witnesses;
-    let is_alone = violation.promise == "log-matching" && one.place == other.place;
-    let key = if is_alone { "log-matching-alone" } else { violation.promise };
+    let key = match violation.promise {
+        "log-matching" if one.place == other.place => "log-matching-alone",
+        "quorum-durability" if violation.evidence == Evidence::Damage => "quorum-durability-damage",
+        key => key,
+    };
     let Some((_, sentences)) = SENTENCES.iter().rfind(|(start, _)| key.starts_with(start)) else {
         return [String::new(), format!("{}.", violation.text), String::new()];
     };

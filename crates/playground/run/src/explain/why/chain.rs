@@ -6,7 +6,7 @@
 //! was undone. This module picks the account, adds the step that a missing rule would have prevented, and
 //! drops the least important sentences if there are too many.
 
-use super::hardware::{Suspects, culprit};
+use super::hardware::{HardwareFault, Suspects, culprit};
 use super::history::{Entry, History, Report};
 use super::{WhyStep, WhyView, arrived, step};
 use crate::explain::caption::cite;
@@ -60,6 +60,8 @@ pub(super) struct Chain<'a> {
     pub(super) quorums: Quorums,
     /// The servers whose hardware may be to blame. An account that knows which ones it relied on narrows them down.
     pub(super) suspects: Suspects,
+    /// The hardware failure that is to blame, if any.
+    pub(super) culprit: Option<HardwareFault>,
     /// The sentences, in the order of their events.
     sentences: Vec<Sentence>,
 }
@@ -73,26 +75,30 @@ pub(super) fn explain(session: &RunSession, about: &str) -> Result<WhyView, Erro
     let violations = in_order(&session.cursor.checker, session.spec());
     let worst = *violations.first().ok_or("no invariant has been violated so far")?;
 
-    let history = History::of(session);
-    let mut chain = Chain {
-        history: &history,
-        spec: session.spec(),
-        quorums: session.cluster().quorums(),
-        suspects: Suspects::disks_of(history.all_servers()),
-        sentences: Vec::new(),
-    };
-
-    if chain.spec.is_program() {
-        chain.program(worst);
-    } else {
-        let root = chain.account(worst).unwrap_or_else(|| chain.inner(worst));
-        chain.add_fault(root);
-    }
-
-    Ok(WhyView { about: about.to_owned(), value: String::new(), steps: chain.steps(), lacks: Vec::new() })
+    let steps = Chain::of(&History::of(session), worst).steps();
+    Ok(WhyView { about: about.to_owned(), value: String::new(), steps, lacks: Vec::new() })
 }
 
 impl<'a> Chain<'a> {
+    pub(super) fn of(history: &'a History<'a>, worst: &'a Violation) -> Chain<'a> {
+        let mut chain = Chain {
+            history,
+            spec: history.session.spec(),
+            quorums: history.session.cluster().quorums(),
+            suspects: Suspects::disks_of(history.all_servers()),
+            culprit: None,
+            sentences: Vec::new(),
+        };
+
+        if chain.spec.is_program() {
+            chain.program(worst);
+        } else {
+            let root = chain.account(worst).unwrap_or_else(|| chain.inner(worst));
+            chain.add_fault(root);
+        }
+        chain
+    }
+
     /// Adds a sentence, which needn't have its full stop.
     pub(super) fn say(&mut self, event: u32, part: Part, text: String) {
         self.insert(Sentence { event, part, text, rule: None });
@@ -214,8 +220,9 @@ impl<'a> Chain<'a> {
         let session = self.history.session;
         let end = root.violation.position;
         let Some(Departure { event, node, rule, sentence }) = self.find_fault(root) else {
-            return match culprit(session, &self.history.hardware_faults, self.suspects, root.violation) {
-                Some(event) => self.add_hardware_fault(event),
+            self.culprit = culprit(session, &self.history.hardware_faults, self.suspects, root.violation);
+            return match self.culprit {
+                Some(fault) => self.add_hardware_fault(fault.event),
                 None => self.add_small_quorums(),
             };
         };

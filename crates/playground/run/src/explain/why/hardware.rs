@@ -5,7 +5,11 @@
 //! the failure. A replay alone isn't enough, because any failure can change the timing that a violation needed.
 
 use super::at;
+use super::chain::Chain;
+use super::history::History;
 use crate::explain::futures::{avoids, script_until};
+use crate::explain::impact::in_order;
+use crate::play::blame::FailedDisk;
 use crate::play::session::RunSession;
 use check::Violation;
 use protocol::{NodeId, NodeSet, Span};
@@ -101,14 +105,14 @@ impl Suspects {
     }
 }
 
-/// Returns the event of the failure that caused a violation. The suspects' failures are undone one after the other,
+/// Returns the failure that caused a violation. The suspects' failures are undone one after the other,
 /// latest first, until the run is safe.
 pub(super) fn culprit(
     session: &RunSession,
     faults: &[HardwareFault],
     suspects: Suspects,
     violation: &Violation,
-) -> Option<u32> {
+) -> Option<HardwareFault> {
     // Fast clocks come last, because undoing even an innocent one can change who wins an election.
     let is_fast = |fault: &&HardwareFault| fault.failure == Failure::FastClock;
     let in_order =
@@ -121,8 +125,21 @@ pub(super) fn culprit(
         script.lines[fault.line] = fault.harmless();
         from = from.min(fault.event);
         if avoids(at(session, from), &script, violation, violation.at + GRACE) {
-            return Some(fault.event);
+            return Some(*fault);
         }
     }
     None
+}
+
+/// Returns the erased or damaged disk that “Why?” blames for the most serious violation at the cursor, if any.
+pub(crate) fn failed_disk(session: &RunSession) -> Option<FailedDisk> {
+    let worst = *in_order(&session.cursor.checker, session.spec()).first()?;
+    let mut earlier = session.past_actions.iter().take_while(|past| past.position <= worst.position);
+    earlier.find(|past| matches!(past.action, Action::Wipe(_) | Action::Damage { .. }))?;
+
+    session.blame.of((session.trace.fingerprint(worst.position + 1), worst.promise), || {
+        let HardwareFault { node, failure, .. } = Chain::of(&History::of(session), worst).culprit?;
+        let is_disk = matches!(failure, Failure::Wipe | Failure::Damage);
+        is_disk.then_some(FailedDisk { node, is_erased: failure == Failure::Wipe })
+    })
 }

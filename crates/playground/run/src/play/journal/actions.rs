@@ -18,7 +18,8 @@ impl Journal {
 
         if !matches!(action, Action::Deliver(_) | Action::AutoRetry(_)) {
             let leader = self.with_role(RoleKind::Leading).first().copied();
-            self.incumbent = leader.filter(|leader| !self.lacks_quorum(leader)).map(|leader| leader.id);
+            self.incumbent =
+                leader.filter(|leader| !self.lacks_quorum(leader)).map(|leader| (leader.id, leader.reach));
         }
 
         // In manual mode, deliveries take the place of time passing.
@@ -66,6 +67,7 @@ fn resolved(cx: &Context<'_>, action: &Action) -> Option<UserAction> {
         Action::Partition(_) => UserAction::Partition(smaller_side(cx.cluster)),
         Action::Heal => UserAction::Heal,
         Action::AutoRetry(_) => UserAction::SwitchRetries,
+        Action::ReleaseTimers(None) => UserAction::ReleaseTimers,
         Action::Cut { from, to, .. } => UserAction::Cut { from: addr(from)?, to: addr(to)? },
         Action::Mend { a, b } => UserAction::Restore(addr(a)?, addr(b)?),
         Action::Fire { .. } => UserAction::Fire(cx.node()?),

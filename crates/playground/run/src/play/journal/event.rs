@@ -223,6 +223,8 @@ pub(crate) enum UserAction {
     Snapshot(NodeId, Index),
     /// Automatic retries were switched on or off.
     SwitchRetries,
+    /// All held timers were released.
+    ReleaseTimers,
     /// Any other action.
     Other,
 }

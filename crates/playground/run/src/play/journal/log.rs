@@ -73,7 +73,7 @@ impl Entry {
 }
 
 /// Returns what is committed at an index. Slots can be chosen out of order, so this may have to search.
-fn chosen_at(checker: &Checker, index: Index) -> Option<&Chosen> {
+pub(crate) fn chosen_at(checker: &Checker, index: Index) -> Option<&Chosen> {
     let in_order = usize::try_from(index).ok().and_then(|index| checker.chosen().get(index.checked_sub(1)?));
     let is_wanted = |chosen: &&Chosen| chosen.index == index;
     in_order.filter(is_wanted).or_else(|| checker.chosen().iter().rev().find(is_wanted))

@@ -20,7 +20,7 @@ pub(crate) use event::{
     Abandoned, Behind, CatchUp, Count, Discard, Happening, KeyEvent, Mandate, Reach, Retry, RunPosition,
     Setting, Start, StepDown, UserAction,
 };
-pub(crate) use log::{CommitStatus, Entry};
+pub(crate) use log::{CommitStatus, Entry, chosen_at};
 
 use crate::play::cluster::{Cluster, Server};
 use crate::play::observers::Recording;
@@ -231,8 +231,8 @@ pub(crate) struct Journal {
     pub(crate) dormant: RuleSet,
     /// The latest addition or handover, if the leader gave it up.
     pub(crate) abandoned: Option<Abandoned>,
-    /// The leader just before the last action, if it reached a quorum.
-    pub(crate) incumbent: Option<NodeId>,
+    /// The leader just before the last action, if it reached a quorum, and the servers that it reached.
+    pub(crate) incumbent: Option<(NodeId, NodeSet)>,
     /// How long a server may stay behind the leader without progress before it counts as stuck.
     pub(crate) patience: Span,
     mandates: AppendOnlyList<Mandate>,
@@ -373,8 +373,8 @@ impl Journal {
         self.follow_meter(meter);
         self.note_violations(checker);
 
-        // A stalled cluster's headline counts the disks that have a write.
-        self.has_changed |= self.is_stalled && matches!(seen.what, Some(What::Wrote(..)));
+        // The headline counts the disks that have a write.
+        self.has_changed |= matches!(seen.what, Some(What::Wrote(..)));
         if std::mem::take(&mut self.has_changed) {
             self.changes.push(self.now.position);
         }

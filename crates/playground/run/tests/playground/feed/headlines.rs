@@ -27,9 +27,10 @@ const CLAIMS: &[(&str, Check)] = &[
             Some(_) => cell.index >= write.index,
             None => cell.index == write.index && cell.chosen,
         };
-        let disks =
-            frame.nodes.iter().filter(|node| node.cells.iter().any(|cell| cell.durable && is_copy(cell)));
-        [gaps[1], gaps[2]] == [disks.count(), frame.nodes.len()].map(|count| count.to_string())
+        let members = || frame.nodes.iter().filter(|node| node.membership.is_none());
+        let disks = members().filter(|node| node.cells.iter().any(|cell| cell.durable && is_copy(cell)));
+        is_reconfiguring(frame)
+            || [gaps[1], gaps[2]] == [disks.count(), members().count()].map(|count| count.to_string())
     }),
     ("The cluster is stuck.", |_, frame| frame.meter.stuck.is_some()),
     ("It has made no progress for at least 5 s, although {}.", |gaps, frame| {

@@ -114,7 +114,7 @@ fn paxos_neither_stalls_nor_returns_its_value_after_the_choice() {
 #[test]
 fn no_message_is_said_to_cross_a_closed_channel() {
     let cuts = "run 1500ms\ncut n1 -> n3\ncut n2 -> n3";
-    assert_says(&headline(played("zab", cuts).as_mut()), "n3 is cut off", "can send");
+    assert_says(&headline(played("zab", cuts).as_mut()), "hears back from only 1 of 3", "can send");
 
     let said = narration(played("zab", &format!("{cuts}\nrun 1s")).as_mut());
     assert_says(&said, "n3 doesn't hear back from any other member", "messages get to");

@@ -51,11 +51,9 @@ fn writes_that_read_alike_are_named_after_their_clients() {
 #[test]
 fn long_commands_keep_what_sets_them_apart() {
     let [lost, kept] = [1, 2].map(|n| format!("/services/payments/replica-{n}/status=healthy"));
-    let headline = healed("raft", &[&lost], &[&kept]).feed(0, 0).headline;
-    assert_eq!(headline.title, "…replica-2…=healthy survived. …replica-1…=healthy was discarded.");
-    assert!(
-        matches!(&headline.title_parts[0], SentencePart::Entry { command, .. } if *command == Some(kept))
-    );
+    let feed = healed("raft", &[&lost], &[&kept]).feed(0, 0);
+    assert_eq!(feed.headline.title, "…replica-2…=healthy survived. …replica-1…=healthy was discarded.");
+    assert!(feed.shortened.contains(&("…replica-2…=healthy".to_owned(), kept)));
 }
 
 #[test]

@@ -15,7 +15,7 @@ pub(super) struct Commit<'a> {
 }
 
 impl<'a> Commit<'a> {
-    fn of(event: &'a KeyEvent) -> Option<Commit<'a>> {
+    pub(super) fn of(event: &'a KeyEvent) -> Option<Commit<'a>> {
         let Happening::Committed { entry, is_inherited, .. } = &event.what else { return None };
         Some(Commit { event, entry, write: entry.write()?, is_inherited: *is_inherited })
     }

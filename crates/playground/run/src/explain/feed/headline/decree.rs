@@ -76,7 +76,9 @@ impl Draft<'_> {
             self.add_quorum("{0} {1} enough to choose it in {2}.", *quorum, self.narrator.term(entry.term));
         }
 
-        if is_safe {
+        if !self.disks_with(entry).is_quorum() {
+            self.add_disks_with(entry);
+        } else if is_safe {
             self.detail_in_general("No other value may be chosen.", &[]);
         } else {
             self.state("The quorums are too small to rule out a second value.", &[]);
@@ -90,15 +92,16 @@ impl Draft<'_> {
     /// Describes what an action has led to when a value was already chosen. Returns false if there is nothing to say.
     fn after_choice(&mut self, chosen: &Entry) -> bool {
         let narrator = self.narrator;
-        let chip_beside = |rival| match chosen.write() {
-            Some(write) => narrator.chip_beside(write, narrator.state_of(chosen), rival),
-            None => narrator.chip(chosen),
-        };
+        let chip_beside = |rival| narrator.entry_beside(chosen, narrator.state_of(chosen), rival);
 
         let answer = self.newest(is_answer);
         if self.stranded_write() || answer.is_none() && self.fault_or_repair(None) {
-            self.state("{0} is still chosen.", &[&chip_beside(self.submitted_write())]);
-            self.detail_in_general("No other value may be chosen.", &[]);
+            if self.disks_with(chosen).is_quorum() {
+                self.state("{0} is still chosen.", &[&chip_beside(self.submitted_write())]);
+                self.detail_in_general("No other value may be chosen.", &[]);
+            } else {
+                self.add_disks_with(chosen);
+            }
             self.add_absent(None);
             return true;
         }

@@ -1,50 +1,48 @@
-//! Says what has become of the last committed write, as far as the servers' disks show.
+//! Says what has become of a committed write, as far as the servers' disks show.
 
 use super::Draft;
+use super::commits::Commit;
+use crate::explain::copies::copies;
+use crate::explain::feed::sentence::{Sentence, say};
 use crate::explain::feed::views::EntryState;
-use crate::play::cluster::Server;
-use crate::play::journal::{Count, Entry};
-use protocol::{Cell, NodeSet};
+use crate::play::journal::{Count, Entry, chosen_at};
+use protocol::Command;
 
 impl Draft<'_> {
     /// Says how many disks have the last committed write, if there is one.
     pub(super) fn add_disks(&mut self) {
-        let narrator = self.narrator;
-        let Some(last) = self.last_write() else { return };
-
-        let holders = narrator.runner.cluster.servers().filter(|server| self.is_on_disk(*server, last.entry));
-        let disks = NodeSet::of(holders.map(Server::id));
-        let (quorums, all) = (narrator.journal.quorums, narrator.journal.servers.len());
-        let copies = Count::new(disks, narrator.runner.checker.members(), |of| quorums.to_commit(of));
-
-        let template = match disks.len() {
-            0 => "{0} isn't on any disk.",
-            _ if !copies.is_quorum() => "{0} is on only {1} of {2} disks.",
-            _ => narrator
-                .in_general("{0} is safe on {1} of {2} disks.")
-                .filter(|_| quorums.overlap(copies.of))
-                .unwrap_or("{0} is on {1} of {2} disks."),
-        };
-        let state = if disks.is_empty() { EntryState::Discarded } else { narrator.state_of(last.entry) };
-        let write = narrator.chip_beside(last.write, state, self.submitted_write());
-        self.state(template, &[&write, &disks.len(), &all]);
+        if let Some(last) = self.last_write() {
+            self.add_disks_with(last.entry);
+        }
     }
 
-    /// Whether a server's disk has a readable copy of an entry, or a snapshot that covers it.
-    fn is_on_disk(&self, server: &dyn Server, entry: &Entry) -> bool {
-        // A crashed server has no log in memory, so read the one that it would restart with.
-        let restarted =
-            if server.is_up() { None } else { self.narrator.runner.cluster.restarted(server.id()) };
-        let stored = restarted.as_deref().unwrap_or(server);
+    pub(super) fn add_disks_with(&mut self, entry: &Entry) {
+        self.body.push((self.disks_sentence(entry, self.submitted_write()), true));
+    }
 
-        let is_copy = |cell: &Cell| match cell.snapshot_from {
-            Some(_) => cell.index >= entry.index,
-            None => {
-                (self.narrator.spec.slots || cell.term == entry.term)
-                    && stored.content_at(entry.index) == Some(&entry.content)
-                    && !server.damaged().contains(&entry.index)
-            }
+    /// Says how many disks have the run's first committed write. The sentence is empty if there is none.
+    pub(super) fn first_write(&self) -> Sentence {
+        let first = self.narrator.journal.events.iter().take(super::MAX_EVENTS).find_map(Commit::of);
+        first.map(|first| self.disks_sentence(first.entry, None)).unwrap_or_default()
+    }
+
+    /// Counts the disks that have a committed entry.
+    pub(super) fn disks_with(&self, entry: &Entry) -> Count {
+        let runner = self.narrator.runner;
+        chosen_at(&runner.checker, entry.index).map(|chosen| copies(runner, chosen)).unwrap_or_default()
+    }
+
+    fn disks_sentence(&self, entry: &Entry, rival: Option<&Command>) -> Sentence {
+        let narrator = self.narrator;
+        let disks = self.disks_with(entry);
+        let is_safe = disks.is_quorum() && narrator.journal.quorums.overlap(disks.of);
+
+        let (template, state) = if disks.servers.is_empty() {
+            ("{0} isn't on any disk.", EntryState::Discarded)
+        } else {
+            let safe = narrator.in_general("{0} is safe {1}.").filter(|_| is_safe);
+            (safe.unwrap_or("{0} is {1}."), narrator.state_of(entry))
         };
-        stored.cells(entry.index, entry.index).iter().any(|cell| cell.durable && is_copy(cell))
+        say(template, &[&narrator.entry_beside(entry, state, rival), &disks.on_disks()])
     }
 }

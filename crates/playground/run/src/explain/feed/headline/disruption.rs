@@ -14,7 +14,7 @@ pub(super) struct Disruption<'a> {
     pub(super) step_down: &'a KeyEvent,
     pub(super) leader: NodeId,
     candidate: NodeId,
-    /// True if the candidate's term was already higher when it came back.
+    /// True if the candidate was away, and its term was already higher when it came back.
     was_ahead: bool,
 }
 
@@ -22,7 +22,7 @@ impl<'a> Draft<'a> {
     /// Returns how the leader was deposed, if that happened because the last action reconnected a server.
     pub(super) fn disruption(&self) -> Option<Disruption<'a>> {
         let action = self.last_action()?;
-        let leader = self.narrator.journal.incumbent?;
+        let (leader, reached) = self.narrator.journal.incumbent?;
         let (step_down, own, newer, sender) = self.news.iter().rev().find_map(|event| match event.what {
             Happening::SteppedDown {
                 node,
@@ -42,7 +42,9 @@ impl<'a> Draft<'a> {
         let is_reconnected =
             matches!(action.what, Happening::Acted(UserAction::Heal | UserAction::Restore(..)))
                 || self.returned_server() == Some(candidate);
-        let was_ahead = self.campaigns_before(action).any(|(node, term)| node == candidate && term > own);
+        let is_back = !reached.has(candidate) && self.narrator.journal.server(leader).reach.has(candidate);
+        let was_ahead =
+            is_back && self.campaigns_before(action).any(|(node, term)| node == candidate && term > own);
         is_reconnected.then_some(Disruption { step_down, leader, candidate, was_ahead })
     }
 
@@ -56,9 +58,10 @@ impl<'a> Draft<'a> {
         })
     }
 
-    pub(super) fn disrupted(&mut self, disruption: Disruption<'_>) {
+    pub(super) fn disrupted(&mut self, disruption: Disruption<'a>) {
         self.kind = HeadlineKind::SteppedDown;
         self.title = self.disruption_sentence(disruption);
+        self.subject = Some(disruption.step_down);
         self.reported.push(disruption.step_down.id);
     }
 

@@ -45,6 +45,7 @@ impl<'a> Draft<'a> {
                             "The last leader, {0}, is {1}.",
                             &[&leader.id, &state],
                         );
+                        self.named = NodeSet::of([leader.id]);
                     }
                     None => self.title(HeadlineKind::Election, "There's no leader yet.", &[]),
                 }

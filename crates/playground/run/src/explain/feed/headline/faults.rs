@@ -7,7 +7,7 @@ use crate::play::journal::{Happening, ServerState, UserAction};
 use protocol::{NodeId, NodeSet};
 
 impl Draft<'_> {
-    /// Makes the last action the title if it took away a server or a link. `leader` must reach a quorum. Returns false
+    /// Makes the last action the title if it took away a server or split the network. `leader` must reach a quorum. Returns false
     /// for any other action.
     pub(super) fn fault(&mut self, kind: HeadlineKind, leader: Option<&ServerState>) -> bool {
         let Some(Happening::Acted(action)) = self.last_action().map(|event| &event.what) else {
@@ -22,12 +22,12 @@ impl Draft<'_> {
             {
                 ("{0} is paused", NodeSet::of([node]))
             }
-            UserAction::Cut { .. } => ("A link is cut", NodeSet::default()),
             UserAction::Partition(_) => ("The network is split", NodeSet::default()),
             _ => return false,
         };
         let fault = Phrase(say(template, &[&servers]));
         self.named = servers;
+        self.answer_action();
 
         let (kind, template) = match leader {
             Some(_) => (kind, "{0}, but {2} still reaches a {1}."),
@@ -46,6 +46,7 @@ impl Draft<'_> {
         let is_cut_off = self.lacks_quorum(self.narrator.journal.server(node));
         let template = if is_cut_off { "{0} is back, but it can't reach a {1}." } else { "{0} is back." };
         self.title(HeadlineKind::Steady, template, &[&node, &self.narrator.quorum()]);
+        self.answer_action();
         true
     }
 

@@ -10,6 +10,8 @@ impl Draft<'_> {
     pub(super) fn leadership(&mut self, leader: &ServerState) {
         let term = self.narrator.term(leader.term());
         self.title(HeadlineKind::Steady, "{0} is the leader of {1}.", &[&leader.id, &term]);
+        self.title_is_about(|what| is_election_of(leader, what));
+        self.starts_with_action = true;
         if self.is_untouched() {
             self.hint = "Submit a write, click a server for its menu, or drag across the links to partition the network.";
         }
@@ -177,6 +179,9 @@ impl Draft<'_> {
             template,
             &[&count, &newest.id, &narrator.commit(), &narrator.quorum()],
         );
+        self.title_is_about(|what| is_election_of(newest, what));
+        self.starts_with_action = true;
+        self.answer_partition();
     }
 
     pub(super) fn add_stale_leader(&mut self, leader: &ServerState) {
@@ -216,4 +221,8 @@ impl Draft<'_> {
             self.state("It learned of {0} from {1}.", &[&narrator.term(term), &from]);
         }
     }
+}
+
+fn is_election_of(leader: &ServerState, what: &Happening) -> bool {
+    matches!(what, Happening::Elected { node, term, .. } if (*node, *term) == (leader.id, leader.term()))
 }

@@ -2,9 +2,11 @@
 //! minority, and its healing.
 
 use super::Draft;
+use super::progress::candidate_in;
 use crate::explain::feed::sentence::Phrase;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{Happening, KeyEvent, Retry, ServerState, Style, UserAction};
+use crate::play::partition::is_partitioned;
 use protocol::{Command, NodeId, NodeSet};
 use sim::{Fate, Operation};
 
@@ -16,20 +18,28 @@ pub(super) enum Handling {
 }
 
 impl<'a> Draft<'a> {
-    /// Returns the key event of the last action.
-    pub(super) fn last_action(&self) -> Option<&'a KeyEvent> {
-        self.latest.get(self.news.len()).copied()
-    }
-
     /// Returns the write that the last action submitted.
     pub(super) fn submitted_write(&self) -> Option<&'a Command> {
         Some(self.submitted_in(self.last_action()?)?.0)
     }
 
+    /// Whether the cut links form a partition. Otherwise a server may well follow a leader without reaching a quorum
+    /// itself, so it isn't called cut off.
+    pub(super) fn is_partitioned(&self) -> bool {
+        is_partitioned(&*self.narrator.runner.cluster)
+    }
+
+    /// Notes that the draft describes the last action, if that has partitioned the network.
+    pub(super) fn answer_partition(&mut self) {
+        if self.last_action().is_some_and(is_cut) && self.is_partitioned() {
+            self.answer_action();
+        }
+    }
+
     /// Makes the servers that the last action has cut off the title. Returns false if there are none.
     fn split(&mut self) -> bool {
         let journal = self.narrator.journal;
-        let has_cut = self.last_action().is_some_and(is_cut);
+        let has_cut = self.last_action().is_some_and(is_cut) && self.is_partitioned();
         let stranded = journal.servers.iter().filter(|server| server.is_running && self.lacks_quorum(server));
         let stranded = NodeSet::of(stranded.map(|server| server.id));
         if !has_cut || stranded.is_empty() || journal.is_stalled {
@@ -53,6 +63,7 @@ impl<'a> Draft<'a> {
                 _ => return false,
             };
         self.title(HeadlineKind::Steady, template, &[]);
+        self.answer_action();
         true
     }
 
@@ -131,6 +142,10 @@ impl<'a> Draft<'a> {
     /// Sets the title for a write that a server has proposed, but can't get to a quorum.
     pub(super) fn no_quorum_for(&mut self, kind: HeadlineKind, server: NodeId, write: &Phrase) {
         self.title(kind, "{0} can't get a {1} for {2}.", &[&server, &self.narrator.quorum(), write]);
+        self.title_is_about(|what| {
+            matches!(what, Happening::CannotCommit { node, .. } if *node == server)
+                || candidate_in(what) == Some(server)
+        });
     }
 }
 

@@ -150,6 +150,9 @@ impl<'a> Draft<'a> {
             None => narrator.chip(entry),
         };
         self.title(kind, "{0} is {1}.", &[&chip, &narrator.decided()]);
+        self.title_is_about(
+            |what| matches!(what, Happening::Committed { entry: other, .. } if other == entry),
+        );
         true
     }
 
@@ -162,12 +165,14 @@ impl<'a> Draft<'a> {
 
     fn cannot_win(&mut self, server: &ServerState, leader: &ServerState) {
         let narrator = self.narrator;
-        let template = if leader.reach.has(server.id) {
+        let template = if leader.reach.has(server.id) || !self.is_partitioned() {
             "{0} is trying to get elected."
         } else {
             "{0} is cut off, so it's trying to get elected."
         };
         self.title(HeadlineKind::Election, template, &[&server.id]);
+        self.title_is_about(|what| candidate_in(what) == Some(server.id));
+        self.answer_partition();
 
         let template =
             narrator.in_general("It can't win, because it {0} only {1}.").unwrap_or("It {0} only {1}.");
@@ -184,6 +189,7 @@ impl<'a> Draft<'a> {
         let Some(Happening::Acted(UserAction::Snapshot(node, index))) = latest else { return false };
 
         self.title(HeadlineKind::Steady, "{0} took a snapshot.", &[node]);
+        self.answer_action();
         self.state("It replaces {0}'s log up to {1}.", &[node, &self.narrator.index(*index)]);
         self.add_leader(leader);
         true
@@ -214,7 +220,7 @@ impl<'a> Draft<'a> {
 }
 
 /// Returns the server that started an election in an event.
-fn candidate_in(what: &Happening) -> Option<NodeId> {
+pub(super) fn candidate_in(what: &Happening) -> Option<NodeId> {
     let (Happening::Campaigned { node, .. } | Happening::CannotWin { node, .. }) = what else { return None };
     Some(*node)
 }

@@ -12,8 +12,11 @@ impl Draft<'_> {
     pub(super) fn violation(&mut self, impact: &ImpactView, limit: Option<&str>) {
         self.kind = HeadlineKind::Violation;
         self.title = self.with_chips(&impact.harm);
-        for text in [&impact.how, &impact.clients].into_iter().filter(|text| !text.is_empty()) {
+        for text in [&impact.now, &impact.how, &impact.clients].into_iter().filter(|text| !text.is_empty()) {
             self.body.push((self.with_chips(text), false));
+        }
+        if self.newest(|what| matches!(what, Happening::Violated(_))).is_some() {
+            self.answer_action();
         }
         if let Some(limit) = limit {
             self.state("This run ends here: {0}.", &[&limit]);
