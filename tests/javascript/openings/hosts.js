@@ -126,6 +126,13 @@ export class HeadlessFigure extends Host {
   async headline() {
     return (await this.run.do("feed", 0, 0)).headline;
   }
+
+  /** Returns the messages that stay on screen while the figure rests. */
+  async arrows() {
+    await this.live.results.follow(this.frame);
+    const { isRecap, pastMessages } = this.live.results.withRecap(this.frame);
+    return isRecap ? pastMessages : [];
+  }
 }
 
 export class FrontPage extends Host {

@@ -6,6 +6,16 @@ export const textOf = ({ title, body }) => `${title} / ${plainText(body)}`;
 
 const momentIn = async (host) => ({ frame: host.frame, headline: await host.headline() });
 
+/** Steps through the run again from a position, and returns every message that was in flight on the way. */
+async function historyOf({ run, frame }, from) {
+  const positions = Array.from({ length: frame.position - from }, (_, n) => from + n + 1);
+  const results = await run.all([
+    ...positions.flatMap((one) => [["seek", [one]], ["frame"]]),
+    ["seekTime", [frame.at]],
+  ]);
+  return results.flatMap((result) => result?.messages ?? []);
+}
+
 /** Plays one opening. Each choice is an index into the moves that are on offer at that point. */
 async function play(open, choices) {
   const host = await open();
@@ -20,8 +30,11 @@ async function play(open, choices) {
   }
 
   const { events } = await host.run.do("feed", 0, 200);
+  const arrows = (await host.arrows?.()) ?? [];
   const opening = {
     ...(await momentIn(host)),
+    arrows,
+    history: arrows.length > 0 ? await historyOf(host, before.frame.position) : [],
     name: moves.map(({ label }) => label).join(" > "),
     kind: moves.at(-1)?.kind,
     before,
@@ -49,12 +62,12 @@ export async function* openingsOf(open, length) {
   }
 }
 
-/** Lists each form of headline once for each kind of move, with its shortest opening and the state that it describes. */
+/** Lists each form of headline once for each kind of move, with its shortest opening, its state and its arrows. */
 export class HeadlineList {
   examples = new Map();
 
   add(opening) {
-    const form = `${opening.kind} ${textOf(opening.headline).replace(/\d+(\.\d+)?/g, "#")}`;
+    const form = `${opening.kind} ${textOf(opening.headline)}`.replace(/\d+(\.\d+)?/g, "#");
     const { times = 0, text = describe(opening) } = this.examples.get(form) ?? {};
     this.examples.set(form, { times: times + 1, text });
   }
@@ -64,7 +77,13 @@ export class HeadlineList {
   }
 }
 
-function describe({ name, headline, frame }) {
+/** Writes an arrow as `n1→n2 AppendEntries x=1`, followed by a tick if it agrees or a cross if it is lost. */
+function arrowText({ from, to, kind, entries, verdict, lost }) {
+  const marks = [entries.at(-1)?.chip, verdict === "yes" && "✓", verdict === "no" && "refused", lost && "✗"];
+  return [`${from}→${to}`, kind, ...marks].filter(Boolean).join(" ");
+}
+
+function describe({ name, headline, frame, arrows }) {
   const servers = frame.nodes.map(({ name, role, term, cells }) => {
     const log = cells.map(({ chip, chosen }) => (chosen ? chip : `${chip}?`));
     return `${name} ${role} ${term} [${log.join(" ")}]`;
@@ -72,5 +91,6 @@ function describe({ name, headline, frame }) {
   const requests = frame.clients.flatMap(({ name, ops }) =>
     ops.map(({ chip, outcome }) => `${name} ${chip} ${outcome}`),
   );
-  return [name, textOf(headline), [...servers, ...requests].join(" | ")].join("\n    ");
+  const state = [...servers, ...requests].join(" | ");
+  return [name, textOf(headline), state, arrows.map(arrowText).join(" | ")].filter(Boolean).join("\n    ");
 }

@@ -1,4 +1,4 @@
-// Checks that every one of a visitor's first moves gets an answer, and records the headlines for somebody to read.
+// Checks that every one of a visitor's first moves gets an answer, and records the headlines and arrows for somebody to read.
 
 import { expect, test } from "vitest";
 import { leadersOf } from "../../../www/engine/leaders.js";
@@ -20,6 +20,33 @@ const names = (parts, chip) => parts.some((part) => part.kind === "entry" && par
 const FOR_ALL = {
   "a move changes the headline, unless the cluster stays stalled": ({ before, frame, headline }) =>
     textOf(headline) !== textOf(before.headline) || (isStalled(before.frame) && isStalled(frame)),
+
+  "every arrow was sent since the move": ({ arrows, history }) => {
+    const keyOf = ({ id, from, to, kind, term, entries }) =>
+      [id, from, to, kind, term, entries.map(({ chip }) => chip)].join();
+    return arrows.every((arrow) => history.some((sent) => keyOf(sent) === keyOf(arrow)));
+  },
+
+  "every arrow agrees with the picture": ({ arrows, frame }) =>
+    arrows.every(({ from, to, term, lost }) => {
+      const [sender, recipient] = [from, to].map((end) => frame.nodes.find(({ name }) => name === end));
+      return sender.up && recipient.up && sender.term === term && lost !== isLinked(frame, sender, recipient);
+    }),
+
+  "the ticks for a commit or an election make exactly a quorum with their recipient": ({
+    arrows,
+    frame,
+    rows,
+    headline,
+  }) => {
+    const { kind } = rows.find(({ id }) => id === headline.keyEvent) ?? {};
+    if (arrows.length === 0 || !["committed", "elected"].includes(kind)) return true;
+
+    const ticks = arrows.filter(({ verdict }) => verdict === "yes");
+    return (
+      new Set(ticks.flatMap(({ from, to }) => [from, to])).size === Math.floor(frame.nodes.length / 2) + 1
+    );
+  },
 
   "a client that gives up is told more than the feed's row says": ({ frame, rows, headline }) => {
     const isInDoubt = ({ op }) =>
