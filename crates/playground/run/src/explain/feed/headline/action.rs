@@ -3,7 +3,7 @@
 
 use super::{Draft, MAX_BODY, length_of};
 use crate::explain::feed::sentence::{Sentence, first_sentence, say};
-use crate::explain::feed::views::SentencePart;
+use crate::explain::feed::views::{HeadlineKind, SentencePart};
 use crate::play::journal::{Happening, KeyEvent, UserAction};
 use crate::text::listed;
 use sim::Addr;
@@ -71,6 +71,11 @@ impl<'a> Draft<'a> {
 
     /// Whether the draft says what an action did or, for the actions whose effects it describes, what came of it.
     fn is_answered(&self, event: &KeyEvent) -> bool {
+        // After a violation, the headline no longer follows the cluster's reactions.
+        if self.kind == HeadlineKind::Violation {
+            return self.reported.contains(&event.id);
+        }
+
         let has_result = self.newest(is_result).is_some();
         self.reported.contains(&event.id)
             || match action_of(event) {
