@@ -1,4 +1,4 @@
-// Says that the arrows in a resting figure are no longer in flight. The note takes a free place at one side of the
+// Says that the arrows in a resting figure are no longer in flight. The note takes a free place at the edge of the
 // stage, so nothing moves to make room for it.
 
 import { padded, pointsAlong } from "../draw/geometry.js";
@@ -10,9 +10,13 @@ import { labelShape } from "./labels.js";
 /** @import { Box } from "../draw/geometry.js" */
 /** @import { Scene, Shape } from "./scene.js" */
 
-const NOTE = { text: "→ earlier", more: "messages" };
-/** How far down the stage the note may be, best first: in a corner, or else near the middle. */
-const DEPTHS = [1, 0, 0.5, 0.4, 0.6, 0.3, 0.7];
+/** The note on two lines and on one. */
+const FORMS = [["→ earlier", "messages"], ["→ earlier messages"]];
+/** Where the note may be, as fractions of the stage, best first: in a corner, at a side or else at the bottom. */
+const SPOTS = [
+  ...[1, 0, 0.5, 0.4, 0.6, 0.3, 0.7].flatMap((y) => [1, 0].map((x) => ({ x, y }))),
+  { x: 0.5, y: 1 },
+];
 /** The space around the note, in pixels. */
 const MARGIN = 3;
 
@@ -25,24 +29,26 @@ const MARGIN = 3;
  */
 export function recapNote({ layout }, routes, taken) {
   const size = layout.sizes.small;
-  const w = Math.max(textWidth(NOTE.text, size), textWidth(NOTE.more, size));
-  const h = 2.5 * size;
+  const top = MARGIN + 1;
+  const left = layout.inset + top;
 
-  const edge = MARGIN + 1;
-  const columns = [layout.width - layout.inset - edge - w, layout.inset + edge];
-  const boxes = DEPTHS.flatMap((depth) =>
-    columns.map((x) => ({ x, y: edge + depth * (layout.height - h - 2 * edge), w, h })),
-  );
+  const places = FORMS.flatMap(([text, more = ""]) => {
+    const w = Math.max(textWidth(text, size), textWidth(more, size));
+    const h = size * (more ? 2.5 : 1.3);
+    const [across, down] = [layout.width - w - 2 * left, layout.height - h - 2 * top];
+    return SPOTS.map(({ x, y }) => ({ text, more, box: { x: left + x * across, y: top + y * down, w, h } }));
+  });
 
   const lines = [...layout.border, ...routes.map(({ path }) => pointsAlong(path))];
-  const box = boxes.find((one) => {
-    const room = padded(one, MARGIN);
+  const place = places.find(({ box }) => {
+    const room = padded(box, MARGIN);
     return isFree(room, taken, layout) && !crosses(lines, room);
   });
-  if (!box) return null;
+  if (!place) return null;
 
+  const { text, more, box } = place;
   taken.push(box);
-  return labelShape({ key: "recap", class: "plain remark recap", ...NOTE, size }, box);
+  return labelShape({ key: "recap", class: "plain remark recap", text, more, size }, box);
 }
 
 /**
