@@ -1,8 +1,9 @@
 //! Sums up a moment in a title and a few short sentences.
 //!
-//! The title is the most important fact, in the order of [`HeadlineKind`]. Whatever the title, the body also
-//! reports the latest change of leader, discarded entry and retry since the last action, unless they are old
-//! news by now, and that action itself if nothing else answers it. Background is only included if there's room for it.
+//! The title is the most important fact, in the order of [`HeadlineKind`]. Until there is a violation,
+//! the body also reports the latest change of leader, discarded entry and retry since the last action, unless they
+//! are old news by now. It reports that action itself if nothing else answers it. Background is only included if
+//! there's room for it.
 //!
 //! `Draft::cluster` chooses the subject, and each submodule has the sentences for one subject. A method that
 //! is named after a subject sets the title, and one that starts with `add_` only extends the body.
@@ -72,7 +73,10 @@ pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> H
         _ => draft.built_in(),
     }
 
-    draft.add_news();
+    // The news would push out the explanation of a violation, and assumes that the invariants hold.
+    if impact.is_none() {
+        draft.add_news();
+    }
     draft.add_dormant_rules();
     let action = draft.add_action().unwrap_or_default();
     draft.finish(action)
