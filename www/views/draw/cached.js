@@ -1,4 +1,4 @@
-// Caches what has been worked out about a text, because every frame draws nearly the same labels.
+// Caches what has been worked out about a string, because every frame draws nearly the same labels.
 
 const MAX_ENTRIES = 2_000;
 

@@ -150,17 +150,17 @@ export class StepChooser {
     const tiers = reactions.map((kinds) =>
       recent.filter((event) => kinds.some((kind) => kind === event.kind)),
     );
-    const told = kept.concat(recent.filter(isResult), harm);
+    const required = kept.concat(recent.filter(isResult), harm);
 
     const backdrops = acts.flatMap((act, n) => {
-      const isShown = [...told, ...recent].some(
+      const isShown = [...required, ...recent].some(
         ({ position }) => position > act.position && position < ends[n],
       );
       return isShown && isBackdrop?.(act)
         ? [act, ...acts.filter(({ position }) => position === ends[n])]
         : [];
     });
-    return [[...new Set(told.concat(backdrops))], ...tiers];
+    return [[...new Set(required.concat(backdrops))], ...tiers];
   }
 
   /**

@@ -1,7 +1,7 @@
 //! Resolves the names that the `names` line has given to the servers, so that `crash s1` means `crash n1`.
 //!
 //! A word such as `s1` is also an unquoted string, and stored scenarios must keep their meaning. The parser therefore
-//! only uses the names for a text that is invalid without them (see `read_within`). Even then, the language's own words
+//! only uses the names for a scenario that is invalid without them (see `read_within`). Even then, the language's own words
 //! come first: `leader` is the current leader, whatever the servers are called.
 
 use super::cursor::Cursor;
@@ -44,7 +44,7 @@ fn after_dot(mut cursor: Cursor<'_>) -> Option<char> {
     cursor.eat_here(".").then(|| cursor.peek_char())?
 }
 
-/// Returns a text with `n1`, `n2` and so on in place of the names that were used in it.
+/// Returns a scenario with `n1`, `n2` and so on in place of the names that were used in it.
 pub(super) fn without_names(text: &str, mut used: Vec<UsedName>) -> String {
     protocol::sort_by_key(&mut used, |name| name.span.start);
 

@@ -161,7 +161,7 @@ pub(crate) fn read_within(max: usize, text: &str, specs: &dyn ProtocolSpecs) -> 
         Reading { source, mistakes }
     };
 
-    // A text that is valid without the servers' given names keeps that meaning.
+    // A scenario that is valid without the servers' given names keeps that meaning.
     let plain = reading(false);
     if plain.source.is_ok() { plain } else { reading(true) }
 }

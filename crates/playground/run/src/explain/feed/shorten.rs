@@ -66,7 +66,7 @@ fn fits(label: &str) -> bool {
     label.graphemes(true).map(width).sum::<usize>() <= MAX_WIDTH
 }
 
-/// A text as the letters that a user sees, so that an emoji or a syllable stays in one piece.
+/// A string as the letters that a user sees, so that an emoji or a syllable stays in one piece.
 struct Letters<'a> {
     text: &'a str,
     /// The byte offset of each letter, followed by that of the text's end.
