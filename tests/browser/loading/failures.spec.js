@@ -43,7 +43,10 @@ onSite(
     }
     await toSandbox(page);
     site.refused = /^$/;
+    // The old page shows the same step, so only the load event tells the two apart.
+    const reloaded = page.waitForEvent("load");
     await page.getByRole("button", { name: "Reload the page" }).click();
+    await reloaded;
     await expect(step(page)).toHaveText(/^Step 3 /);
     await toSandbox(page);
     await expect(page.getByRole("tab", { name: "Events" })).toBeVisible();
