@@ -79,6 +79,11 @@ export class Presenter {
     return proceed(this.player);
   }
 
+  /** Sets the cluster running for the user, if a press has just ended a story that hands it over. */
+  handOver() {
+    if (this.story.endsFree && this.player.isStoryOver) this.player.playUnlessPaused();
+  }
+
   /**
    * Updates the story for a frame, and lets it continue automatically where it may.
    * @param {Frame} frame

@@ -166,7 +166,7 @@ export class RunMode {
    * @param {unknown} [detail]
    */
   async do(kind, detail) {
-    const { firstScreen, modes, player, presenter, story } = this.page;
+    const { firstScreen, modes, player, presenter } = this.page;
     // The first press also ends the first screen's replay, and applies to the moment at which that stops.
     if (firstScreen.invitation) await player.caughtUp();
 
@@ -178,8 +178,7 @@ export class RunMode {
     else if (kind === "step") await player.move((cursor) => toStep(cursor, Number(detail)));
     else await this.go(kind);
 
-    // The first story ends by handing a running cluster to the user.
-    if (story.endsFree && player.isStoryOver && !wasOver) player.playUnlessPaused();
+    if (!wasOver) presenter.handOver();
   }
 
   /** @param {string} kind */
