@@ -1,7 +1,7 @@
 //! Checks how the headline names a user's own writes, and what it says has become of them.
 
 use super::{headline, played, text_of};
-use playground::{Run, SentencePart};
+use playground::Run;
 
 /// Writes on the minority's side of a partition and then on the majority's, and heals it.
 fn healed(protocol: &str, minority: &[&str], majority: &[&str]) -> Box<dyn Run> {
