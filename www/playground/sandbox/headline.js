@@ -111,6 +111,7 @@ export class PlaygroundHeadline extends FeedElement {
     const earlier = id < 0 ? none : `Back to: ${plainText(sentence)}`;
     const text = id < this.action.id ? earlier : plainText(sentence);
 
+    // A paused run's announcement includes the details, which may already report the action.
     const isInDetails = this.activity !== "playing" && id > this.action.id && headline.action.length > 0;
     const isUnheard = headline.title === this.lastTitle && !isInDetails;
     if (id !== this.action.id) this.action = { id, text: isUnheard ? text : "" };

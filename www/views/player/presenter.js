@@ -79,7 +79,7 @@ export class Presenter {
     return proceed(this.player);
   }
 
-  /** Sets the cluster running for the user, if a press has just ended a story that hands it over. */
+  /** Starts playback if a press has just finished a story that leaves its cluster to the user. */
   handOver() {
     if (this.story.endsFree && this.player.isStoryOver) this.player.playUnlessPaused();
   }

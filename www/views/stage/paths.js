@@ -86,7 +86,7 @@ function stretchedToBorder({ curve, start, end }, layout) {
   const border = borderOn(curve, layout);
   if (border === null) return null;
 
-  // Near its start, a curve advances by twice the distance to its control point.
+  // The sender's edge, estimated from the curve's initial speed: twice the distance to its control point.
   const rim = layout.radius / (2 * distance(curve.a, curve.c));
   const first = border > end ? start : Math.min(start, rim, border);
   const last = Math.max(end, border);

@@ -152,13 +152,13 @@ export class StepChooser {
     );
     const required = kept.concat(recent.filter(isResult), harm);
 
+    const shown = required.concat(recent);
     const backdrops = acts.flatMap((act, n) => {
-      const isShown = [...required, ...recent].some(
-        ({ position }) => position > act.position && position < ends[n],
-      );
-      return isShown && isBackdrop?.(act)
-        ? [act, ...acts.filter(({ position }) => position === ends[n])]
-        : [];
+      if (!isBackdrop?.(act)) return [];
+
+      const isShown = shown.some(({ position }) => position > act.position && position < ends[n]);
+      const repair = acts.filter(({ position }) => position === ends[n]);
+      return isShown ? [act, ...repair] : [];
     });
     return [[...new Set(required.concat(backdrops))], ...tiers];
   }

@@ -54,7 +54,7 @@ impl<'a> Draft<'a> {
         self.reported.extend(self.last_action().map(|event| event.id));
     }
 
-    /// Adds the last action's sentence and returns it, unless it would take the room of one that has to stay.
+    /// Adds the last action's sentence and returns it, unless it would push out one that has to stay.
     pub(super) fn add_action(&mut self) -> Option<Sentence> {
         let event = self.last_action().filter(|event| !self.is_answered(event))?;
         let sentence = self.cut_links().unwrap_or_else(|| first_sentence(self.narrator.sentence(event)));
