@@ -120,6 +120,19 @@ fn correct_raft_is_safe_while_a_server_joins() {
     assert_eq!((search.extent().verdict, search.extent().states), (Verdict::Complete, states));
 }
 
+/// With four servers, the count depends on which renaming has the smallest hash. It's printed for users, so a change
+/// to the checker's hash or to `Digest` mustn't alter it unnoticed.
+#[test]
+#[ignore = "slow"]
+fn the_count_with_four_interchangeable_servers_is_stable() {
+    let config = sim::Config { servers: 4, ..sim::Config::of(Raft::SPEC) };
+    let spec = SearchSpec { config: Some(config), ..spec::<Raft>(&[]) };
+    let bounds = Bounds { snapshots: 1, changes: 1, ..elections() };
+    let mut search = ExhaustiveSearch::<Raft, AnyNode>::new(&spec, &bounds).expect("the search is supported");
+    while search.advance(50_000) {}
+    assert_eq!((search.extent().verdict, search.extent().states), (Verdict::Complete, 73_039));
+}
+
 #[test]
 fn correct_paxos_is_safe_and_is_searched_without_symmetry_reduction() {
     let (extent, found) = sweep::<Paxos>(&[], Bounds { terms: 1, commands: 1, ..Bounds::default() });
