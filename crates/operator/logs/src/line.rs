@@ -409,6 +409,8 @@ pub struct Line {
     pub pause: Option<(u64, &'static str)>,
     /// True if only a leader writes such a line.
     pub is_leader_only: bool,
+    /// True if it has the message with which a server gives up starting.
+    pub is_failed_start: bool,
 }
 
 impl Line {

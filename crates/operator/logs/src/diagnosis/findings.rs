@@ -128,11 +128,13 @@ fn first_stop(context: &Context, server: NodeId) -> Option<Position> {
     let stops: Vec<Position> = lifecycle.clone().take_while(is_same_stop).collect();
     let first = *stops.last()?;
 
-    // When etcd fails to start, it logs an orderly shutdown first and the fatal error afterwards.
-    let is_failed_start = lifecycle.clone().nth(stops.len()).is_some_and(|start| {
+    // When etcd fails to start, it logs an orderly shutdown first and the fatal error afterwards. The log may lack the
+    // start itself, and then only the error can show that.
+    let has_just_started = lifecycle.clone().nth(stops.len()).is_some_and(|start| {
         context.lines[start].lifecycle == Some(Lifecycle::Started)
             && context.between(start, first) < MAX_REPLY
     });
+    let is_failed_start = has_just_started || stops.iter().any(|stop| context.lines[*stop].is_failed_start);
     let crash = stops.into_iter().rfind(|stop| is_failed_start && has_crashed(context, *stop));
     Some(crash.unwrap_or(first))
 }

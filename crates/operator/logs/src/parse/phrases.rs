@@ -9,7 +9,8 @@ use super::finder::Finder;
 use super::meaning::Phrase;
 use super::pattern::{self, Match};
 use super::tables::{
-    ADDRESSES, CONFIGURED_NAMES, EPOCH, RETRIED_ELECTION, UNMARKED, VOCABULARIES, VOTE_NOTIFICATION,
+    ADDRESSES, CONFIGURED_NAMES, EPOCH, FAILED_START, RETRIED_ELECTION, UNMARKED, VOCABULARIES,
+    VOTE_NOTIFICATION,
 };
 use crate::line::Ineligibility::NotVoter;
 use crate::line::{Line, Location, Rejection};
@@ -23,7 +24,7 @@ use std::sync::LazyLock;
 pub(super) const MAX_LENGTH: usize = 4096;
 
 /// The levels at which a program logs an error just before it exits.
-const FATAL_LEVELS: [&str; 2] = ["[FATAL] ", " C | "];
+const FATAL_LEVELS: [&str; 4] = ["[FATAL] ", " C | ", "\tfatal\t", r#"\"level\":\"fatal\""#];
 
 /// A pattern and its meaning.
 type Row = (&'static str, Meaning);
@@ -111,7 +112,9 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
     }
 
     let (line, peers) = parser.line(meaning, location)?;
-    let line = Line { join, epoch: epoch(text).filter(|_| meaning == Meaning::BecameLeader), ..line };
+    let epoch = epoch(text).filter(|_| meaning == Meaning::BecameLeader);
+    let is_failed_start = matches!(meaning, Meaning::Crashed(_)) && text.contains(FAILED_START);
+    let line = Line { join, epoch, is_failed_start, ..line };
     let (general, per_peer) = match meaning {
         Meaning::Both(general, per_peer) => (parser.unless_stale(*general), *per_peer),
         Meaning::StartedTakeover => (Meaning::StartedPreVote, Meaning::Error),

@@ -103,6 +103,7 @@ const LEVELS: [(Option<Severity>, &[&str]); 4] = [
             " C | ",
             "level=fatal",
             "l\":\"fatal",
+            "l\\\":\\\"fatal",
             "l\":\"panic",
             "\"s\":\"F\"",
             "[critical]",

@@ -15,6 +15,9 @@ use Meaning::{
     Started, SteppedDown, TransferFinished, TransferStarted, Unreachable, VoteDenied,
 };
 
+/// The message of etcd's fatal error when it can't start, whatever the reason.
+pub(in crate::parse) const FAILED_START: &str = "discovery failed";
+
 pub(super) const UNMARKED: Rows = &[
     ("cluster ID mismatch: peer[$]", ClusterMismatch),
     ("cluster ID mismatch: remote[$]", ClusterMismatch),
@@ -284,7 +287,10 @@ pub(super) const UNMARKED: Rows = &[
     ("Unable to connect to a healthy Zero leader", AwaitingLeader),
     ("Got Zero leader: $", RequestServed),
     ("I've become the leader", ActsAsLeader),
-    // Any other fatal error, up to etcd 3.4.
+    // Any other fatal error in a text log. In JSON, the level is enough.
+    ("discovery failed&etcdmain/", Crashed(false)),
+    ("etcdmain/&\tfatal\t", Crashed(false)),
+    (r#"etcdmain/&\"level\":\"fatal\""#, Crashed(false)),
     ("etcdmain: & C | etcdmain: ", Crashed(false)),
     ("etcdserver: & C | etcdserver: ", Crashed(false)),
     ("mvcc/backend: & C | mvcc/backend: ", Crashed(false)),

@@ -19,6 +19,7 @@ mod zookeeper;
 
 pub(super) use cockroachdb::{FIRST_RANGE, GOSSIP, REPLICAS};
 pub(super) use common::CRITICAL_PHRASES;
+pub(super) use etcd::FAILED_START;
 pub(super) use zookeeper::EPOCH;
 
 use super::phrases::{Meaning, Rows, Vocabulary};
