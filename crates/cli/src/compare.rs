@@ -8,7 +8,10 @@ use protocols::PROTOCOLS;
 
 /// Run a scenario with several protocols and compare the results
 #[derive(clap::Args)]
-#[command(after_help = examples!("consensus compare crash.scenario    # contains the line `compare zab`"))]
+#[command(after_help = examples!(
+    ["The scenario names the other protocols, in a line such as `compare zab`."]
+    "consensus compare crash.scenario"
+))]
 pub(crate) struct Arguments {
     /// A file, `-` for standard input, or a link
     #[arg(value_name = "FILE|LINK", value_hint = clap::ValueHint::FilePath)]

@@ -21,7 +21,7 @@ pub(crate) struct LinkArguments {
 
 /// Convert a link to scenario text
 #[derive(clap::Args)]
-#[command(after_help = examples!("consensus text 'https://example.org/play/#134…' > crash.scenario"))]
+#[command(after_help = examples!("consensus text \"https://example.org/play/#134…\" > crash.scenario"))]
 pub(crate) struct TextArguments {
     /// A full URL, or the part after the #
     link: String,

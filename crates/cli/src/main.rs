@@ -27,6 +27,7 @@ mod options;
 mod output;
 mod plan;
 mod progress;
+mod quotes;
 mod report;
 mod rules;
 mod run;

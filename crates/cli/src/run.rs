@@ -11,8 +11,8 @@ use std::process::ExitCode;
 #[command(after_help = examples!(
     [example_scenario!()]
     "consensus run crash.scenario"
-    "consensus run crash.scenario --trace | less"
-    "consensus run 'https://example.org/play/#134…'"
+    "consensus run crash.scenario --trace | more"
+    "consensus run \"https://example.org/play/#134…\""
     "consensus run crash.scenario --history | consensus history -"
 ))]
 pub(crate) struct Arguments {

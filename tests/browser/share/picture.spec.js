@@ -53,7 +53,7 @@ test("Share exports a transcript as Markdown or JSON Lines", async ({ page }) =>
   await page.getByText("Transcript").click();
   const written = page.getByRole("textbox", { name: "Transcript text" });
   await expect(written).toHaveValue(
-    /^\*\*.+\*\*\n.*```mermaid\nsequenceDiagram\n.*```sh\nconsensus run '.*' --trace\n```\n$/s,
+    /^\*\*.+\*\*\n.*```mermaid\nsequenceDiagram\n.*```sh\nconsensus run ".*" --trace\n```\n$/s,
   );
   await expect(written).toHaveValue(new RegExp(`\\[Open this run\\]\\(<http[^>]+${LESSON}>\\)`));
   await page.getByLabel("Caption").fill("Is it safe?");
@@ -77,6 +77,6 @@ test("Share exports a comparison as one picture and a transcript for each protoc
   await dialog.getByRole("button", { name: "More" }).click();
   await page.getByText("Transcript").click();
   const written = page.getByRole("textbox", { name: "Transcript text" });
-  await expect(written).toHaveValue(/### ZAB\n.*consensus compare '/s);
+  await expect(written).toHaveValue(/### ZAB\n.*consensus compare "/s);
   await expect(page.getByLabel("Transcript format").locator("option")).toHaveCount(2);
 });

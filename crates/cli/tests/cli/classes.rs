@@ -54,6 +54,16 @@ fn a_puzzle_is_found_by_the_address_of_its_page() {
     assert_eq!(assign(&format!("https://example.org/lessons/{PUZZLE}.html")), expected);
 }
 
+#[test]
+fn a_phrase_that_the_shell_has_split_gets_a_warning() {
+    let (code, out, err) = run(&["assign", PUZZLE, "Ann", "--secret", "'amber", "owl'"]);
+    assert_eq!((code, out.lines().count()), (0, 3), "{err}");
+    assert!(err.contains("the secret “'amber” has an unmatched") && err.contains("“owl'” has an"), "{err}");
+
+    let (_, _, err) = run(&["grade", PUZZLE, "--secret", "'amber", "owl'"]);
+    assert!(err.contains("the secret “'amber” has an unmatched"), "{err}");
+}
+
 /// Returns the link and the solution for each student.
 fn assigned(list: &str, flags: &[&str]) -> Vec<(String, String)> {
     let arguments = [&["assign", PUZZLE, "-", "--secret", "owl", "--solutions"], flags].concat();

@@ -223,9 +223,12 @@ fn every_example_in_the_help_parses() {
         for call in
             examples.split(['\n', '|', '(', ')']).filter_map(|part| part.trim().strip_prefix("consensus "))
         {
-            // Stop at shell syntax. With --help, the earlier arguments are parsed but nothing runs.
-            let words = call.split_whitespace().take_while(|word| !["<", ">", "#"].contains(word));
-            let words: Vec<&str> = words.map(|word| word.trim_matches('\'')).chain(["--help"]).collect();
+            // Command Prompt has no single quotes or comments, and PowerShell has no `<`.
+            assert!(!call.contains(['\'', '<']) && !call.contains(" #"), "{call} needs a POSIX shell");
+
+            // Stop at a redirection. With --help, the earlier arguments are parsed but nothing runs.
+            let words = call.split_whitespace().take_while(|word| *word != ">");
+            let words: Vec<&str> = words.map(|word| word.trim_matches('"')).chain(["--help"]).collect();
             let (code, _, err) = run(&words);
             assert_eq!((code, err.as_str()), (0, ""), "{call}");
             tried += 1;
@@ -530,6 +533,12 @@ fn merged_shards_match_the_unsharded_search() {
     let (_, events) = summary.rsplit_once("schedules, ").expect("the events are counted");
     let (events, _) = events.split_once(" in ").expect("the events are counted");
     assert!((code, merged) == (0, 0) && whole.contains(events), "{whole}{summary}");
+
+    // Windows PowerShell's `>` writes UTF-16.
+    let utf16: Vec<u8> =
+        format!("\u{feff}{}", parts.concat()).encode_utf16().flat_map(u16::to_le_bytes).collect();
+    assert_eq!(run_on(&["explore", "--merge", "-"], utf16).0, 0);
+
     let (code, _, summary) = run_on(&["explore", "--merge", "-"], parts[..2].concat());
     assert!(code == 2 && summary.ends_with("1 of 3 shards are missing: 3\n"), "{summary}");
 }

@@ -59,7 +59,7 @@ export function comparisonTranscript(sides, form, { title, said, captions, at, a
     ...captionList(reached, sides[0].info),
     ...parts,
     `[Open these runs](<${address}>)`,
-    `\`\`\`sh\nconsensus compare '${whole}'\n\`\`\`\n`,
+    `\`\`\`sh\nconsensus compare "${whole}"\n\`\`\`\n`,
   ].join("\n\n");
 }
 

@@ -39,7 +39,7 @@ test("the Markdown shows what each protocol did up to the same instant, and noth
   expect(text).not.toContain("restarts");
   expect(text.match(/^\d\. The leader crashes/gm)).toHaveLength(1); // the author's caption
   expect(await written("markdown", 2_600_000)).toContain("restarts");
-  expect(text).toMatch(/\(<https:\/\/playground\.example\/#x>\)\n\n```sh\nconsensus compare 'y'\n```\n$/);
+  expect(text).toMatch(/\(<https:\/\/playground\.example\/#x>\)\n\n```sh\nconsensus compare "y"\n```\n$/);
 });
 
 test("plain text reports a lost message without inventing a reason", async () => {

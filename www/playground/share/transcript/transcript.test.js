@@ -29,7 +29,7 @@ test("the Markdown has the finding, the steps, the disabled rules and a link tha
   expect(text).toContain("Off in this run: `one-vote-per-term`");
   expect(text).toContain("  n1->>n2: RequestVote term 1\n");
   expect(text).toContain("[Open this run](<https://playground.example/#x>)");
-  const [, link] = /consensus run '(.+)' --trace\n```\n$/.exec(text);
+  const [, link] = /consensus run "(.+)" --trace\n```\n$/.exec(text);
   expect((await openRun({ link })).info().protocol.key).toBe("raft");
 });
 
