@@ -13,6 +13,25 @@ const WRITES: usize = 15;
 const STABLE_TIMEOUT: u32 = 10;
 /// The round trip between a client and the server next to it.
 const SAME_RACK: Span = Span(300);
+/// A link's latency varies by this percentage, plus [`MIN_JITTER`].
+const JITTER_PERCENT: u64 = 5;
+const MIN_JITTER: Span = Span(50);
+/// How long a write to disk takes.
+const DISK: Disk = Disk::Takes { least: Span::ms(1), most: Span::ms(3) };
+/// The client's own timeout. It's longer than [`WRITE_TIMEOUT`], so that the client never retries.
+const CLIENT_TIMEOUT: Span = Span::ms(60_000);
+/// A trial waits for a leader for this long, or for [`DEADLINE_TIMEOUTS`] election timeouts if that is longer.
+const MIN_DEADLINE: Span = Span::ms(100_000);
+const DEADLINE_TIMEOUTS: u64 = 4;
+/// How many timeouts pass between the election and the fault, if the system's timer runs freely.
+const SETTLING_TIMEOUTS: u64 = 6;
+/// How many timeouts before the crash a successor's timer starts, so that its phase is random by then.
+const HEAD_START_TIMEOUTS: u64 = 20;
+/// The round trips to allow for an election and the new leader's first messages.
+const ELECTION_ROUND_TRIPS: u64 = 4;
+/// After a stall, a trial also allows for this many heartbeats, and this long for the disks.
+const AFTERMATH_HEARTBEATS: u64 = 3;
+const AFTERMATH_MARGIN: Span = Span::ms(10);
 
 /// The outcome of a leader crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,7 +89,7 @@ pub(crate) fn links(plan: &Plan, clients: &[usize]) -> Vec<(Addr, Addr, Span, Sp
                 _ => plan.round_trip(*site, *other),
             };
             let min = (round_trip.0 / 2).max(1);
-            links.push((*from, *to, Span(min), Span(min + min / 20 + 50)));
+            links.push((*from, *to, Span(min), Span(min + min * JITTER_PERCENT / 100 + MIN_JITTER.0)));
         }
     }
     links
@@ -81,8 +100,8 @@ fn config<P: Protocol>(plan: &Plan, value: u32, clients: &[usize], seed: u64) ->
     config.servers = plan.servers();
     config.clients = u8::try_from(clients.len()).unwrap_or(1);
     config.seed = seed;
-    config.client_timeout = Span::ms(60_000);
-    config.disk = Disk::Takes { least: Span::ms(1), most: Span::ms(3) };
+    config.client_timeout = CLIENT_TIMEOUT;
+    config.disk = DISK;
 
     for (key, value) in plan.system.options(value) {
         if let Some(index) = P::SPEC.option_named(key) {
@@ -99,7 +118,7 @@ fn config<P: Protocol>(plan: &Plan, value: u32, clients: &[usize], seed: u64) ->
 
 /// Returns how long a trial waits for a leader before giving up.
 pub(crate) fn election_deadline(plan: &Plan, value: u32) -> Span {
-    Span::ms(100_000).max(Span(4 * plan.timers(value).max.0))
+    MIN_DEADLINE.max(Span(DEADLINE_TIMEOUTS * plan.timers(value).max.0))
 }
 
 /// Returns the time from the first election to the fault. It's random, and long enough that the state of the
@@ -107,7 +126,7 @@ pub(crate) fn election_deadline(plan: &Plan, value: u32) -> Span {
 pub(crate) fn settling_time(plan: &Plan, value: u32, seed: u64) -> Span {
     let timers = plan.timers(value);
     let (min, range) = if plan.system.has_free_running_timer() {
-        (6 * timers.min.0, timers.max.0)
+        (SETTLING_TIMEOUTS * timers.min.0, timers.max.0)
     } else {
         (2 * plan.longest_round_trip().0 + 2 * timers.heartbeat.0, timers.heartbeat.0)
     };
@@ -133,8 +152,7 @@ pub(crate) fn successor(plan: &Plan, value: u32, seed: u64, leader: NodeId) -> O
         state % range
     };
 
-    // The timer starts long before the crash, so that its phase is random by then.
-    let crash = 20 * max.0 + random(max.0);
+    let crash = HEAD_START_TIMEOUTS * max.0 + random(max.0);
     let last_heartbeat = crash - random(heartbeat.0);
     let mut expiry = 0;
     while expiry < last_heartbeat + min.0 {
@@ -236,7 +254,9 @@ fn survives_stall<P: Protocol>(plan: &Plan, value: u32, seed: u64) -> bool {
 
     sim.pause_server(leader, plan.stall);
     // By then, any election that the stall caused has been won, or its candidate has heard from the leader.
-    let aftermath = 4 * plan.longest_round_trip().0 + 3 * plan.timers(value).heartbeat.0 + 10_000;
+    let aftermath = ELECTION_ROUND_TRIPS * plan.longest_round_trip().0
+        + AFTERMATH_HEARTBEATS * plan.timers(value).heartbeat.0
+        + AFTERMATH_MARGIN.0;
     run_for(&mut sim, Span(plan.stall.0 + aftermath));
     leader_and_term(&sim) == Some(before)
 }
@@ -246,7 +266,7 @@ fn writes<P: Protocol>(plan: &Plan, site: usize) -> Vec<Span> {
     let value =
         if plan.system.setting == Setting::Multiplier { STABLE_TIMEOUT } else { STABLE_TIMEOUT * 1_000 };
     let Some(mut sim) = start::<P>(plan, value, site, &clients, 1) else { return Vec::new() };
-    run_for(&mut sim, Span(4 * plan.longest_round_trip().0));
+    run_for(&mut sim, Span(ELECTION_ROUND_TRIPS * plan.longest_round_trip().0));
 
     let median = |client: ClientId| {
         let mut times: Vec<Span> = (0..WRITES).filter_map(|_| write(&mut sim, client)).collect();

@@ -8,6 +8,7 @@
 //! Nothing here depends on the names of messages. For a program without recognisable roles, a round is simply
 //! a timeout and some commands, each followed by deliveries within a group.
 
+mod chance;
 mod ending;
 mod held;
 mod liar;
@@ -21,6 +22,7 @@ use crate::setting::{Clock, Setting};
 use crate::walk::{Phase, Walk};
 use protocol::{ClientId, Message, NodeId, Op, Protocol, Span};
 use sim::{Addr, Body, Flight};
+use std::ops::Range;
 
 /// A schedule ends once this many messages are in flight, so that a calm doesn't start with a flood.
 const MAX_IN_FLIGHT: usize = 200;
@@ -30,10 +32,18 @@ const MAX_DELIVERIES: usize = 40;
 const MAX_OLD_MESSAGES: usize = 6;
 /// How often a server campaigns before a round gives up. It may need one attempt to learn the current term.
 const MAX_ATTEMPTS: usize = 3;
-/// The percentage of rounds in which a liar equivocates, if there is one.
-const LIE_PERCENT: u32 = 60;
-/// The percentage of groups that are one server short of a majority, where that could be taken for a quorum.
-const SHORT_GROUP_PERCENT: u32 = 30;
+/// The maximum number of deliveries in an exchange that is cut short, or that answers a read.
+const MAX_BRIEF_DELIVERIES: usize = 6;
+/// The maximum number of late messages in a row.
+const MAX_LATE_MESSAGES: usize = 4;
+/// The possible numbers of moves in a round that wanders.
+const WANDERING_MOVES: Range<usize> = 5..25;
+/// The possible lengths of a wait, in milliseconds.
+const WAITS: [u64; 3] = [50, 200, 600];
+/// The weights for submitting no, one or two commands in a round.
+const COMMAND_WEIGHTS: [u32; 3] = [3, 5, 3];
+/// The weights for no, one or two more exchanges after the first.
+const EXTRA_EXCHANGE_WEIGHTS: [u32; 3] = [5, 4, 1];
 
 /// The percentages that shape a schedule's rounds. Each schedule draws its own, as in [`Mix`].
 #[derive(Clone, Copy)]
@@ -175,7 +185,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
     fn wander(&mut self) {
         self.path.walk.phase = Phase::default();
-        for _ in 0..5 + self.random.below(20) {
+        for _ in 0..WANDERING_MOVES.start + self.random.below(WANDERING_MOVES.len()) {
             if !self.is_over() {
                 self.path.walk.step_manually(self.random);
             }
@@ -186,7 +196,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     fn round(&mut self, may_stay: bool) {
         self.crash_or_restart();
 
-        if self.threats.liar.is_some() && self.random.percent(LIE_PERCENT) {
+        if self.threats.liar.is_some() && self.random.percent(chance::EQUIVOCATE) {
             return self.equivocate();
         }
         if self.threats.has_clients && P::spec().timers.is_empty() {
@@ -197,39 +207,43 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
         let leaders = self.walk().servers(|node| self.walk().leads(node));
         let former = self.walk().cluster.observer.led;
-        let stays = self.random.percent(self.style.stay) || may_stay && self.random.percent(35);
+        let stays =
+            self.random.percent(self.style.stay) || may_stay && self.random.percent(chance::STAY_AT_FIRST);
         let staying = self.random.pick(&leaders).copied().filter(|_| stays);
         let Some(leader) = staying.or_else(|| self.elect()) else { return };
 
-        if staying.is_none() && former >> leader.slot() & 1 == 1 && self.random.percent(50) {
+        if staying.is_none()
+            && former >> leader.slot() & 1 == 1
+            && self.random.percent(chance::CONFRONT_FORMER_LEADER)
+        {
             self.deliver_from_earlier_terms(leader);
         } else {
             self.deliver_late(leader);
         }
         self.frontier.offer(self.path);
 
-        let weights = if self.threats.has_clients { [3, 5, 3] } else { [1, 0, 0] };
+        let weights = if self.threats.has_clients { COMMAND_WEIGHTS } else { [1, 0, 0] };
         let since = self.walk().cluster.sim.sent();
         (0..self.random.weighted_index(&weights).unwrap_or_default()).for_each(|_| self.submit(leader));
         self.deliver_late(leader);
-        if self.walk().cluster.sim.sent() == since || self.random.percent(25) {
+        if self.walk().cluster.sim.sent() == since || self.random.percent(chance::HEARTBEAT_FIRST) {
             self.fire(leader);
         }
         let mut informed = self.replicate_to_group(leader, since, 0);
         // Later exchanges carry the news of a commit, often to the servers that were left out.
-        for _ in 0..self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
+        for _ in 0..self.random.weighted_index(&EXTRA_EXCHANGE_WEIGHTS).unwrap_or_default() {
             let since = self.walk().cluster.sim.sent();
             self.fire(leader);
             informed |= self.replicate_to_group(leader, since, informed);
         }
 
-        if self.random.percent(40) {
+        if self.random.percent(chance::HEARTBEAT_LAST) {
             self.fire(leader); // leaves up-to-date messages in flight, to arrive in a later round
         }
 
         self.read_anywhere();
         if self.random.percent(self.style.wait) {
-            let span = self.random.pick(&[50, 200, 600]).copied().map(Span::ms).unwrap_or_default();
+            let span = self.random.pick(&WAITS).copied().map(Span::ms).unwrap_or_default();
             self.make(Move::Wait(span));
         }
     }
@@ -242,7 +256,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let unaware =
             self.walk().servers(|node| self.walk().status(node).is_some_and(|one| one.applied == 0));
         // Agreement rests on quorums overlapping, so a ballot often avoids the group that saw the last one.
-        let avoided = if self.random.percent(65) { self.path.last_group } else { 0 };
+        let avoided = if self.random.percent(chance::AVOID_LAST_GROUP) { self.path.last_group } else { 0 };
         let is_avoided = |node: NodeId| avoided >> node.slot() & 1 == 1;
         let outsiders: Vec<NodeId> = unaware.iter().copied().filter(|node| !is_avoided(*node)).collect();
         let Some(&node) = [&outsiders, &unaware, &up].iter().find_map(|nodes| self.random.pick(nodes)) else {
@@ -255,12 +269,12 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.submit(node);
         self.deliver_late(node);
 
-        for _ in 0..=self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
-            let size = if self.random.percent(20) { 2 } else { self.quorum_size() };
+        for _ in 0..=self.random.weighted_index(&EXTRA_EXCHANGE_WEIGHTS).unwrap_or_default() {
+            let size = if self.random.percent(chance::PAIR_ONLY) { 2 } else { self.quorum_size() };
             let group = self.group_by(node, size, |_, other| is_avoided(other));
             let began = self.walk().cluster.sim.sent();
             self.path.last_group = group;
-            let limit = if self.random.percent(15) { 1 } else { MAX_DELIVERIES };
+            let limit = if self.random.percent(chance::SINGLE_DELIVERY) { 1 } else { MAX_DELIVERIES };
             let is_next_phase = |one: &Flight<P::Message>| one.id >= began && one.from == Addr::Server(node);
             self.exchange(Exchange { group, since, holds_acks_for: None, limit }, |rounds| {
                 rounds.walk().first(is_next_phase).is_some()
@@ -268,7 +282,8 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
             // What is left of an earlier phase is already late.
             (since, self.round_began) = (began, began);
-            let listener = self.random.pick(&up).copied().filter(|_| self.random.percent(50));
+            let listener =
+                self.random.pick(&up).copied().filter(|_| self.random.percent(chance::OTHER_LISTENER));
             self.deliver_late(listener.unwrap_or(node));
         }
 
@@ -277,7 +292,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
     fn crash_or_restart(&mut self) {
         for node in self.walk().servers(|node| !self.walk().is_up(node)) {
-            if self.random.percent(60) {
+            if self.random.percent(chance::RESTART_LATER) {
                 self.make(Move::Restart(node));
             }
         }
@@ -286,9 +301,12 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             return;
         }
         // A restart is what reveals forgotten state, so servers usually come straight back.
-        let share = if self.random.percent(25) { 100 } else { 40 };
+        let share = if self.random.percent(chance::BLACKOUT) { 100 } else { chance::CRASH_SERVER };
         for node in self.walk().servers(|_| true) {
-            if self.random.percent(share) && self.make(Move::Crash(node)) && self.random.percent(85) {
+            if self.random.percent(share)
+                && self.make(Move::Crash(node))
+                && self.random.percent(chance::RESTART_AT_ONCE)
+            {
                 self.make(Move::Restart(node));
             }
         }
@@ -302,9 +320,9 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let lacking = self.walk().cluster.lacking();
         let quorum = self.quorum_size();
         let mut group = self.group(candidate, quorum);
-        if lacking >> candidate.slot() & 1 == 1 && self.random.percent(60) {
+        if lacking >> candidate.slot() & 1 == 1 && self.random.percent(chance::LACKING_VOTERS) {
             group = lacking;
-        } else if self.random.percent(50) {
+        } else if self.random.percent(chance::SHORTEST_LOGS_VOTE) {
             // The servers with the shortest logs are the most likely to vote for it.
             group =
                 self.group_by(candidate, quorum, |walk, node| walk.status(node).map(|status| status.last));
@@ -340,7 +358,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 break;
             }
 
-            if self.random.percent(50) {
+            if self.random.percent(chance::WIDEN_ELECTION) {
                 group = self.group(candidate, servers);
             }
         }
@@ -359,11 +377,14 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             walk.servers(|node| set >> node.slot() & 1 == 1 && walk.is_up(node) && !is_in_office(node))
         };
 
-        let lacking = if self.random.percent(50) { walk.cluster.lacking() } else { 0 };
+        let lacking = if self.random.percent(chance::LACKING_CANDIDATE) { walk.cluster.lacking() } else { 0 };
         let former =
             if self.random.percent(self.style.former_leader) { walk.cluster.observer.led } else { 0 };
-        let overruled =
-            if self.random.percent(40) { self.path.truncated & walk.cluster.observer.led } else { 0 };
+        let overruled = if self.random.percent(chance::OVERRULED_CANDIDATE) {
+            self.path.truncated & walk.cluster.observer.led
+        } else {
+            0
+        };
 
         let choices =
             [lacking, overruled, former, u32::MAX].into_iter().map(among).find(|nodes| !nodes.is_empty())?;
@@ -379,7 +400,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     /// half is sometimes tried too.
     fn quorum_size(&mut self) -> usize {
         let servers = usize::from(self.threats.servers);
-        let is_short = servers.is_multiple_of(2) && self.random.percent(SHORT_GROUP_PERCENT);
+        let is_short = servers.is_multiple_of(2) && self.random.percent(chance::SHORT_GROUP);
         servers / 2 + usize::from(!is_short)
     }
 
@@ -444,7 +465,9 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.request(node, Op::Get { key: "x".into() });
         let size = 1 + self.random.below(2);
         let group = self.group(node, size);
-        self.exchange(Exchange { group, since, holds_acks_for: None, limit: 6 }, |_| false);
+        self.exchange(Exchange { group, since, holds_acks_for: None, limit: MAX_BRIEF_DELIVERIES }, |_| {
+            false
+        });
     }
 
     /// Lets a leader talk to some of the servers, and returns that group. Messages from before `since` are
@@ -461,9 +484,13 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
         let exchange = Exchange {
             group: self.group_by(leader, size, |_, node| preferred >> node.slot() & 1 == 0),
-            since: if self.random.percent(25) { self.round_began } else { since },
-            holds_acks_for: Some(leader).filter(|_| self.random.percent(30)),
-            limit: if self.random.percent(20) { 1 + self.random.below(6) } else { MAX_DELIVERIES },
+            since: if self.random.percent(chance::INCLUDE_WHOLE_ROUND) { self.round_began } else { since },
+            holds_acks_for: Some(leader).filter(|_| self.random.percent(chance::HOLD_ACKS)),
+            limit: if self.random.percent(chance::CUT_SHORT) {
+                1 + self.random.below(MAX_BRIEF_DELIVERIES)
+            } else {
+                MAX_DELIVERIES
+            },
         };
         self.exchange(exchange, |_| false);
         exchange.group
@@ -475,7 +502,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         Exchange { group, since, holds_acks_for, limit }: Exchange,
         is_done: impl Fn(&Self) -> bool,
     ) {
-        let shuffles = self.random.percent(40);
+        let shuffles = self.random.percent(chance::SHUFFLE);
         let loses_replies = self.random.percent(self.style.lose_replies);
 
         for _ in 0..limit {
@@ -506,8 +533,8 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             return;
         }
 
-        let is_to_node = self.random.percent(50);
-        for _ in 0..=self.random.below(4) {
+        let is_to_node = self.random.percent(chance::LATE_TO_SERVER);
+        for _ in 0..=self.random.below(MAX_LATE_MESSAGES) {
             let walk = &self.path.walk;
             let began = self.round_began;
             let is_late =
@@ -526,7 +553,11 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 .collect();
             kinds.sort_unstable();
             kinds.dedup();
-            let next = match self.random.pick(&kinds).filter(|_| self.random.percent(80)) {
+            let next = match self
+                .random
+                .pick(&kinds)
+                .filter(|_| self.random.percent(chance::LATE_INVOLVES_SERVER))
+            {
                 Some(kind) => {
                     walk.any(self.random, |one| is_late(one) && involves(one) && one.body.kind() == *kind)
                 }
@@ -534,7 +565,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             };
 
             let Some(id) = next else { return };
-            let with_reply = self.random.percent(60);
+            let with_reply = self.random.percent(chance::LATE_REPLY);
             self.deliver_old(id, with_reply);
         }
     }
@@ -544,7 +575,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let began = self.round_began;
         let endpoint = Addr::Server(leader);
 
-        if self.random.percent(70) {
+        if self.random.percent(chance::ANNOUNCE_TERM) {
             // The servers that didn't take part in the election first learn of the new term.
             let term = self.walk().status(leader).map(|status| status.term);
             let is_behind = |node: NodeId| self.walk().status(node).is_some_and(|one| Some(one.term) < term);
@@ -642,19 +673,21 @@ fn prepare_wandering<P: Protocol>(
     setting: &Setting,
     random: &mut Random,
 ) {
-    let mut kinds = |chance: u32| {
-        let set =
-            (0..P::spec().kinds.len()).filter(|_| random.percent(50)).fold(0, |set, kind| set | 1 << kind);
-        if random.percent(chance) { set } else { 0 }
+    let mut kinds = |percent: u32| {
+        let set = (0..P::spec().kinds.len())
+            .filter(|_| random.percent(chance::KIND_SINGLED_OUT))
+            .fold(0, |set, kind| set | 1 << kind);
+        if random.percent(percent) { set } else { 0 }
     };
-    (walk.late_kinds, walk.duplicated_kinds) = (kinds(50), kinds(30));
-    walk.needs_reads = threats.has_clients && random.percent(30);
+    (walk.late_kinds, walk.duplicated_kinds) =
+        (kinds(chance::SOME_KINDS_LATE), kinds(chance::SOME_KINDS_DUPLICATED));
+    walk.needs_reads = threats.has_clients && random.percent(chance::FAVOUR_READS);
 
     let setting = Setting {
         clock: Clock::Still,
         late_kinds: walk.late_kinds,
-        needs_crashes: random.percent(40),
-        needs_rivals: random.percent(40),
+        needs_crashes: random.percent(chance::FAVOUR_CRASHES),
+        needs_rivals: random.percent(chance::FAVOUR_RIVALS),
         ..setting.clone()
     };
     walk.mix = Mix::draw(random, &setting, false);

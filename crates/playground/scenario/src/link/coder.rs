@@ -162,6 +162,24 @@ impl<'a> Coder<'a> {
         let folded = self.number(context, (number << 1 ^ number >> 63).cast_unsigned());
         (folded >> 1).cast_signed() ^ -(folded & 1).cast_signed()
     }
+
+    // Code that only decodes has no value to pass, so it can use these.
+
+    pub(super) fn take_flag(&mut self, context: Context) -> bool {
+        self.flag(context, false)
+    }
+
+    pub(super) fn take_choice(&mut self, context: Context, limit: u8) -> u8 {
+        self.choice(context, limit, 0)
+    }
+
+    pub(super) fn take_number(&mut self, context: Context) -> u64 {
+        self.number(context, 0)
+    }
+
+    pub(super) fn take_signed(&mut self, context: Context) -> i64 {
+        self.signed(context, 0)
+    }
 }
 
 /// Codes a value below `limit` by bisection. `bit` codes whether it is at or above each split point.
