@@ -10,6 +10,7 @@ permissions:
 env:
   CARGO_TERM_COLOR: never
   NO_COLOR: "1"
+  FOLDER: Café projects
 jobs:
   other-systems:
     name: build and test on ${{ matrix.os }}
@@ -21,4 +22,11 @@ jobs:
         os: [windows-2025, macos-26]
     steps:
       - uses: actions/checkout@v7
+      # Spaces and non-ASCII letters in a path can break scripts, so the build uses a second checkout that has both. The
+      # first one provides the local actions, which refer to each other by fixed paths.
+      - uses: actions/checkout@v7
+        with:
+          path: ${{ env.FOLDER }}
       - uses: ./.github/actions/build-and-test
+        with:
+          folder: ${{ env.FOLDER }}

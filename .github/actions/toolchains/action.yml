@@ -4,6 +4,9 @@ inputs:
   cache:
     description: The cache's name. Jobs that compile the same things can share one.
     required: true
+  folder:
+    description: The folder that contains the clone.
+    default: .
 runs:
   using: composite
   steps:
@@ -16,5 +19,6 @@ runs:
       shell: bash
     - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
       with:
+        workspaces: ${{ inputs.folder }}
         shared-key: ${{ inputs.cache }}
         save-if: ${{ github.ref == 'refs/heads/main' }} # other branches and tags can read main's caches
