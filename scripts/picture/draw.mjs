@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { resolveRuleLink } from "../../www/content/rule-link.js";
 import { fragmentOf } from "../../www/content/story-address.js";
+import { read } from "../../www/package/cli/files.js";
 import { animationOf, pictureOf } from "../../www/package/cli/picture.js";
 import { FACES, fileOf, Rasteriser } from "../../www/package/cli/raster.js";
 import { loadEngine } from "../build/engine.mjs";
@@ -33,7 +34,7 @@ export const resolveUserPath = (file) => path.resolve(process.env.INIT_CWD ?? ".
  * @returns {({ text: string } | { link: string }) & { step?: number }}
  */
 export function sourceOf(what) {
-  if (existsSync(resolveUserPath(what))) return { text: readFileSync(resolveUserPath(what), "utf8") };
+  if (existsSync(resolveUserPath(what))) return { text: read(resolveUserPath(what)) };
 
   const link = fragmentOf(what);
   const [key, step] = link.split("/");

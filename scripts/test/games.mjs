@@ -4,10 +4,9 @@
 
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
 import { buildCli } from "../cargo.mjs";
-import { at, main, output, say } from "../tools.mjs";
+import { at, isEntryPoint, main, output, say } from "../tools.mjs";
 import { CARGO_CAMPAIGN } from "./runners.mjs";
 import { formatTally, NONE } from "./tally.mjs";
 
@@ -40,7 +39,7 @@ export async function games() {
   return tally;
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href)
+if (isEntryPoint(import.meta))
   await main(async () => {
     const tally = await games();
     console.log(`\n${formatTally(tally)}`);

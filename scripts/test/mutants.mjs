@@ -3,13 +3,12 @@
 // [EXAMPLE…]`.
 
 import { readFileSync } from "node:fs";
-import { pathToFileURL } from "node:url";
 import { CORRECT_EXAMPLES, mutantsOf } from "../../tests/javascript/workshop/mutants.js";
 import { HARMLESS, MISSED } from "../../tests/javascript/workshop/surviving-mutants.js";
 import { THREADS } from "../../www/workshop/cli/threads.js";
 import { attackWith, DEFAULT_SCHEDULES } from "../../www/workshop/program/coordinator.js";
 import { buildEngines } from "../build/engine.mjs";
-import { at, main, say } from "../tools.mjs";
+import { at, isEntryPoint, main, say } from "../tools.mjs";
 import { formatTally, NONE } from "./tally.mjs";
 
 /** A harmless mutant uses its whole budget, so it gets a small one. That still catches a mistaken entry. */
@@ -39,7 +38,7 @@ export async function mutants(names = Object.keys(CORRECT_EXAMPLES)) {
   return tally;
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href)
+if (isEntryPoint(import.meta))
   await main(async (args) => {
     const tally = await mutants(args.length > 0 ? args : undefined);
     console.log(`\n${formatTally(tally)}`);

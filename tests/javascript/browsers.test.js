@@ -1,4 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -16,7 +17,7 @@ test.each([
   ["PROGRAMFILES(X86)", "Microsoft/Edge/Application/msedge.exe"],
 ])("a browser is found under %s", (variable, file) => {
   const folder = mkdtempSync(path.join(tmpdir(), "browser-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => rm(folder, { recursive: true }));
   const env = { [variable]: folder };
   expect(findBrowser(only(file), env)).toBeUndefined();
 

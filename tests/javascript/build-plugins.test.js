@@ -1,6 +1,7 @@
 // The build must work however the system spells its paths and ends its lines.
 
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { build } from "vite";
@@ -9,7 +10,7 @@ import { rawTextPlugin } from "../../scripts/build/raw-text.mjs";
 import { substitutePlugin } from "../../scripts/build/substitute.mjs";
 
 const folder = mkdtempSync(path.join(tmpdir(), "build-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rm(folder, { recursive: true }));
 
 /**
  * Bundles some files with a plugin, and returns the default export of `entry.js`.

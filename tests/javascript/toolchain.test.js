@@ -1,7 +1,8 @@
 // Runs the choice of toolchain against stand-ins for rustup and rustc, whose downloads always fail.
 
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -29,7 +30,7 @@ function writeScript(file, text) {
  */
 function runWith(prepare, toolchains, argument = "") {
   const home = mkdtempSync(path.join(tmpdir(), "tool chains-"));
-  onTestFinished(() => rmSync(home, { recursive: true }));
+  onTestFinished(() => rm(home, { recursive: true }));
 
   if (toolchains.stable) writeScript(path.join(home, ".cargo/bin/rustup"), RUSTUP);
   for (const [name, { version, hasWasm }] of Object.entries(toolchains)) {

@@ -7,7 +7,8 @@
 // `chrt` gives them real-time priority. Otherwise a busy machine delays heartbeats and distorts the results.
 
 import { execFileSync, spawn, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import net from "node:net";
 import path from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
@@ -165,9 +166,9 @@ class Cluster {
     return { result: (await this.waitForLeader()).term > term, lagMs };
   }
 
-  close() {
+  async close() {
     for (const server of this.processes) server.kill("SIGKILL");
-    rmSync(this.dir, { recursive: true, force: true });
+    await rm(this.dir, { recursive: true, force: true });
   }
 }
 
@@ -238,8 +239,8 @@ async function measure(cluster) {
 
 async function measureAndCleanUp() {
   const cluster = new Cluster();
-  const exit = () => {
-    cluster.close();
+  const exit = async () => {
+    await cluster.close();
     process.exit();
   };
   process.once("SIGINT", exit).once("SIGTERM", exit);
@@ -249,7 +250,7 @@ async function measureAndCleanUp() {
     console.error(error);
     process.exitCode = 1;
   }
-  exit();
+  await exit();
 }
 
 /** Runs this script again in a network namespace that has only a loopback interface. */

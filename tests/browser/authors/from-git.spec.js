@@ -2,7 +2,8 @@
 // last commit and compile from scratch, so they only run in `npm run verify:full`.
 
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -22,9 +23,9 @@ const NPM_INSTALL = `npm install --allow-git=root "git+${address}"`;
  * Creates a folder that contains only a lesson, and returns a function that runs commands in it.
  * @param {string} name
  */
-function emptyFolder(name) {
+async function emptyFolder(name) {
   const cwd = path.join(folder, name);
-  rmSync(cwd, { recursive: true, force: true });
+  await rm(cwd, { recursive: true, force: true });
   mkdirSync(cwd, { recursive: true });
   writeFileSync(path.join(cwd, "lesson.scenario"), LESSON);
   return (/** @type {string} */ line, env = {}) => {
@@ -42,9 +43,9 @@ const HOUR = 3_600_000;
 const VERIFIED = { code: 0, output: "ok    lesson.scenario\n" };
 
 if (process.env.CAMPAIGN === "full") {
-  test("cargo installs a CLI that can verify a scenario and create a link", () => {
+  test("cargo installs a CLI that can verify a scenario and create a link", async () => {
     test.setTimeout(HOUR);
-    const run = emptyFolder("cargo");
+    const run = await emptyFolder("cargo");
     expect(run(`${CARGO_INSTALL} --root .`)).toMatchObject({ code: 0 });
     expect(run("bin/consensus verify lesson.scenario")).toEqual(VERIFIED);
     expect(run("bin/consensus link lesson.scenario").output).toMatch(/^#\w+\n$/);
@@ -52,7 +53,7 @@ if (process.env.CAMPAIGN === "full") {
 
   test("npm installs the package, which verifies a scenario and shows a figure", async ({ page, site }) => {
     test.setTimeout(HOUR);
-    const run = emptyFolder("npm");
+    const run = await emptyFolder("npm");
     expect(run(NPM_INSTALL)).toMatchObject({ code: 0 });
     expect(run("node_modules/.bin/consensus-playground verify lesson.scenario")).toEqual(VERIFIED);
     serve(site, filesIn(path.join(folder, "npm", "node_modules", "consensus-playground")));
@@ -62,9 +63,9 @@ if (process.env.CAMPAIGN === "full") {
     await expect(servers(page)).toHaveCount(4);
   });
 
-  test("npm install fails with a helpful message if Rust is missing", () => {
+  test("npm install fails with a helpful message if Rust is missing", async () => {
     test.setTimeout(HOUR);
-    const run = emptyFolder("without-rust");
+    const run = await emptyFolder("without-rust");
     const hasCargo = (/** @type {string} */ directory) => existsSync(path.join(directory, "cargo"));
     const directories = (process.env.PATH ?? "")
       .split(path.delimiter)

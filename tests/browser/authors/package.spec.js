@@ -1,15 +1,8 @@
 // Packs the npm package and installs it into fresh projects, as a user would.
 
 import { execFileSync, spawnSync } from "node:child_process";
-import {
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -56,11 +49,11 @@ const INSTALL_GUIDE = readFileSync(path.join(root, "docs", "install.md"), "utf8"
 const [, TRY_TARBALL, TARBALL] = /^npx (.+?([\w.-]+\.tgz) \S+) /m.exec(INSTALL_GUIDE);
 const packed = path.join(target, TARBALL);
 
-test.beforeAll(() => {
+test.beforeAll(async () => {
   test.setTimeout(180_000);
-  rmSync(packed, { force: true });
+  await rm(packed, { force: true });
   execFileSync("npm", ["run", "package"], { cwd: root, stdio: "pipe" });
-  rmSync(project, { recursive: true, force: true });
+  await rm(project, { recursive: true, force: true });
   write({ "package.json": '{ "type": "module", "private": true }' });
   execFileSync("npm", ["install", "--offline", "--no-audit", "--no-fund", packed], { cwd: project });
 });
@@ -108,10 +101,10 @@ test("the tarball runs without being installed, and says what it needs to draw a
   for (const file of ["figure.png", "figure.svg"]) expect(draw(file)).toEqual({ status: 0, output: "" });
   const same = await pngOf(readFileSync(path.join(cwd, "figure.svg"), "utf8"));
   expect(readFileSync(path.join(cwd, "figure.png")).equals(same), "drawn with the same font").toBe(true);
-  rmSync(cwd, { recursive: true, force: true });
+  await rm(cwd, { recursive: true, force: true });
 });
 
-test("the global installation in docs/install.md provides the command", () => {
+test("the global installation in docs/install.md provides the command", async () => {
   const prefix = mkdtempSync(path.join(tmpdir(), "global-"));
   const [commands] = /^npm install --global .+\n.+/m.exec(INSTALL_GUIDE);
   const env = {
@@ -123,7 +116,7 @@ test("the global installation in docs/install.md provides the command", () => {
     code: 0,
     printed: expect.stringMatching(/^ok +www\/content\/starts\/raft\.scenario/m),
   });
-  rmSync(prefix, { recursive: true });
+  await rm(prefix, { recursive: true });
 });
 
 test("it contains each engine only once", () => {
@@ -426,7 +419,7 @@ test("the README's component builds and runs in Next.js", async ({ page, site })
   install({ npm: ["next@16.5.2", "react@19.2.0", "react-dom@19.2.0", ...types] });
   execFileSync("npm", ["install", "--no-audit", "--no-fund", packed], { cwd: folder });
   const directory = path.join(folder, "sites", "next");
-  rmSync(directory, { recursive: true, force: true });
+  await rm(directory, { recursive: true, force: true });
   const readme = readFileSync(path.join(folder, "node_modules", "consensus-playground", "README.md"), "utf8");
   const [, figure] = /```tsx\n([\s\S]*?)```/.exec(readme);
   write(nextSite(figure), directory);

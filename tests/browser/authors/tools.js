@@ -1,7 +1,8 @@
 // Builds a small site with each supported documentation tool, using the snippets from docs/recipes.md.
 
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { filesIn } from "./files.js";
@@ -211,11 +212,11 @@ export function install({ npm = [], pip = [] }) {
  * @param {string} playground
  * @param {string} site the site's URL
  */
-export function build(name, playground, site) {
+export async function build(name, playground, site) {
   const tool = TOOLS[name];
   install(tool);
   const siteFolder = path.join(folder, "sites", name.replaceAll(/\W/g, "-"));
-  rmSync(siteFolder, { recursive: true, force: true });
+  await rm(siteFolder, { recursive: true, force: true });
   for (const [file, text] of Object.entries(tool.files(recipe(name, playground), ...frames(playground)))) {
     mkdirSync(path.dirname(path.join(siteFolder, file)), { recursive: true });
     writeFileSync(path.join(siteFolder, file), text.replace("SITE", site));

@@ -22,7 +22,7 @@ if (process.env.CAMPAIGN === "full")
     test(`the recipes for ${name} work on desktop and on a phone`, async ({ page, site, baseURL, watch }) => {
       test.setTimeout(600_000);
       watch.expectError(/404|ERR_NAME_NOT_RESOLVED/); // failed requests from the tools' own pages
-      serve(site, build(name, baseURL, site.origin));
+      serve(site, await build(name, baseURL, site.origin));
       await page.goto(`${site.origin}/${to}`);
       await expectFigure(page);
       if (from) {

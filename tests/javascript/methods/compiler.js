@@ -1,9 +1,11 @@
 // Runs the TypeScript compiler to check declarations against the page's types.
 
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { onTestFinished } from "vitest";
 import { root } from "../engines.js";
 
 const OPTIONS = ["--noEmit", "--strict", "--ignoreConfig", "--skipLibCheck", "--target", "es2022"];
@@ -18,6 +20,8 @@ export function compilerErrors(imports, declarations) {
   const target = fileURLToPath(new URL("target/", root));
   mkdirSync(target, { recursive: true });
   const folder = mkdtempSync(path.join(target, "types-")); // tests run in parallel
+  onTestFinished(() => rm(folder, { recursive: true }));
+
   const file = path.join(folder, "declared.ts");
   writeFileSync(file, `${imports}\n${declarations.join("\n")}\n`);
   const compiler = fileURLToPath(new URL("node_modules/typescript/bin/tsc", root));
@@ -26,7 +30,5 @@ export function compilerErrors(imports, declarations) {
     return "";
   } catch (error) {
     return `${error.stdout ?? error}`.split("\n").slice(0, 20).join("\n");
-  } finally {
-    rmSync(folder, { recursive: true });
   }
 }

@@ -1,4 +1,5 @@
-import { mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, realpathSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "vitest";
@@ -24,7 +25,7 @@ test("the preview server lists a folder's lessons, reports changes and serves no
       expect((await fetch(`${address}${other}`)).status, other).toBe(404);
   } finally {
     close();
-    rmSync(folder, { recursive: true });
+    await rm(folder, { recursive: true });
   }
   await expect(preview([lesson], () => ({ text: "", remarks: [] }))).rejects.toThrow("ENOENT");
 });

@@ -2,10 +2,11 @@
 // declarations against the frozen copy in tests/data/frozen/types, which has the layout of the npm package. At a release,
 // `FREEZE=1` replaces that copy, provided that the check passes.
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { loadEngine } from "../../../scripts/build/engine.mjs";
 import { elementTypes } from "../../../scripts/package/element-types.mjs";
 import { root } from "../engines.js";
@@ -62,6 +63,8 @@ function incompatibilities(before, after) {
   const target = fileURLToPath(new URL("target/", root));
   mkdirSync(target, { recursive: true });
   const folder = mkdtempSync(path.join(target, "published-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+
   const imports = [];
   for (const [version, files] of Object.entries({ Old: before, New: after })) {
     for (const [file, text] of Object.entries(files)) {
@@ -77,11 +80,7 @@ function incompatibilities(before, after) {
     ...checksOf(before[ELEMENT], "Element"),
     "(load: typeof NewEngine.loadEngine): Promised<typeof OldEngine.loadEngine> => load;",
   ];
-  try {
-    return compilerErrors(imports.join("\n") + PROMISED, checks);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  return compilerErrors(imports.join("\n") + PROMISED, checks);
 }
 
 /** Returns the files with one replacement in one of them. */

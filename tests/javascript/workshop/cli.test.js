@@ -2,7 +2,8 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { text as textOf } from "node:stream/consumers";
@@ -23,7 +24,7 @@ const SETTINGS = { stage: "retries", findsHighest: false, seed: 1, schedules: 10
 const THROWS = "onRequest(() => { throw new Error('=1+1'); });";
 
 const folder = mkdtempSync(path.join(tmpdir(), "attack-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rm(folder, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
 
 function write(name, text) {

@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { decodeText } from "../../views/panel/editor/decode-text.js";
+import { UserError } from "./user-error.js";
 
 const REASONS = {
   ENOENT: "no such file",
@@ -10,7 +11,7 @@ const REASONS = {
 };
 
 /** An error in a file. A line or column of 0 means unknown. */
-export class FileError extends Error {
+export class FileError extends UserError {
   /**
    * @param {string} file
    * @param {{ line: number, column: number, message: string }} mistake
