@@ -35,18 +35,16 @@ class Slowest {
  * Plays until the time is up, or the run reaches its limit on events or actions.
  * @param {Run} run
  * @param {number} [duration] in microseconds
- * @param {number} [maxActions] ends the run earlier, once it has this many actions
  */
-export function playWithFaults(run, duration = DURATION, maxActions = Number.POSITIVE_INFINITY) {
+export function playWithFaults(run, duration = DURATION) {
   const advancing = new Slowest();
   const describing = new Slowest();
   let drawn = 0;
   const draw = (end) => hash32(1, ++drawn) % end;
 
   let at = 0;
-  let actions = 0;
   let frame = run.frame();
-  while (at < duration && actions < maxActions) {
+  while (at < duration) {
     const faultAt = at + MIN_DELAY + draw(MAX_EXTRA_DELAY);
     const from = frame.position;
     at = advancing.time(() => run.run(faultAt));
@@ -56,7 +54,6 @@ export function playWithFaults(run, duration = DURATION, maxActions = Number.POS
     if (at < faultAt) break;
 
     const lines = linesOf(frame, draw);
-    actions += lines.length;
     try {
       for (const line of lines) advancing.time(() => run.act(line));
     } catch (error) {
