@@ -27,11 +27,8 @@ const EMPTY_PICTURE = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 264 
 export const substitutes = () =>
   substitutePlugin(
     new Map([
-      [at("www", "engine", "wasm-files.js"), path.join(import.meta.dirname, "wasm-files.js")],
-      [
-        at("www", "playground", "course", "card-pictures.js"),
-        path.join(import.meta.dirname, "card-pictures.js"),
-      ],
+      [at("www", "engine", "wasm-files.js"), at("scripts", "serve", "wasm-files.js")],
+      [at("www", "playground", "course", "card-pictures.js"), at("scripts", "serve", "card-pictures.js")],
     ]),
   );
 
