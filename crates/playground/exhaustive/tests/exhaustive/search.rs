@@ -120,17 +120,31 @@ fn correct_raft_is_safe_while_a_server_joins() {
     assert_eq!((search.extent().verdict, search.extent().states), (Verdict::Complete, states));
 }
 
+/// Returns the number of states in a complete search of correct Raft.
+fn count_raft_states(servers: u8, bounds: Bounds) -> u64 {
+    let config = sim::Config { servers, ..sim::Config::of(Raft::SPEC) };
+    let spec = SearchSpec { config: Some(config), ..spec::<Raft>(&[]) };
+    let mut search = ExhaustiveSearch::<Raft, AnyNode>::new(&spec, &bounds).expect("the search is supported");
+    while search.advance(50_000) {}
+
+    assert_eq!(search.extent().verdict, Verdict::Complete);
+    search.extent().states
+}
+
+/// The search stores a checker now and then, and rebuilds the later ones from it.
+#[test]
+fn a_deep_search_has_a_stable_count() {
+    let bounds = Bounds { terms: 30, crashes: 30, commands: 1, ..Bounds::default() };
+    assert_eq!(count_raft_states(1, bounds), 991);
+}
+
 /// With four servers, the count depends on which renaming has the smallest hash. It's printed for users, so a change
 /// to the checker's hash or to `Digest` mustn't alter it unnoticed.
 #[test]
 #[ignore = "slow"]
 fn the_count_with_four_interchangeable_servers_is_stable() {
-    let config = sim::Config { servers: 4, ..sim::Config::of(Raft::SPEC) };
-    let spec = SearchSpec { config: Some(config), ..spec::<Raft>(&[]) };
     let bounds = Bounds { snapshots: 1, changes: 1, ..elections() };
-    let mut search = ExhaustiveSearch::<Raft, AnyNode>::new(&spec, &bounds).expect("the search is supported");
-    while search.advance(50_000) {}
-    assert_eq!((search.extent().verdict, search.extent().states), (Verdict::Complete, 73_039));
+    assert_eq!(count_raft_states(4, bounds), 73_039);
 }
 
 #[test]
