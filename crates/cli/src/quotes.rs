@@ -24,18 +24,3 @@ pub(crate) fn warn_if_unmatched(secret: Option<&str>, entries: &[String]) {
 fn has_unmatched_quote(text: &str) -> bool {
     text.starts_with(QUOTES) != text.ends_with(QUOTES) && text.matches(QUOTES).count() % 2 == 1
 }
-
-#[cfg(test)]
-mod tests {
-    use super::has_unmatched_quote;
-
-    #[test]
-    fn only_a_lone_quote_at_one_end_is_unmatched() {
-        for text in ["'amber", "41'", "\"Ann", "“amber", "Lee’"] {
-            assert!(has_unmatched_quote(text), "{text}");
-        }
-        for text in ["amber owl", "O'Brien", "'amber'", "'O'Brien'", "the \"owl\"", ""] {
-            assert!(!has_unmatched_quote(text), "{text}");
-        }
-    }
-}

@@ -60,8 +60,10 @@ fn a_phrase_that_the_shell_has_split_gets_a_warning() {
     assert_eq!((code, out.lines().count()), (0, 3), "{err}");
     assert!(err.contains("the secret “'amber” has an unmatched") && err.contains("“owl'” has an"), "{err}");
 
-    let (_, _, err) = run(&["grade", PUZZLE, "--secret", "'amber", "owl'"]);
-    assert!(err.contains("the secret “'amber” has an unmatched"), "{err}");
+    let warns =
+        |secret: &str| run(&["grade", PUZZLE, "--secret", secret, GAME]).2.contains("unmatched quote");
+    assert_eq!(["'amber", "\"amber", "“amber", "owl’"].map(warns), [true; 4]);
+    assert_eq!(["O'Brien", "'O'Brien'", "the \"owl\""].map(warns), [false; 3]);
 }
 
 /// Returns the link and the solution for each student.
