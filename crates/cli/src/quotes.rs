@@ -1,5 +1,5 @@
 //! Warns about arguments that a shell has probably split. Command Prompt doesn't treat single quotes as quotes, and
-//! no shell treats curly ones that way, so `--secret 'amber owl'` may arrive as the secret `'amber`.
+//! most shells ignore curly ones, so `--secret 'amber owl'` may arrive as the secret `'amber`.
 
 use crate::input::is_list;
 use crate::output::print_stderr;
