@@ -49,7 +49,12 @@ fn the_json_example_in_the_manual_is_valid() {
     let observed = read(&[("example", example)]).expect("the log is recognised");
     assert_eq!((observed.lines.len(), observed.skipped.len()), (example.lines().count() - 1, 0));
     assert_eq!((leaders(&observed).len(), first_violation(&observed)), (1, String::new()));
-    assert!(page.contains(&format!("{MAX_SERVERS} servers")));
+}
+
+#[test]
+fn the_manual_has_the_limit_on_servers() {
+    let limits = include_str!("../../../../../docs/limits.md");
+    assert!(limits.contains(&format!("| Servers in the logs | {MAX_SERVERS} |")));
 }
 
 #[test]
