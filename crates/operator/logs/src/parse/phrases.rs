@@ -137,6 +137,13 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
     Ok(lines)
 }
 
+/// Returns true if the writer exits after this line. etcd's message also identifies it if pasting has changed the tabs
+/// around its level.
+fn is_fatal(text: &str) -> bool {
+    FATAL_LEVELS.iter().any(|level| text.contains(level))
+        || (text.contains(FAILED_START) && text.contains("etcdmain/"))
+}
+
 /// Returns the epoch in which a ZooKeeper server starts to lead. It's the upper half of its first zxid.
 fn epoch(text: &str) -> Option<u64> {
     let (_, rest) = text.split_once(EPOCH)?;
@@ -175,11 +182,7 @@ impl Parser<'_> {
         state.is_taking_over = was_taking_over || meaning == Meaning::StartedTakeover;
         let meaning = match meaning {
             Meaning::LostElection if was_taking_over => Meaning::ActsAsFollower,
-            Meaning::Error | Meaning::DiskProblem
-                if FATAL_LEVELS.iter().any(|level| self.text.contains(level)) =>
-            {
-                Meaning::Crashed(false)
-            }
+            Meaning::Error | Meaning::DiskProblem if is_fatal(self.text) => Meaning::Crashed(false),
             Meaning::Unsealed if state.is_leader.is_some() => Meaning::Ignored,
             Meaning::Unsealed => Meaning::Started,
             _ => meaning,
