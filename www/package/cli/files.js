@@ -2,7 +2,6 @@
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { decodeText } from "../../views/panel/editor/decode-text.js";
-import { UserError } from "./user-error.js";
 
 const REASONS = {
   ENOENT: "no such file",
@@ -11,7 +10,7 @@ const REASONS = {
 };
 
 /** An error in a file. A line or column of 0 means unknown. */
-export class FileError extends UserError {
+export class FileError extends Error {
   /**
    * @param {string} file
    * @param {{ line: number, column: number, message: string }} mistake
