@@ -37,7 +37,6 @@ const RUST_COMMANDS = [
   "plan",
   "assign",
   "grade",
-  "judge",
   "history",
   "trace",
 ];

@@ -31,7 +31,7 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "RULE")]
     without: Vec<String>,
     /// Only look for violations of this invariant [default: any, preferring ones that clients can observe]
-    #[arg(long = "invariant", alias = "promise", value_name = "NAME")]
+    #[arg(long = "invariant", value_name = "NAME")]
     invariant: Vec<String>,
     /// Print progress and the final result as JSON lines
     #[arg(long)]

@@ -21,7 +21,7 @@ pub(crate) struct Arguments {
     #[arg(value_hint = clap::ValueHint::FilePath)]
     file: String,
     /// The initial value of every key [default: none]
-    #[arg(long = "initial", alias = "first", value_name = "VALUE", allow_hyphen_values = true)]
+    #[arg(long = "initial", value_name = "VALUE", allow_hyphen_values = true)]
     first: Option<String>,
     /// Allow each key to start with any value, as in a store that was already in use
     #[arg(long, conflicts_with = "first")]

@@ -98,7 +98,6 @@ enum Command {
     Rules(rules::Arguments),
     Options(options::Arguments),
     Assign(assign::Arguments),
-    #[command(alias = "judge")]
     Grade(grade::Arguments),
     History(history::Arguments),
     Trace(trace::Arguments),

@@ -29,7 +29,7 @@ fn a_name_and_a_link_are_found_in_any_kind_of_list() {
         format!("Timestamp,Last name,First name,Your game\n\"1/2/2027, 10:00\",Ng,Di,\"Done!\n{GAME}\""),
         format!("| Student | Link |\n| --- | --- |\n| Di Ng | {GAME} |"),
     ] {
-        let (code, out, err) = run_on(&["judge", "build-paxos", "-"], &list);
+        let (code, out, err) = run_on(&["grade", "build-paxos", "-"], &list);
         let expected = vec!["✓ Di Ng 10 of 10 rules, 0 wrong cards".to_owned()];
         assert_eq!((code, rows(&out)), (0, expected), "{list}\n{err}");
     }

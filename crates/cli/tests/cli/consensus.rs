@@ -354,9 +354,7 @@ fn history_accepts_an_initial_value_and_rejects_huge_files() {
     let read = "{:type :invoke, :f :read, :process 0}\n{:type :ok, :f :read, :value 0, :process 0}\n";
     let (code, _, err) = run_on(&["history", "-"], read);
     assert_eq!((code, err.as_str()), (1, "if so, use --initial 0\n"));
-    for flag in ["--initial", "--first"] {
-        assert_eq!(run_on(&["history", flag, "0", "-"], read).0, 0, "{flag}");
-    }
+    assert_eq!(run_on(&["history", "--initial", "0", "-"], read).0, 0);
     let path = std::env::temp_dir().join(format!("consensus-history-{}", std::process::id()));
     let refused = || {
         let (code, _, err) = run(&["history", path.to_str().expect("the path is UTF-8")]);
@@ -484,9 +482,7 @@ fn grade_reports_which_links_solve_a_puzzle() {
     assert!(lines[0].starts_with("✓  Ann Lee") && lines[0].ends_with("1 move (par 1)"), "{out}");
     assert!(lines[1].starts_with("✗  Bob") && lines[1].ends_with("not solved after 0 moves"), "{out}");
     assert!(lines[2].starts_with("✗  Eve"), "{out}");
-    for command in ["grade", "judge"] {
-        assert_eq!(run(&[command, puzzle, &solved]).0, 0, "{command}");
-    }
+    assert_eq!(run(&["grade", puzzle, &solved]).0, 0);
     let (code, _, err) = run(&["grade", FIXTURE, &solved]);
     assert_eq!(code, 2);
     assert!(err.contains("no goal"), "{err}");

@@ -170,11 +170,9 @@ fn an_exhaustive_search_only_checks_the_requested_invariant() {
     let call =
         ["explore", "raft", "--exhaustive", "--without", "up-to-date-log", "--crashes", "0", "--depth", "8"];
     assert_eq!(run(&call, "").0, 1);
-    for flag in ["--invariant", "--promise"] {
-        let (code, out, err) = run(&[&call[..], &[flag, "election-safety"]].concat(), "");
-        assert_eq!((code, out.as_str()), (0, ""), "{err}");
-        assert!(err.starts_with("election-safety held: "), "{err}");
-    }
+    let (code, out, err) = run(&[&call[..], &["--invariant", "election-safety"]].concat(), "");
+    assert_eq!((code, out.as_str()), (0, ""), "{err}");
+    assert!(err.starts_with("election-safety held: "), "{err}");
 }
 
 #[test]
