@@ -1,6 +1,5 @@
 // Generates the Custom Elements Manifest, which editors use to autocomplete and document the element.
 
-import { ALIASES } from "../../www/engine/bindings/aliases.js";
 import { METHODS, OWN_METHODS } from "../../www/playground/embed/methods.js";
 import { ATTRIBUTES, PARTS } from "../../www/playground/embed/properties.js";
 
@@ -44,10 +43,7 @@ export function manifest(path) {
       description,
       type: { text: "CustomEvent" },
     })),
-    members: [...OWN_METHODS, ...Object.keys(METHODS)].map((method) => ({
-      kind: "method",
-      name: ALIASES[method] ?? method,
-    })),
+    members: [...OWN_METHODS, ...Object.keys(METHODS)].map((name) => ({ kind: "method", name })),
   };
   return {
     schemaVersion: "1.0.0",

@@ -48,7 +48,7 @@ const at = async (page) => Number(await playhead(page).getAttribute("aria-valuen
 async function compared(text) {
   const { Beside } = await loadEngine();
   const session = Beside.fromText(text);
-  return { comparison: session.comparison(), link: session.link() };
+  return { comparison: session.comparison(), link: session.toLink() };
 }
 
 test("a new user can compare three protocols under the same failure and then return", async ({ page }) => {
@@ -119,7 +119,7 @@ test("the protocols to compare are chosen in the cluster menu", async ({ page })
   await expect(sentence(page)).not.toContainText("ZAB");
   await expect(box("Multi-Paxos")).toBeDisabled(); // at least one must stay selected
   const { Run } = await loadEngine();
-  const named = () => Run.fromLink(page.url().split("#")[1]).text();
+  const named = () => Run.fromLink(page.url().split("#")[1]).toText();
   await expect.poll(named).toContain("\nbeside multi-paxos\n");
 });
 

@@ -184,7 +184,7 @@ test("a shared link to the restored ending opens there, and its story still star
   await stepToOffer(page, "See the answer");
   const ending = await frameDigest(page);
   const short = await (await share(page)).getByRole("textbox", { name: "Opens at this moment" }).inputValue();
-  const whole = await app(page).evaluate(({ run }) => run.do("link", true));
+  const whole = await app(page).evaluate(({ run }) => run.do("toLink", true));
 
   for (const hash of [new URL(short).hash, `#${whole}`]) {
     await page.goto("about:blank");

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { fragmentOf } from "../../www/content/story-address.js";
 import { Run } from "./engines.js";
 
-const CODE = Run.fromText("consensus 1\nprotocol raft\nrun 1s\ncrash n1").link(false);
+const CODE = Run.fromText("consensus 1\nprotocol raft\nrun 1s\ncrash n1").toLink(false);
 const STORIES = [
   "make-n3-lead",
   "Make-N3-Lead",
@@ -60,7 +60,7 @@ const WRAPPERS = [
 function destinationOf(fragment) {
   if (/^(rules\/[a-z\d/-]+|[a-z]+-[a-z\d-]+(\/\d+)?)$/.test(fragment)) return fragment;
   try {
-    return Run.fromLink(fragment).text();
+    return Run.fromLink(fragment).toText();
   } catch {
     return null;
   }

@@ -31,7 +31,7 @@ async function playWith(protocol, seed) {
     Object.assign(player, { frame: run.frame(), at: run.frame().at });
     await chaos.injectIfDue();
   }
-  const faults = run.text().match(/^(crash|pause|partition|cut) /gm) ?? [];
+  const faults = run.toText().match(/^(crash|pause|partition|cut) /gm) ?? [];
   return { fingerprint: run.fingerprint(), frame: run.frame(), faults: faults.length };
 }
 

@@ -87,7 +87,7 @@ test("an action between two events happens at the time shown", async () => {
   const { at, position } = player.frame;
   await player.move((cursor) => cursor.act(["crash", ["n1"]]));
   expect(player.frame).toMatchObject({ at, position: position + 1 });
-  const text = await run.do("text");
+  const text = await run.do("toText");
   const again = await open(text);
   again.seek(position + 1);
   expect(again.frame().at).toBe(at);

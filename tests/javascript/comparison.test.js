@@ -12,7 +12,7 @@ test.each([
   const run = Run.fromText(`consensus 1\nprotocol ${own}\nservers 5\n`);
   run.run(at);
   const session = Beside.fromText(
-    Beside.lay(extendToWatchedTime(run.text(), at, run.info().protocol.findsLeader), [other]),
+    Beside.lay(extendToWatchedTime(run.toText(), at, run.info().protocol.findsLeader), [other]),
   );
   const { until } = session.comparison();
   expect(until).toBeGreaterThanOrEqual(at);

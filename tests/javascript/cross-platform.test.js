@@ -27,7 +27,7 @@ test("every frozen link can be shown", () => {
   expect(links.length).toBeGreaterThan(90);
   for (const { name, link } of links) {
     const run = Run.fromLink(link);
-    expect(run.info().seed, name).toBe(/^seed (\d+)/m.exec(run.text())?.[1] ?? "1"); // some are above 2^53
+    expect(run.info().seed, name).toBe(/^seed (\d+)/m.exec(run.toText())?.[1] ?? "1"); // some are above 2^53
     expect(run.frame().position, name).toBeGreaterThan(0);
     run.free();
   }

@@ -30,7 +30,7 @@ export function played(run, events) {
  * Plays a script to its end and returns the number of known events, which may include one after the script.
  */
 export function toScriptEnd(run) {
-  run.link(false); // creating a link plays the whole script to get its fingerprint
+  run.toLink(false); // creating a link plays the whole script to get its fingerprint
   return run.lines(0, 2 ** 31).length;
 }
 

@@ -97,7 +97,7 @@ test.each([
   ["redirected-write", "c1 is redirected from n2 to n5. c1 had submitted x=1 to n2."],
 ])("the story of %s has the caption “%s”", async (name, expected) => {
   const run = played(name);
-  const { steps } = await Draft.propose(new DirectEngine(Run), run.text(), run.frame());
+  const { steps } = await Draft.propose(new DirectEngine(Run), run.toText(), run.frame());
   expect(steps.map(({ caption }) => caption)).toContain(expected);
 });
 

@@ -48,8 +48,8 @@ function ordinaryRun(protocol, servers = 5) {
 
 async function storyOf(run) {
   const engine = new DirectEngine(Run);
-  const draft = await Draft.propose(engine, run.text(), run.frame());
-  return { steps: draft.steps, story: Run.fromLink(Run.fromText(await draft.text(engine)).link(false)) };
+  const draft = await Draft.propose(engine, run.toText(), run.frame());
+  return { steps: draft.steps, story: Run.fromLink(Run.fromText(await draft.text(engine)).toLink(false)) };
 }
 
 function mermaidOf(run) {

@@ -6,9 +6,9 @@ import { open, played, scenarios, toScriptEnd } from "./engines.js";
 test("a link made in WebAssembly opens the same run", async () => {
   const [{ text }] = scenarios("www/content/starts");
   const run = await open(text);
-  const there = run.constructor.fromLink(run.link(false));
+  const there = run.constructor.fromLink(run.toLink(false));
   expect(there.differs()).toBeUndefined();
-  expect(there.text()).toBe(run.text());
+  expect(there.toText()).toBe(run.toText());
   const events = toScriptEnd(run);
   expect(played(there, events)).toEqual(played(run, events));
 });

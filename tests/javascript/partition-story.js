@@ -27,6 +27,6 @@ export async function partitionStory(Run, protocol, seed) {
   run.act("heal");
 
   const engine = new DirectEngine(Run);
-  const draft = await Draft.propose(engine, run.text(), run.frame());
+  const draft = await Draft.propose(engine, run.toText(), run.frame());
   return { draft, text: await draft.text(engine) };
 }

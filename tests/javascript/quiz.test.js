@@ -27,7 +27,7 @@ async function answers(run, cover) {
     ["appliedRules", [5]],
     ["explain", [1]],
     ["branches"],
-    ["text"],
+    ["toText"],
   ];
   const ask = async (wanted) => wanted.map(([method, args = []]) => run[method](...args));
   const all = [];
@@ -88,6 +88,9 @@ test("rule explanations and violations are hidden until the user has guessed", a
   expect(all.at(-1)[1].checks.broken).toEqual([]);
 });
 
-test.each(["why", "link", "shared", "asTold"])("%s is refused until the user has guessed", async (method) => {
-  await expect(hideAnswer([[method, []]], ["x"], async () => [])).rejects.toThrow("give the answer away");
-});
+test.each(["why", "toLink", "shared", "scenarioForAnswer"])(
+  "%s is refused until the user has guessed",
+  async (method) => {
+    await expect(hideAnswer([[method, []]], ["x"], async () => [])).rejects.toThrow("give the answer away");
+  },
+);

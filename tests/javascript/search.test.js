@@ -22,8 +22,8 @@ test("a search finds the same result regardless of slice size", () => {
 
 test("the result is a playable scenario", () => {
   const run = Run.fromText(searched(10_000).view.found.text);
-  expect(run.text()).toContain("without up-to-date-log");
-  expect(run.text()).toContain("expect violation leader-completeness");
+  expect(run.toText()).toContain("without up-to-date-log");
+  expect(run.toText()).toContain("expect violation leader-completeness");
 });
 
 test("a search that finds nothing says what it tried", () => {

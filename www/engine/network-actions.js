@@ -24,7 +24,7 @@ export function toggleLinkCalls({ cuts }, from, to) {
   if (!isCut(from, to)) return [["cut", [from, to, false]]];
 
   const back = /** @satisfies {Call[]} */ (isCut(to, from) ? [["cut", [to, from, false]]] : []);
-  return [["mend", [from, to]], ...back];
+  return [["restoreLink", [from, to]], ...back];
 }
 
 /**

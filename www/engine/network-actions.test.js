@@ -6,9 +6,9 @@ const cut = (from, to) => ({ from, to });
 
 test("toggling a matrix cell changes one direction and leaves the other unchanged", () => {
   expect(toggleLinkCalls({ cuts: [] }, "n1", "n2")).toEqual([["cut", ["n1", "n2", false]]]);
-  expect(toggleLinkCalls({ cuts: [cut("n1", "n2")] }, "n1", "n2")).toEqual([["mend", ["n1", "n2"]]]);
+  expect(toggleLinkCalls({ cuts: [cut("n1", "n2")] }, "n1", "n2")).toEqual([["restoreLink", ["n1", "n2"]]]);
   expect(toggleLinkCalls({ cuts: [cut("n1", "n2"), cut("n2", "n1")] }, "n1", "n2")).toEqual([
-    ["mend", ["n1", "n2"]],
+    ["restoreLink", ["n1", "n2"]],
     ["cut", ["n2", "n1", false]],
   ]);
 });

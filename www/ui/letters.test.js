@@ -26,8 +26,8 @@ test.each([
   const [run, quoted] = [script(key, value), script(`"${key}"`, `"${value}"`)].map(played);
 
   expect(run.frame().failures).toEqual([]);
-  expect(run.text()).toContain(`set "${key}"="${value}"`);
-  expect(run.link(false)).toBe(quoted.link(false));
+  expect(run.toText()).toContain(`set "${key}"="${value}"`);
+  expect(run.toLink(false)).toBe(quoted.toLink(false));
   expect(chipsIn(caption, run.frame())).toEqual([`${key}=${value}`]);
 });
 

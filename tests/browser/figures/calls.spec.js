@@ -31,7 +31,7 @@ const ARGUMENTS = {
   actions: ["n1"],
   ahead: [2_000_000],
   appliedRules: [5],
-  asTold: [0, 0],
+  scenarioForAnswer: [0, 0],
   captions: [0],
   causes: [0],
   crash: ["leader"],
@@ -53,7 +53,7 @@ const ARGUMENTS = {
   inside: ["leader"],
   lines: [0, 5],
   logs: [1, 2],
-  mend: ["n1", "n2"],
+  restoreLink: ["n1", "n2"],
   moments: [0, 1_000_000],
   partition: [[["leader"]]],
   pause: ["leader"],
@@ -77,9 +77,8 @@ const ARGUMENTS = {
   window: [0, 1_000_000, 10, "time"],
   wipe: ["leader"],
 };
-/** The methods whose own names are attributes, and the calls that step 2 has no use for. */
-const ALIASES = { text: "toText", link: "toLink" };
-const IMPOSSIBLE = ["asTold", "mend", "resume"];
+/** The calls that step 2 has no use for. */
+const IMPOSSIBLE = ["scenarioForAnswer", "restoreLink", "resume"];
 const OWN_METHODS = ["play", "halt", "next", "back", "goToStep", "highlight", "fromText", "fromLink"];
 
 /** Calls a method at step 2 in three ways, and returns how each call ended and where it left the run. */
@@ -131,7 +130,7 @@ for (let from = 0; from < NAMES.length; from += GROUP) {
 
     for (const name of names) {
       const call = {
-        method: ALIASES[name] ?? name,
+        method: name,
         args: ARGUMENTS[name] ?? [],
         text: STORY,
         placeholder: MESSAGE,

@@ -49,7 +49,7 @@ test("the documented element example plays and responds to its host page", { tag
   const { at: crashed } = await callFigure(page, "frame");
   await crash.click(); // there is no leader now
   await playUntil(page, async () => (await callFigure(page, "frame")).at > crashed);
-  expect(await callFigure(page, "text")).toContain("submit c1 set x=1");
+  expect(await callFigure(page, "toText")).toContain("submit c1 set x=1");
   await expect(page).toHaveTitle("Somebody's page");
   expect(page.url()).toBe(`${site.origin}/article`);
 });
@@ -353,7 +353,7 @@ test("the host page receives results, events and error messages", async ({ page,
     await figure.proceed(1);
     await figure.crash("n1");
     const refused = await figure.crash("n9").catch(({ message }) => message);
-    return { events, paused, question, refused, text: await figure.text() };
+    return { events, paused, question, refused, text: await figure.toText() };
   });
   expect(paused.kind).toBe("stop");
   expect(question.answers).toHaveLength(3);
@@ -427,7 +427,7 @@ test("the sandbox's forms work in an iframe that may not submit forms", async ({
   const body = `<iframe src="${source}" title="A sandbox" width="1100" height="800" sandbox="allow-scripts"></iframe>`;
   await page.goto(site.put("/article", html(body)));
   const frame = page.frameLocator("iframe");
-  const scenario = () => frame.locator("playground-figure").evaluate(({ run }) => run.do("text"));
+  const scenario = () => frame.locator("playground-figure").evaluate(({ run }) => run.do("toText"));
   const pressEnterAfter = async (field, text) => {
     await field.fill(text);
     await field.press("Enter");

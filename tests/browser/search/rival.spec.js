@@ -39,7 +39,7 @@ test("one link holds both the manual run and the computer's, and plays either", 
   await expect(breadcrumb(page)).toContainText("Break it yourself");
   await playToStop(page);
   expect(await violatedInvariants(page)).not.toEqual([]);
-  const link = await page.evaluate(() => document.querySelector("consensus-app").run.do("link", false));
+  const link = await page.evaluate(() => document.querySelector("consensus-app").run.do("toLink", false));
 
   await page.goto("about:blank");
   await open(page, `#${link}`);

@@ -104,7 +104,7 @@ test("the browser's Back button returns to the previous run, and each run has it
   await pick(page, server(page, leader), /^Crash/);
   const mine = await frameDigest(page);
   const first = await runOnScreen(page);
-  const link = await page.evaluate(() => document.querySelector("consensus-app").run.do("link", true));
+  const link = await page.evaluate(() => document.querySelector("consensus-app").run.do("toLink", true));
   await expect.poll(() => new URL(page.url()).hash).toBe(`#${link}`); // the URL includes the crash
   const expectOriginalRun = async (what) => expect(await frameDigest(page), what).toBe(mine);
   for (const [what, choose] of Object.entries(CHOICES)) {
@@ -170,7 +170,7 @@ test("a link from an engine that behaved differently shows a notice rather than 
     prototype.do = function (method, ...args) {
       return method === "differs" ? "It differs." : original.call(this, method, ...args);
     };
-    location.hash = await app.run.do("link", false);
+    location.hash = await app.run.do("toLink", false);
   });
   await expect(page.getByRole("status").filter({ hasText: "It differs." })).toBeVisible();
   await expect(page.getByRole("alert")).toHaveCount(0);

@@ -142,15 +142,15 @@ function validArgument(method, name, frame, rules) {
 
 /** Checks that a run's text and link both reproduce it. */
 function checkReplay(table, made) {
-  const saved = table.do(0, ["text"]);
-  const link = table.do(0, ["link", [false]]);
+  const saved = table.do(0, ["toText"]);
+  const link = table.do(0, ["toLink", [false]]);
   table.do(1, ["fromText", [saved]]);
-  expect(table.do(1, ["text"]), made()).toBe(saved);
+  expect(table.do(1, ["toText"]), made()).toBe(saved);
   // The link includes the run's fingerprint.
-  expect(table.do(1, ["link", [false]]), `${made()}\n${saved}`).toBe(link);
+  expect(table.do(1, ["toLink", [false]]), `${made()}\n${saved}`).toBe(link);
   table.do(1, ["fromLink", [link]]);
   expect(table.do(1, ["differs"]), `${made()}\n${saved}`).toBe(undefined);
-  expect(table.do(1, ["text"]), made()).toBe(saved);
+  expect(table.do(1, ["toText"]), made()).toBe(saved);
 }
 
 function makeCall(table, call, made) {

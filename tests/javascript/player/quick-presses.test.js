@@ -21,7 +21,7 @@ test("each action is decided from the result of the one before", async () => {
   const screen = await open();
   const write = () => screen.actOn((frame) => [["submit", ["c1", null, `set x=${nextValue(frame)}`]]]);
   await screen.wait(Promise.all([write(), write(), write()]));
-  expect((await screen.wait(screen.player.run.do("text"))).match(/x=\d/g)).toEqual(["x=1", "x=2", "x=3"]);
+  expect((await screen.wait(screen.player.run.do("toText"))).match(/x=\d/g)).toEqual(["x=1", "x=2", "x=3"]);
 });
 
 test("a refusal is only reported if the screen was up to date, and doesn't block later presses", async () => {
@@ -63,7 +63,7 @@ test("a press that is still waiting doesn't reach the next run", async () => {
   await screen.pass(1);
   await screen.wait(openPlayer(screen.connection, CLUSTER, screen.player));
   expect(await screen.wait(Promise.all(presses))).toContain(false);
-  expect(await screen.wait(screen.player.run.do("text"))).not.toMatch(/crash|restart/);
+  expect(await screen.wait(screen.player.run.do("toText"))).not.toMatch(/crash|restart/);
 });
 
 test("presses wait for an expected run, and are dropped if it doesn't open", async () => {

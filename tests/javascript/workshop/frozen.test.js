@@ -73,7 +73,7 @@ async function freeze() {
     const text = freshProgramCluster(program.stage) + script;
     const [, run] = await call([
       ["withProgram", [program, ["fromText", [text]]]],
-      ["link", [false]],
+      ["toLink", [false]],
     ]);
     const link = encodeProgramLink({ ...program, run, passed: null });
     frozen.push({ name, fingerprint: await fingerprintOf(call, link), link });

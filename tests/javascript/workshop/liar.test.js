@@ -33,8 +33,8 @@ test("a copy's message to itself doesn't reach the other copy", async () => {
 
 test("the frame marks both copies, even in a run that came from a link", async () => {
   await load(REPORTS, "byzantine");
-  const run = Run.fromLink(Run.fromText(freshProgramCluster("byzantine", 3)).link(false));
-  expect(run.text(false)).toContain("twin n4 of n1\n");
+  const run = Run.fromLink(Run.fromText(freshProgramCluster("byzantine", 3)).toLink(false));
+  expect(run.toText()).toContain("twin n4 of n1\n");
   expect(run.frame().nodes.map(({ name, isLiar, twinOf }) => [name, isLiar, twinOf])).toEqual([
     ["n1", true, undefined],
     ["n2", undefined, undefined],

@@ -49,7 +49,7 @@ test("neither a failed open nor a request for notes changes the run", async () =
   );
   const requests = vi.spyOn(engine.host, "call");
   for (let n = 0; n < 10; n += 1) await engine.all([["step"], ["notes"], ["hints"]]);
-  expect(requests.mock.calls.flat(3), "reading doesn't save the scenario").not.toContain("text");
+  expect(requests.mock.calls.flat(3), "reading doesn't save the scenario").not.toContain("toText");
   expect(await fingerprintAt(120)).toBe(expected);
 });
 

@@ -2,7 +2,6 @@
 // types.d.ts and makes every method validate its arguments, whether the caller is the page, the npm package
 // or other code that loads the engine's files.
 
-import { ALIASES } from "./aliases.js";
 import { CLASSES, checkAnswer, checkedArguments } from "./arguments.js";
 
 /** @typedef {Record<string, (...args: any[]) => any>} Methods */
@@ -21,7 +20,7 @@ const ACTION_LINES = {
   wipe: (node) => `wipe ${node}`,
   fire: (node, timer) => `fire ${node} ${timer}`,
   cut: (from, to, both) => `cut ${from}${both ? "<->" : "->"}${to}`,
-  mend: (a, b) => `mend ${a}<->${b}`,
+  restoreLink: (a, b) => `restore ${a}<->${b}`,
 };
 
 /** @param {Record<string, *>} classes the classes exported by the bindings, by name */
@@ -47,8 +46,6 @@ function addMethods(run) {
   define(run, "heal", function () {
     if (this.frame().cuts.length > 0) this.act("heal");
   });
-
-  for (const [method, name] of Object.entries(ALIASES)) define(run, name, run[method]);
 }
 
 /**

@@ -128,12 +128,12 @@ export class BranchSides {
   }
 
   /** Returns the scenario of the branch the user came from. */
-  text() {
+  toText() {
     return this.branches[1].text;
   }
 
-  link() {
-    return this.runs[1].link(false);
+  toLink() {
+    return this.runs[1].toLink(false);
   }
 
   free() {

@@ -172,17 +172,17 @@ export class ComparisonRun {
     return this.source.diagramEvents(side, to, limit);
   }
 
-  text() {
-    return this.source.text();
+  toText() {
+    return this.source.toText();
   }
 
   /** @param {boolean} [atCursor] */
-  link(atCursor = false) {
+  toLink(atCursor = false) {
     const { at, source, comparison } = this;
     /** @param {BesideStep} step */
     const isPassed = (step) => step.at === at && step.kind !== "caption" && !this.pausesAt(step);
 
-    return atCursor ? source.link(at, comparison.story.steps.filter(isPassed).length) : source.link();
+    return atCursor ? source.toLink(at, comparison.story.steps.filter(isPassed).length) : source.toLink();
   }
 
   /** Always undefined: a comparison link either replays exactly or fails to open. */

@@ -9,7 +9,7 @@ function begun(more = {}, sides = {}) {
   const run = new ComparisonRun(
     /** @type {any} */ ({
       comparison: () => ({ ...compared, story: script, ...more }),
-      ...{ info: () => info, window: () => window, frame, text: () => "", link: (...args) => args },
+      ...{ info: () => info, window: () => window, frame, toText: () => "", toLink: (...args) => args },
       ...sides,
     }),
   );
@@ -61,7 +61,7 @@ describe("a side-by-side comparison", () => {
     expect(begun({ openAt: 300 }).place()).toEqual([300, 3]);
     const { run, place } = begun({ openAt: 300, passed: 1 });
     expect(place()).toEqual([300, 4]);
-    expect([run.link(true), run.link()]).toEqual([[300, 1], []]);
+    expect([run.toLink(true), run.toLink()]).toEqual([[300, 1], []]);
   });
 
   test("counts events in manual mode and summarises the result in a caption", () => {

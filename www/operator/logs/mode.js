@@ -95,7 +95,7 @@ export class LogsMode {
   async read(to, files) {
     const run = await to.load({ files });
     /** @type {ObservedView} */
-    const observed = JSON.parse(await run.do("text"));
+    const observed = JSON.parse(await run.do("toText"));
     const decided = observed.broken[0]?.position ?? observed.decided;
     const [, last] = await run.all([["seek", [observed.lines]], ["frame"]]);
     await run.request(["seek", [decided]]);

@@ -62,7 +62,7 @@ async function verifyOne(file, takeOver) {
 export async function link(file, takeOver, page = "") {
   const text = read(file);
   const other = takeOver(file, text);
-  const fragment = other ? await other.link() : (await open(file, text)).link(false);
+  const fragment = other ? await other.link() : (await open(file, text)).toLink(false);
   console.log(`${page}#${fragment}`);
   return 0;
 }

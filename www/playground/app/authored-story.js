@@ -43,7 +43,7 @@ async function hasEditedDraft({ run }) {
   if (!draft) return false;
 
   const { settingsOf } = await track(import("../share/story/script.js"));
-  return settingsOf(draft.run) === settingsOf(await run.do("text"));
+  return settingsOf(draft.run) === settingsOf(await run.do("toText"));
 }
 
 /**

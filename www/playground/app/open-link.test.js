@@ -6,7 +6,7 @@ import { challengeLinkOf, linkOf } from "../games/link.js";
 import { repaired } from "./open-link.js";
 
 const connection = { connect: () => new RunTable(Run) };
-const run = Run.fromText('consensus 1\ntitle "Plan B"\nprotocol raft\n').link(false);
+const run = Run.fromText('consensus 1\ntitle "Plan B"\nprotocol raft\n').toLink(false);
 
 test("the links that the page writes are the same with or without repair", async () => {
   const lessons = course().flatMap(({ lessons }) => lessons.flatMap(({ key }) => [key, `${key}/12`]));

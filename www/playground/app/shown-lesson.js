@@ -136,7 +136,7 @@ export class ShownLesson {
   async links() {
     const { player, run } = this.page;
     if (this.title === (player.info?.title ?? ""))
-      return (await run.all([["link", [true]], ["link", [false]], ["text"]])).map(String);
+      return (await run.all([["toLink", [true]], ["toLink", [false]], ["toText"]])).map(String);
     const { here, whole, text } = await run.do("shared", this.title, "");
     return [here, whole, text];
   }
@@ -154,7 +154,7 @@ export class ShownLesson {
 
       address.note({ origin: this.stepLink });
       // During playback the link will soon be replaced, so use the faster call.
-      const link = player.isPlaying ? await run.do("link", true) : (await this.links())[0];
+      const link = player.isPlaying ? await run.do("toLink", true) : (await this.links())[0];
       if (this.page.screen().name === "sandbox") sandbox.lastRun = link;
       return link;
     } catch {

@@ -1,23 +1,19 @@
 // Adds the engine's methods to the element, with the same names and arguments. Each returns a promise.
 
-import { ALIASES } from "../../engine/bindings/aliases.js";
 import { warnAboutSurplus } from "../../engine/bindings/surplus.js";
 import { CURSOR_MOVES, QUERIES } from "../../engine/remote-run.js";
-import { ATTRIBUTES } from "./properties.js";
 
 /** @import { Run } from "../../engine/types" */
 
 /** `ask` only reads, `go` moves the cursor, `jump` may also switch branches, and `act` changes the run. */
 /** @typedef {"ask" | "go" | "jump" | "act"} MethodKind */
 
-/** @typedef {"toText" | "toLink" | "restoreLink" | "namedBranches" | "scenarioForAnswer"} Alias */
-
 /**
  * The methods that may change the run. The type checker reports any method that is missing from both this
  * table and the lists in engine.js.
  * @type {Record<Exclude<keyof Run, "free" | "frameDelta" | "cutAt" | "diagramEvents" | "skipRepeats" |
  *   "skipBroadcast" | "broadcastCard" |
- *   "lines" | Alias | (typeof QUERIES)[number] | (typeof CURSOR_MOVES)[number]>, "jump" | "act">}
+ *   "lines" | (typeof QUERIES)[number] | (typeof CURSOR_MOVES)[number]>, "jump" | "act">}
  */
 const CHANGES = {
   proceed: "jump",
@@ -36,7 +32,7 @@ const CHANGES = {
   wipe: "act",
   fire: "act",
   cut: "act",
-  mend: "act",
+  restoreLink: "act",
   partition: "act",
   heal: "act",
   deliver: "act",
@@ -82,13 +78,12 @@ export function addMethods(prototype) {
     });
   }
 
-  for (const [method, kind] of Object.entries(METHODS))
-    for (const name of namesOf(method)) {
-      if (Object.hasOwn(prototype, name)) throw new Error(`${name} clashes with an engine method.`);
-      define(prototype, name, function (...args) {
-        return this.call(kind, method, args);
-      });
-    }
+  for (const [method, kind] of Object.entries(METHODS)) {
+    if (Object.hasOwn(prototype, method)) throw new Error(`${method} clashes with an engine method.`);
+    define(prototype, method, function (...args) {
+      return this.call(kind, method, args);
+    });
+  }
 }
 
 /**
@@ -99,14 +94,4 @@ export function addMethods(prototype) {
  */
 function define(prototype, name, value) {
   Object.defineProperty(prototype, name, { value, configurable: true, writable: true });
-}
-
-/**
- * Returns a method's names on the element: its own name, unless an attribute uses that, and its alias.
- * @param {string} method
- */
-function namesOf(method) {
-  const alias = ALIASES[method];
-  if (!alias) return [method];
-  return ATTRIBUTES.includes(method) ? [alias] : [method, alias];
 }

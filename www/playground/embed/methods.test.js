@@ -20,18 +20,6 @@ test("links in the documentation use the newest engine version", () => {
   expect(new Set(asked.map(([, version]) => version))).toEqual(new Set([newest]));
 });
 
-test("aliases and older method names make the same call, and attribute names are left free", () => {
-  const element = { call: (...call) => call };
-  addMethods(element);
-  for (const name of ["restoreLink", "mend"])
-    expect(element[name]("n1", "n2")).toEqual(["act", "mend", ["n1", "n2"]]);
-  for (const name of ["namedBranches", "ways"]) expect(element[name]()).toEqual(["ask", "ways", []]);
-  for (const name of ["scenarioForAnswer", "asTold"])
-    expect(element[name](4, 1)).toEqual(["ask", "asTold", [4, 1]]);
-  expect(element.toText()).toEqual(["ask", "text", []]);
-  expect(element).not.toHaveProperty("text");
-});
-
 test("the element's own methods ignore a surplus argument, and warn about it", () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());

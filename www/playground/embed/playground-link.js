@@ -52,7 +52,7 @@ export class PlaygroundLink {
     const { run, player, program } = this.figure;
     if (!this.isPossible) return;
 
-    const link = program ? null : run.all([["link", player.isFixed ? [] : [true]]]);
+    const link = program ? null : run.all([["toLink", player.isFixed ? [] : [true]]]);
     this.fragment = (await link?.then(String, () => "")) ?? "";
     this.figure.requestUpdate();
   }

@@ -1,8 +1,6 @@
 // Reflects each of a figure's attributes as a property. React, Vue and other frameworks set a property
 // instead of an attribute whenever the element has one with that name.
 
-import { ALIASES } from "../../engine/bindings/aliases.js";
-
 /** The parts that a figure has unless its `show` attribute names others. */
 export const USUAL_PARTS = ["stage", "caption", "transport", "rows", "actions", "story", "link"];
 /** The valid values in the `show` attribute. `stage` leaves the choice of servers and logs to the figure. */
@@ -32,23 +30,10 @@ const FLAG = {
   write: (value) => (value === false || toAttribute(value) === null ? null : ""),
 };
 
-/**
- * `figure.text = "…"` sets the attribute, while `figure.text()` queries the run.
- * @type {Kind}
- */
-const TEXT_AND_METHOD = {
-  read(element, name) {
-    /** @param {unknown[]} args */
-    const method = (...args) => Reflect.get(element, ALIASES[name]).apply(element, args);
-    return Object.assign(method, { toString: () => TEXT.read(element, name) });
-  },
-  write: toAttribute,
-};
-
 /** @type {Record<string, Kind>} */
 const KINDS = {
-  link: TEXT_AND_METHOD,
-  text: TEXT_AND_METHOD,
+  link: TEXT,
+  text: TEXT,
   src: TEXT,
   theme: TEXT,
   show: TEXT,

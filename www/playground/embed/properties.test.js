@@ -1,15 +1,13 @@
 import { expect, test } from "vitest";
 import { ATTRIBUTES, addProperties, upgradeProperties } from "./properties.js";
 
-/** A minimal element that has attributes and a run to query. */
+/** A minimal element that has attributes. */
 class Bare {
   attributes = new Map();
   getAttribute = (name) => this.attributes.get(name) ?? null;
   hasAttribute = (name) => this.attributes.has(name);
   setAttribute = (name, value) => void this.attributes.set(name, String(value));
   removeAttribute = (name) => void this.attributes.delete(name);
-  toText = async () => "the run";
-  toLink = async (atCursor) => `${atCursor}`;
 }
 addProperties(Bare.prototype);
 
@@ -24,7 +22,7 @@ test("a property reflects its attribute, whether set before or after the element
     upgradeProperties(early);
     for (const element of [late, early]) {
       expect(element.getAttribute(name)).toBe(value === true ? "" : String(value));
-      expect(String(element[name])).toBe(String(value));
+      expect(element[name]).toBe(value);
       element[name] = null;
       expect(element.hasAttribute(name)).toBe(false);
     }
@@ -47,11 +45,4 @@ test("`autoplay` follows HTML's boolean attribute rules, and false switches it o
     element.autoplay = false;
     expect(element.autoplay).toBe(false);
   }
-});
-
-test("`text` and `link` can still be called to query the run", async () => {
-  const element = new Bare();
-  element.text = "consensus 1";
-  expect(await element.text()).toBe("the run");
-  expect(await element.link(true)).toBe("true");
 });

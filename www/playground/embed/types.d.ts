@@ -13,7 +13,7 @@ export type Asked = {
   /** Stops playback, like `halt`. */
   pause(): Promise<void>;
 } & {
-  [Method in Exclude<keyof Run, Internal | "text" | "link">]: (
+  [Method in Exclude<keyof Run, Internal>]: (
     ...args: Parameters<Run[Method]>
   ) => Promise<ReturnType<Run[Method]>>;
 } & {
@@ -38,11 +38,9 @@ export type Asked = {
 
 /** The attributes as properties. Assigning one sets the attribute; `null` removes it. */
 export interface FigureAttributes {
-  /** Reading this property returns a function equivalent to `toText`. */
-  get text(): () => Promise<string>;
+  get text(): string;
   set text(scenario: string | null);
-  /** Reading this property returns a function equivalent to `toLink`. */
-  get link(): (atCursor?: boolean) => Promise<string>;
+  get link(): string;
   set link(link: string | null);
   get src(): string;
   set src(address: string | null);

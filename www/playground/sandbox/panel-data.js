@@ -15,7 +15,7 @@
  * @property {LinkView[]} links
  * @property {ClientFrame[]} clients
  * @property {Inside | null} inside
- * @property {string} text
+ * @property {string} toText
  * @property {unknown} run the run that they were fetched from
  */
 
@@ -24,14 +24,14 @@ const REFRESH_MS = 250;
 
 /**
  * The engine methods that each tab needs, by tab name.
- * @type {Record<string, ("rules" | "options" | "declines" | "links" | "text")[]>}
+ * @type {Record<string, ("rules" | "options" | "declines" | "links" | "toText")[]>}
  */
 const TAB_METHODS = {
   events: ["options"],
   rules: ["rules", "options"],
   network: ["links"],
   checks: ["declines"],
-  text: ["text"],
+  text: ["toText"],
 };
 
 /** @type {Details} */
@@ -43,7 +43,7 @@ const NONE = {
   links: [],
   clients: [],
   inside: null,
-  text: "",
+  toText: "",
   run: null,
 };
 
@@ -80,7 +80,7 @@ export class PanelData {
    * previous run's.
    */
   get text() {
-    return this.details.run === this.owner.run ? this.details.text : "";
+    return this.details.run === this.owner.run ? this.details.toText : "";
   }
 
   /** Requests the data again with the next frame. */

@@ -15,7 +15,7 @@ const HIDDEN = "That would give the answer away. Choose one of the four rules fi
  * The methods whose results would name the rule.
  * @type {Set<Call[0]>}
  */
-const REFUSED = new Set(["why", "link", "shared", "asTold", "ways", "difference"]);
+const REFUSED = new Set(["why", "toLink", "shared", "scenarioForAnswer", "namedBranches", "difference"]);
 /** An empty verdict, because a violated invariant would be a clue. */
 const NO_VERDICT = { holds: 0, of: 0, broken: [], promises: [] };
 
@@ -105,7 +105,7 @@ function redactResult(method, result, describe) {
     case "rules":
     case "appliedRules":
       return [];
-    case "text":
+    case "toText":
       return "";
     default:
       return result;

@@ -29,7 +29,7 @@ const APPROACH = 100_000;
  */
 export async function storyMoments(engine, approachFrames = 0) {
   const [info, text, start] = /** @type {[Info, string, Frame]} */ (
-    await engine.all([["info"], ["text"], ["frame"]])
+    await engine.all([["info"], ["toText"], ["frame"]])
   );
   info.byHand ||= isManualText(text);
   info.seats = seatsFor(start, info, text);

@@ -144,7 +144,7 @@ export class ProgramCluster extends RunElement {
     const wasPlaying = player.state === "started" || position === this.interruptedAt;
 
     try {
-      const text = withoutExpectations(await this.run.do("text"));
+      const text = withoutExpectations(await this.run.do("toText"));
       const review = await this.withNewRun({ program, text }, async (run) => {
         const review = await reviewRun(run, isWhole ? undefined : moment);
 
@@ -195,7 +195,7 @@ export class ProgramCluster extends RunElement {
     const { program } = run.source;
     const flags = failure && flagsOf(failure);
     await run.load();
-    this.script = await run.do("text");
+    this.script = await run.do("toText");
 
     Object.assign(this, { program, flags, event: null, isChanged: false, replayedAt: -1, interruptedAt: -1 });
     this.notify("");
@@ -290,7 +290,7 @@ export class ProgramCluster extends RunElement {
     const { run, script } = this;
     this.compared = run.revision;
 
-    const text = await run.do("text").catch(() => null);
+    const text = await run.do("toText").catch(() => null);
     if (text === null || this.isChanged === (text !== script)) return;
 
     this.isChanged = text !== script;

@@ -208,7 +208,7 @@ export class FigureProgram {
    */
   withProgram(method, result) {
     const wrap = (/** @type {string} */ run) => encodeProgramLink({ ...this.contents, run });
-    if (method === "link") return wrap(result);
+    if (method === "toLink") return wrap(result);
     return method === "shared" ? { ...result, here: wrap(result.here), whole: wrap(result.whole) } : result;
   }
 
@@ -216,7 +216,7 @@ export class FigureProgram {
   async refreshLink() {
     if (this.state !== "running") return;
     // If the run has grown too long for a link, keep the last one that worked.
-    this.link = await this.figure.call("ask", "link", [true]).then(String, () => this.link);
+    this.link = await this.figure.call("ask", "toLink", [true]).then(String, () => this.link);
     this.figure.requestUpdate();
   }
 

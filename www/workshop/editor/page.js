@@ -249,7 +249,7 @@ export class WritePage extends BaseElement {
     if (!program) return "";
 
     const waiting = start && "link" in start ? start.link : "";
-    const run = running ? await cluster.run.do("link", true) : waiting;
+    const run = running ? await cluster.run.do("toLink", true) : waiting;
     return encodeProgramLink({ ...program, run, passed: passed ?? claim });
   }
 

@@ -71,12 +71,12 @@ export function reviewFailure({ Run }, { text, invariant }, notesOf) {
   const run = Run.fromText(text);
   try {
     const violation = playToViolation(run, [invariant]);
-    if (!violation) return { run: run.link(true), warnings: [] };
+    if (!violation) return { run: run.toLink(true), warnings: [] };
 
     const warnings = warningsUntil(violation.position, run, notesOf);
     const { lastWorking, sign, twoLeaders } = troubleBefore(violation, run.hints());
     run.seek((lastWorking ?? sign ?? violation).position);
-    return { run: run.link(true), warnings, twoLeaders: twoLeaders?.text };
+    return { run: run.toLink(true), warnings, twoLeaders: twoLeaders?.text };
   } finally {
     run.free();
   }

@@ -64,7 +64,7 @@ export class OutputReader {
 
   /** Goes back to the first event that is different, if the user has changed the run. */
   #forgetChangedEvents() {
-    const scenario = this.run.text();
+    const scenario = this.run.toText();
     if (scenario === this.#scenario) return;
     this.#scenario = scenario;
 

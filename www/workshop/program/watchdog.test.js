@@ -27,7 +27,7 @@ function engineThatHangs(hangs) {
     line.post({ progress: null });
     received.push(...calls);
     if (calls.some(hangs)) return undefined;
-    return calls.map(([method]) => ({ frame: { position: 0, at: 0 }, text: "saved" })[method] ?? null);
+    return calls.map(([method]) => ({ frame: { position: 0, at: 0 }, toText: "saved" })[method] ?? null);
   };
   return { engine: new Engine(() => new WatchedWorker(() => fakeWorker(answer))), received };
 }
@@ -88,7 +88,7 @@ test("after a hang, calls fail at once until another run is opened", async () =>
     expect(error.message).toContain("more than 5 seconds");
   expect(received.map(([method]) => method)).toEqual(["run", "ahead"]);
   await engine.open({ program, text: "" });
-  expect(await engine.do("text")).toBe("saved");
+  expect(await engine.do("toText")).toBe("saved");
 });
 
 test("a program that hangs while it loads is at fault, and the previous one is restored", async () => {
@@ -96,7 +96,7 @@ test("a program that hangs while it loads is at fault, and the previous one is r
   const { engine, received } = engineThatHangs(([, args]) => args?.[0] === bad);
   await engine.open({ program: good, text: "" });
   expect(await errorOf(engine.open({ program: bad, text: "" }))).toBeInstanceOf(ProgramError);
-  await engine.do("text");
+  await engine.do("toText");
   const opened = received.filter(([method]) => method === "withProgram").map(([, [program]]) => program);
   expect(opened).toEqual([good, bad, good]);
 });

@@ -52,10 +52,12 @@ impl Beside {
         js_sys::JSON::parse(&run.diagram_events(to, limit, "").to_json().map_err(js_error)?)
     }
 
+    #[wasm_bindgen(js_name = toText)]
     pub fn text(&self) -> String {
         self.session.text()
     }
 
+    #[wasm_bindgen(js_name = toLink)]
     pub fn link(&mut self, at: Option<f64>, passed: Option<u16>) -> Fallible<String> {
         let at: Option<Time> = at.map(micros);
         self.session.link(at.map(|at| (at, passed.unwrap_or(0)))).map_err(js_error)

@@ -40,7 +40,7 @@ export async function sandboxTools(app) {
  */
 async function branchItems(app) {
   const { run, page } = app;
-  const branches = run.hideAnswer ? [] : await run.do("ways");
+  const branches = run.hideAnswer ? [] : await run.do("namedBranches");
   if (branches.length < 2) return [];
 
   const more = [

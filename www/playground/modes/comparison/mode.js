@@ -67,7 +67,7 @@ export class ComparisonMode {
     if (title === START_TITLE && run.frame?.onStory)
       return this.show(to, await builtIn(COMPARISONS[0].key), {}, modes.usersRun);
 
-    const text = await run.do("text");
+    const text = await run.do("toText");
     const isPlain = run.frame?.scriptDone && story.length === 0 && !rival;
     const hasLeader = protocol !== undefined && !decidesOneValue({ protocol });
     const watched = isPlain ? extendToWatchedTime(text, run.at, hasLeader) : text;
@@ -117,7 +117,7 @@ export class ComparisonMode {
   /** @param {string[]} others the protocols to compare with the first one */
   compareWith(others) {
     return this.page.navigate(async (to) => {
-      const source = { text: await this.page.run.do("text"), beside: others };
+      const source = { text: await this.page.run.do("toText"), beside: others };
       await this.show(to, source, { own: this.own && { ...this.own, source } });
     });
   }

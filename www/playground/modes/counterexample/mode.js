@@ -45,7 +45,7 @@ export class Counterexample {
   /** @param {{ keys: string[], isAnother?: boolean, hasOwnSettings?: boolean }} request */
   async open({ keys, isAnother = false, hasOwnSettings = false }) {
     const { run, router, modes, sandbox } = this.page;
-    const [rules, text] = await router.whileHere(Promise.all([run.do("rules"), run.do("text")]));
+    const [rules, text] = await router.whileHere(Promise.all([run.do("rules"), run.do("toText")]));
     this.rules = rules.filter(({ key }) => keys.includes(key));
     // A search can only find a violation of safety.
     if (!this.rules.some(({ kind }) => kind === "safety"))

@@ -149,7 +149,7 @@ export class RulesMode {
     const { keys, protocol } = this;
     const { run, navigate } = this.page;
     return navigate(async (to) => {
-      const options = (await run.do("text")).match(/^option .*\n/gm) ?? [];
+      const options = (await run.do("toText")).match(/^option .*\n/gm) ?? [];
       const lines = [...options, ...keys.map((key) => `without ${key}\n`)];
       await this.sheetPage.openSandbox(to, freshCluster(protocol) + lines.join(""), keys[0]);
     });

@@ -35,7 +35,7 @@ export async function copyChallenge({ notify }, text) {
  * @param {Pick<Page, "run" | "address" | "notify">} page
  */
 export async function copySolution({ run, address, notify }) {
-  const link = address.withLink(await run.do("link", true));
+  const link = address.withLink(await run.do("toLink", true));
   const isCopied = await copyText(link);
   notify(isCopied ? "Link copied. It replays your moves." : `This link replays your moves: ${link}`, true);
 }

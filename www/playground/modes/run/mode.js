@@ -249,7 +249,7 @@ export class RunMode {
   showWhatIf({ line, answer }) {
     const { run, modes, navigate } = this.page;
     return navigate(async (to) => {
-      const whatIf = await to.load({ text: await run.do("asTold", line, answer) });
+      const whatIf = await to.load({ text: await run.do("scenarioForAnswer", line, answer) });
       whatIf.isWhatIf = true;
       await to.show(whatIf, { plays: true, returnTo: modes.usersRun });
     });

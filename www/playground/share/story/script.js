@@ -63,15 +63,15 @@ export function withNamesLine(text, names) {
  */
 export async function renamed(engine, { here, text }, names) {
   await engine.open({ link: here });
-  const [printed, frame] = /** @type {[string, Frame]} */ (await engine.all([["text"], ["frame"]]));
+  const [printed, frame] = /** @type {[string, Frame]} */ (await engine.all([["toText"], ["frame"]]));
 
   await engine.open({ text: withNamesLine(printed, names) });
   const [opened] = /** @type {Frame[]} */ (await engine.all([["frame"]]));
   if (opened.at !== frame.at || opened.position !== frame.position) await goTo(engine, frame);
 
   const links = await engine.all([
-    ["link", [true]],
-    ["link", [false]],
+    ["toLink", [true]],
+    ["toLink", [false]],
   ]);
   return { here: String(links[0]), whole: String(links[1]), text: withNamesLine(text, names) };
 }

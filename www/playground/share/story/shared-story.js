@@ -102,7 +102,7 @@ export class SharedStory {
 
   /** Returns the story's scenario and its link fragment. */
   textAndLink() {
-    return this.withStory(async (text) => ({ text, fragment: await this.engine.do("link", false) }));
+    return this.withStory(async (text) => ({ text, fragment: await this.engine.do("toLink", false) }));
   }
 
   /**
@@ -179,7 +179,7 @@ export class SharedStory {
       const { engine } = this;
       const { story, title } = await engine.do("info");
       await engine.do("seekLine", story[story.length - 1].line);
-      const words = { address, whole: await engine.do("link", false), title, finding: "" };
+      const words = { address, whole: await engine.do("toLink", false), title, finding: "" };
       return transcript((calls) => engine.all(calls), form, words);
     });
   }

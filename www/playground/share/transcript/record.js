@@ -70,7 +70,7 @@ const COLUMNS = /^ *(\S+ +){3}/;
  * @returns {Promise<Recorded>}
  */
 export async function record(ask, maxEvents) {
-  const answers = await ask([["info"], ["frame"], ["text"], ["links"]]);
+  const answers = await ask([["info"], ["frame"], ["toText"], ["links"]]);
   const [info, frame, text, links] = /** @type {[Info, Frame, string, LinkView[]]} */ (answers);
   const byHand = info.byHand || isManualText(text);
   const first = Math.max(0, frame.position - maxEvents);
