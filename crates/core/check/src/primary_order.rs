@@ -65,7 +65,7 @@ impl Orders {
 }
 
 impl Checker {
-    /// Hashes these records. See [`Checker::state_hash`].
+    /// Hashes these records. See [`Checker::shared_hash`].
     pub(crate) fn orders_state_hash(&self, names: &Names) -> u64 {
         let Orders { proposed, leaders, furthest, has_conflict } = &self.orders;
         let term = |term: Term| (term.number, term.owner().map(|node| names.node(node)));

@@ -36,7 +36,7 @@ impl Sessions {
         self.0.iter().find(|session| (session.client, session.node) == (client, node))
     }
 
-    /// Hashes all sessions. See [`Checker::state_hash`].
+    /// Hashes all sessions. See [`Checker::shared_hash`].
     pub(crate) fn state_hash(&self, names: &Names) -> u64 {
         let known = |known: &SeenPrefix| {
             (known.client, known.node.map(|node| names.node(node)), known.index, known.tick)

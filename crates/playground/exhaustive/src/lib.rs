@@ -16,7 +16,7 @@
 //! **Everything is interned.** Servers are pure, so the same input always has the same effect. Each server
 //! state, message, step and checker state is therefore stored once and referred to by number, and a cluster
 //! state is just a handful of numbers (`steps`, `checker_states`, `layer`). The checker is the same one that
-//! watches every run; [`check::Checker::state_hash`] identifies checkers that will behave identically from
+//! watches every run; [`check::Checker::shared_hash`] identifies checkers that will behave identically from
 //! then on.
 //!
 //! **States are compared by 64-bit hashes.** A state's hash is a sum over its servers and messages, so a step

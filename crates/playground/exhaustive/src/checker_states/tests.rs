@@ -57,10 +57,11 @@ fn assert_reused_checks_are_right<P: Protocol>(without: &str) {
 
                 let real = check_step(&checker, step, &steps);
                 let state = states.after(here.checker_state, step, &steps);
-                let is_broken = !real.violations().is_empty();
+                let (is_broken, hashes) = (!real.violations().is_empty(), states.hashes_of(&real));
+                assert_eq!(states.hashes(state), hashes.totals, "walk {walk} without {without}");
                 assert_eq!(
                     (states.has_violation(state), states.states[state as usize].settled, states.parts(state)),
-                    (is_broken, real.settled(), &*states.parts_of(&real)),
+                    (is_broken, real.settled(), &*hashes.parts),
                     "walk {walk} without {without}: {:?}",
                     steps.events(step)
                 );

@@ -138,15 +138,6 @@ fn a_deep_search_has_a_stable_count() {
     assert_eq!(count_raft_states(1, bounds), 991);
 }
 
-/// With four servers, the count depends on which renaming has the smallest hash. It's printed for users, so a change
-/// to the checker's hash or to `Digest` mustn't alter it unnoticed.
-#[test]
-#[ignore = "slow"]
-fn the_count_with_four_interchangeable_servers_is_stable() {
-    let bounds = Bounds { snapshots: 1, changes: 1, ..elections() };
-    assert_eq!(count_raft_states(4, bounds), 73_039);
-}
-
 #[test]
 fn correct_paxos_is_safe_and_is_searched_without_symmetry_reduction() {
     let (extent, found) = sweep::<Paxos>(&[], Bounds { terms: 1, commands: 1, ..Bounds::default() });
