@@ -25,12 +25,12 @@ impl Members {
 
     /// All voters, old and new.
     pub const fn counted(self) -> NodeSet {
-        self.voters.and(self.old_voters)
+        self.voters.union(self.old_voters)
     }
 
     /// All servers that receive the log, including learners.
     pub const fn all(self) -> NodeSet {
-        self.counted().and(self.learners)
+        self.counted().union(self.learners)
     }
 
     /// Whether a joint consensus change is in progress.
@@ -46,15 +46,16 @@ impl Members {
     /// Returns the group in which `servers` are furthest from a majority. They form a majority of every group
     /// if and only if they form a majority of this one.
     pub fn deciding_group(self, servers: NodeSet) -> NodeSet {
-        let margin =
-            |group: &NodeSet| (2 * group.common(servers).len()).cast_signed() - group.len().cast_signed();
+        let margin = |group: &NodeSet| {
+            (2 * group.intersection(servers).len()).cast_signed() - group.len().cast_signed()
+        };
         self.groups().min_by_key(margin).unwrap_or_default()
     }
 
     /// Returns how many of `servers` are in the deciding group, and the size of that group.
     pub fn count(self, servers: NodeSet) -> (usize, usize) {
         let group = self.deciding_group(servers);
-        (group.common(servers).len(), group.len())
+        (group.intersection(servers).len(), group.len())
     }
 
     /// Whether `servers` include a majority of every group.
@@ -104,7 +105,7 @@ impl Members {
 
 /// Formats how many of `group` are among `servers`, as in `2 of 3`.
 fn part(group: NodeSet, servers: NodeSet) -> String {
-    format!("{} of {}", group.common(servers).len(), group.len())
+    format!("{} of {}", group.intersection(servers).len(), group.len())
 }
 
 /// Formats as `n1 n2 n3`, `n1 n2 n3, learner n4`, or `n1 n2 n3 and n1 n4 n5` during joint consensus.

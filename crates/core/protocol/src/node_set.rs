@@ -30,19 +30,19 @@ impl NodeSet {
 
     /// Returns the union of the two sets.
     #[must_use]
-    pub const fn and(self, other: NodeSet) -> NodeSet {
+    pub const fn union(self, other: NodeSet) -> NodeSet {
         NodeSet(self.0 | other.0)
     }
 
     /// Returns the servers that are in this set but not in `other`.
     #[must_use]
-    pub const fn less(self, other: NodeSet) -> NodeSet {
+    pub const fn difference(self, other: NodeSet) -> NodeSet {
         NodeSet(self.0 & !other.0)
     }
 
     /// Returns the intersection of the two sets.
     #[must_use]
-    pub const fn common(self, other: NodeSet) -> NodeSet {
+    pub const fn intersection(self, other: NodeSet) -> NodeSet {
         NodeSet(self.0 & other.0)
     }
 
@@ -90,7 +90,7 @@ impl NodeSet {
             let last = (first.0..=64).take_while(|id| rest.has(NodeId(*id))).last().unwrap_or(first.0);
             let run = NodeSet::of((first.0..=last).map(NodeId));
             parts.push(if run.len() < 3 { run.to_string() } else { format!("{first}–{}", NodeId(last)) });
-            rest = rest.less(run);
+            rest = rest.difference(run);
         }
 
         parts.join(" ")
@@ -138,9 +138,9 @@ mod tests {
     #[test]
     fn union_difference_and_intersection_are_correct() {
         let [one, other] = [[1, 2, 3], [2, 3, 4]].map(|nodes| NodeSet::of(nodes.map(NodeId)));
-        assert_eq!(one.and(other).to_string(), "n1 n2 n3 n4");
+        assert_eq!(one.union(other).to_string(), "n1 n2 n3 n4");
         assert_eq!(
-            (one.less(other).to_string(), one.common(other).to_string()),
+            (one.difference(other).to_string(), one.intersection(other).to_string()),
             ("n1".into(), "n2 n3".into())
         );
     }

@@ -105,7 +105,7 @@ impl Raft {
 
         let was_electable = self.is_electable();
         let before = std::mem::replace(&mut self.members, members);
-        self.reset_peers(members.all().less(before.all()));
+        self.reset_peers(members.all().difference(before.all()));
         if !self.is_leader() && self.is_electable() != was_electable {
             self.restart_election_timer(fx);
         }

@@ -173,12 +173,12 @@ impl Raft {
         let Some(change) = leader.changes.queue.front().copied() else { return false };
         // Never remove the last member: an empty cluster could never be changed again.
         let wanted = Some(change.applied_to(voters)).filter(|wanted| !wanted.is_empty()).unwrap_or(voters);
-        let joining = wanted.less(voters);
-        let new = joining.less(learners);
+        let joining = wanted.difference(voters);
+        let new = joining.difference(learners);
 
         let catching_up = if new.is_empty() { self.catch_up(now, joining, fx) } else { CatchingUp::Done };
         if catching_up == CatchingUp::GivenUp {
-            self.end_change(learners.less(joining));
+            self.end_change(learners.difference(joining));
             return true;
         }
         if catching_up == CatchingUp::Behind || !self.may_change(is_new_request, fx) {
@@ -186,16 +186,16 @@ impl Raft {
         }
 
         if !new.is_empty() && fx.obeys(CatchUpBeforeVoting { servers: new }) {
-            self.propose_members(Members { learners: learners.and(new), ..Members::of(voters) }, fx);
+            self.propose_members(Members { learners: learners.union(new), ..Members::of(voters) }, fx);
             return false;
         }
 
-        let caught_up = joining.common(learners);
+        let caught_up = joining.intersection(learners);
         if !caught_up.is_empty() && fx.is_on::<CatchUpBeforeVoting>() {
             fx.note(CaughtUp { servers: caught_up });
         }
 
-        let mut next = Members { learners: learners.less(wanted), ..Members::of(wanted) };
+        let mut next = Members { learners: learners.difference(wanted), ..Members::of(wanted) };
         match change {
             MemberChange::Remove(node) => next.learners = next.learners.without(node),
             // The server may have become a voter while this change was queued.
@@ -203,7 +203,7 @@ impl Raft {
             _ => {}
         }
 
-        let changed = joining.len() + voters.less(wanted).len();
+        let changed = joining.len() + voters.difference(wanted).len();
         if changed > 1 && fx.obeys(JointConsensus { changed }) {
             next.old_voters = voters;
         }

@@ -25,14 +25,14 @@ pub(crate) fn votes(server: &Raft, voters: NodeSet, new_voter: Option<NodeId>, f
     // During a membership change, pooling the old and new members can make a majority where there is none.
     let all = server.members.counted();
     let (mut have, mut of) = server.members.count(voters);
-    let pooled = MajorityOfEach { have: voters.common(all).len(), of: all.len() };
+    let pooled = MajorityOfEach { have: voters.intersection(all).len(), of: all.len() };
     if is_majority(pooled.have, pooled.of) && !is_majority(have, of) && !fx.refuses(true, pooled) {
         have = pooled.have;
         of = pooled.of;
     }
     have += server.repeated_votes;
 
-    let count = Count::of(server, voters.common(all), fx).with_repeated(server.repeated_votes);
+    let count = Count::of(server, voters.intersection(all), fx).with_repeated(server.repeated_votes);
     if 2 * have >= of {
         return fx.allows(is_majority(have, of), MoreThanHalf { what: Counted::votes(poll, term), count });
     }

@@ -136,7 +136,7 @@ pub(crate) fn votes_check(server: &Raft, voters: NodeSet, poll: Poll) -> Check {
 
 /// Lists the servers that count among `servers`, with their share of each group of voters.
 fn count_check(server: &Raft, clause: Clause, what: &str, servers: NodeSet) -> Check {
-    let counted = servers.common(server.members.counted());
+    let counted = servers.intersection(server.members.counted());
     let names = if counted.is_empty() { "no server".into() } else { counted.listed() };
     let test = format!("{what} {names} ({})", server.members.brief_share(counted));
 

@@ -67,7 +67,7 @@ impl Elections {
     }
 
     pub(super) fn note_delivery(&mut self, from: NodeId, to: NodeId, now: EventTime) {
-        self.heard[to.slot()] = self.heard[to.slot()].and(self.heard[from.slot()]);
+        self.heard[to.slot()] = self.heard[to.slot()].union(self.heard[from.slot()]);
         if let Some(campaign) = &mut self.furthest
             && (campaign.support, campaign.candidate) == (Support::Majority, to)
             && campaign.voters.has(from)

@@ -117,7 +117,7 @@ impl ClusterView<'_> {
             let head = with_full_stop(
                 in_general(self.session, format!("{counts} and needs {need}")).unwrap_or(counts),
             );
-            let missing = acks.members.counted().less(acks.servers).iter();
+            let missing = acks.members.counted().difference(acks.servers).iter();
             return [vec![head], missing.map(|node| self.not_acknowledged(leader, node)).collect()].concat();
         }
 
@@ -227,7 +227,8 @@ impl ClusterView<'_> {
         if let Some(groups) = groups {
             return format!("{node} ({role}) has {groups} {what} and needs a majority of each group.");
         }
-        let missing = self.journal.server(node).members.counted().less(NodeSet::of(have.iter().copied()));
+        let missing =
+            self.journal.server(node).members.counted().difference(NodeSet::of(have.iter().copied()));
         let have = have.len();
         format!(
             "{node} ({role}) has {have} of {of} {what} and needs {need}. Still missing: {}.",

@@ -172,7 +172,7 @@ impl Raft {
         let group = self.members.deciding_group(have);
         Some(Tally {
             what,
-            have: have.common(group).iter().collect(),
+            have: have.intersection(group).iter().collect(),
             need: majority(group.len()),
             of: group.len(),
             groups: self.members.is_joint().then(|| self.members.brief_share(have)),

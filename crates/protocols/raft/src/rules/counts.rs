@@ -62,7 +62,7 @@ impl Count {
 
     /// Formats the servers as `2 of 3 servers`, or lists their names if any of them isn't a voting member.
     fn who(self) -> String {
-        if self.servers.less(self.members().counted()).is_empty() {
+        if self.servers.difference(self.members().counted()).is_empty() {
             self.members().share(self.servers)
         } else {
             self.servers.listed()

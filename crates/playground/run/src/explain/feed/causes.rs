@@ -328,7 +328,7 @@ impl<'a> Why<'a> {
             self.add(self.event.moment, say("The members are changing from {0} to {1}.", &[&old, &new]));
         }
 
-        self.faults(NodeSet::of([node]), count.members.counted().less(count.servers));
+        self.faults(NodeSet::of([node]), count.members.counted().difference(count.servers));
     }
 
     fn violation(&mut self, number: usize) {

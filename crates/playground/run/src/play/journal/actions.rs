@@ -88,6 +88,6 @@ fn smaller_side(cluster: &dyn Cluster) -> Option<NodeSet> {
     };
 
     let one = side_of(all.iter().next()?);
-    let other = side_of(all.less(one).iter().next()?);
-    (one.and(other) == all).then_some(if one.len() < other.len() { one } else { other })
+    let other = side_of(all.difference(one).iter().next()?);
+    (one.union(other) == all).then_some(if one.len() < other.len() { one } else { other })
 }

@@ -258,14 +258,14 @@ impl Journal {
     /// and again after each further vote.
     fn note_split_vote(&mut self) {
         let Election { term, votes, reported } = &self.election;
-        let voted = votes.iter().fold(NodeSet::default(), |all, (_, voters)| all.and(*voters));
+        let voted = votes.iter().fold(NodeSet::default(), |all, (_, voters)| all.union(*voters));
         if voted.len() == *reported || votes.len() < 2 {
             return;
         }
 
         let state = |node: NodeId| -> &ServerState { &self.servers[node.slot()] };
         let can_win = |(node, voters): &(NodeId, NodeSet)| {
-            state(*node).members.is_majority(voters.and(state(*node).reach.less(voted)))
+            state(*node).members.is_majority(voters.union(state(*node).reach.difference(voted)))
         };
         let contenders = votes.iter().filter(|(node, _)| state(*node).reached().is_quorum());
         if contenders.count() < 2 || votes.iter().any(can_win) {

@@ -51,7 +51,7 @@ impl Count {
 
     /// Returns the servers that count, which leaves out learners and removed servers.
     pub(crate) fn voters(self) -> NodeSet {
-        self.servers.common(self.members.counted())
+        self.servers.intersection(self.members.counted())
     }
 }
 

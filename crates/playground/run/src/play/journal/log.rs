@@ -245,7 +245,7 @@ impl Journal {
             }
             _ => None,
         });
-        self.server(node).copies(self.holders(entry).with(node).and(earlier.unwrap_or_default()))
+        self.server(node).copies(self.holders(entry).with(node).union(earlier.unwrap_or_default()))
     }
 
     /// Reads part of a server's log. Entries that the journal already knows keep their history.
@@ -320,7 +320,7 @@ impl Journal {
                 _ => None,
             });
             let servers = match self.style() {
-                Style::Program => self.logs_with(&entry).and(chosen.by),
+                Style::Program => self.logs_with(&entry).union(chosen.by),
                 _ => counted.unwrap_or(chosen.by),
             };
             let quorum = self.server(node).acknowledgements(servers);
@@ -378,7 +378,7 @@ impl Journal {
         for fact in cx.facts_of(node) {
             let Fact::Proposed { term, index, content } = fact else { continue };
             let Some(entry) = self.look_up(node, index, content, term) else { continue };
-            let found_on = self.holders(&entry).common(voters);
+            let found_on = self.holders(&entry).intersection(voters);
             if !found_on.is_empty() || gaps.contains(&index) {
                 self.push(Happening::Recovered { node, entry, found_on });
             }
@@ -395,7 +395,7 @@ impl Journal {
 
             let Some(entry) = self.pending_entry(server.id, cx.checker) else { continue };
             // Acknowledgements from servers that were reachable earlier may still complete a majority.
-            if !server.copies(self.holders(entry).and(server.reach)).is_quorum() {
+            if !server.copies(self.holders(entry).union(server.reach)).is_quorum() {
                 let reach = server.contact();
                 self.push_once(Happening::CannotCommit { node: server.id, entry: entry.clone(), reach });
             }

@@ -317,7 +317,7 @@ impl Journal {
 
     /// Returns the servers whose removal has been committed.
     pub(crate) fn removed(&self, checker: &Checker) -> NodeSet {
-        self.ever_members.less(checker.members().all())
+        self.ever_members.difference(checker.members().all())
     }
 
     /// Records the event that has just ended. `action` is the action that it performed or refused, if any.
@@ -337,7 +337,7 @@ impl Journal {
 
         self.now = RunPosition { position: cluster.position(), at: cluster.now() };
         self.message = seen.message;
-        self.ever_members = self.ever_members.and(checker.members().all());
+        self.ever_members = self.ever_members.union(checker.members().all());
 
         if seen.what == Some(What::Boot) {
             self.note_settings(&cx);
@@ -457,9 +457,9 @@ impl Journal {
 
             let recipients = NodeSet::of(running.iter().filter(|to| state.is_running && is_open(node, *to)));
             let reach = NodeSet::of(recipients.iter().filter(|from| is_open(*from, node)));
-            self.has_changed |= state.reach != reach || state.unheard != recipients.less(reach);
+            self.has_changed |= state.reach != reach || state.unheard != recipients.difference(reach);
             state.reach = reach;
-            state.unheard = recipients.less(reach);
+            state.unheard = recipients.difference(reach);
 
             let is_behind = state.status.is_some_and(|status| status.commit < self.highest_commit);
             if was_cut_off && is_behind && state.reached().is_quorum() {
@@ -476,8 +476,8 @@ impl Journal {
         // A removed server may reach a majority of the members that it remembers, but they won't elect it.
         let removed = self.removed(cx.checker);
         let is_member = |server: &&ServerState| {
-            let voters = server.members.counted().and(cx.checker.members().counted());
-            voters.less(removed).has(server.id)
+            let voters = server.members.counted().union(cx.checker.members().counted());
+            voters.difference(removed).has(server.id)
         };
 
         let has_finished = self.style() == Style::Decree && self.commits > 0;

@@ -150,7 +150,7 @@ impl<'a> Why<'a> {
         }
 
         for (candidate, count) in votes {
-            self.faults(NodeSet::of([*candidate]), count.members.counted().less(count.servers));
+            self.faults(NodeSet::of([*candidate]), count.members.counted().difference(count.servers));
         }
     }
 

@@ -29,7 +29,7 @@ impl<'a> Why<'a> {
         is_inherited: bool,
     ) {
         let narrator = self.narrator;
-        let missing = quorum.voters().less(on_disk);
+        let missing = quorum.voters().difference(on_disk);
 
         let template = match narrator.spec.slots {
             _ if quorum.voters().is_empty() => "{0} counted {2}, which isn't a {3}.",

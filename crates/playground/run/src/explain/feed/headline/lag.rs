@@ -9,7 +9,7 @@ use protocol::{NodeSet, RoleKind};
 impl Draft<'_> {
     /// Makes the servers that aren't catching up the title. Returns false if there are none.
     pub(super) fn lagging(&mut self, leader: &ServerState) -> bool {
-        let servers = self.unrepaired(leader).and(self.narrator.journal.stuck_behind(leader.id));
+        let servers = self.unrepaired(leader).union(self.narrator.journal.stuck_behind(leader.id));
         let template = match servers.len() {
             0 => return false,
             1 => "{0} isn't catching up.",
@@ -32,7 +32,7 @@ impl Draft<'_> {
             );
         }
 
-        let stuck = narrator.journal.stuck_behind(leader.id).less(unrepaired);
+        let stuck = narrator.journal.stuck_behind(leader.id).difference(unrepaired);
         let template = match stuck.len() {
             0 => return,
             1 => {

@@ -100,7 +100,7 @@ impl<'a> Draft<'a> {
                     narrator.in_general("{0} {1} enough to commit it at {2}.")
                 };
                 if let Some(template) = template
-                    .filter(|_| !is_retry && !is_inherited && quorum.servers.less(*on_disk).is_empty())
+                    .filter(|_| !is_retry && !is_inherited && quorum.servers.difference(*on_disk).is_empty())
                 {
                     self.add_quorum(template, *quorum, narrator.index(entry.index));
                     self.reported.push(event.id);
