@@ -7,7 +7,7 @@
 
 use crate::open::Protocols;
 use crate::play::conditions::ConditionContext;
-use crate::play::observers::Recording;
+use crate::play::recorder::RecordTo;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
 use crate::views::Error;
@@ -167,7 +167,8 @@ impl Writer {
         let mut scout = self.runner.clone();
         let mut awaited = self.awaited();
         while scout.cluster.position() < position
-            && scout.advance(&self.rewritten, Time(u64::MAX), usize::MAX, Recording::None) == Progress::Event
+            && scout.advance(&self.rewritten, Time(u64::MAX), usize::MAX, RecordTo::Nowhere)
+                == Progress::Event
         {
             let is_there = scout.cluster.position() == position;
             awaited.retain(|condition| {

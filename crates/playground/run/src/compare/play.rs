@@ -4,8 +4,8 @@ use crate::display::looks::Spotlight;
 use crate::display::messages::MessageContext;
 use crate::open::Protocols;
 use crate::play::conditions::ConditionContext;
-use crate::play::observers::Recording;
 use crate::play::past_messages::PastMessages;
+use crate::play::recorder::RecordTo;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::tally::Tally;
 use crate::views::Error;
@@ -36,7 +36,7 @@ impl Play {
 
     /// Plays up to the given time, collecting statistics in `tally`.
     pub(super) fn play_and_tally(&mut self, scenario: &Scenario, until: Time, tally: &mut Tally) {
-        while self.runner.advance(scenario, until, usize::MAX, Recording::Other(tally)) == Progress::Event {
+        while self.runner.advance(scenario, until, usize::MAX, RecordTo::Custom(tally)) == Progress::Event {
             let done = self.runner.line.checked_sub(1).and_then(|line| scenario.lines.get(line));
             if let Some(Line::Act { action, .. }) = done {
                 tally.note_fault(fault_name(action));

@@ -7,8 +7,8 @@ use crate::frame::{
     ActionInfo, CutView, DiagramEvent, DiagramEvents, DiagramServer, LookView, TermView, chip,
 };
 use crate::play::cluster::{Cluster, Message, Server};
-use crate::play::observers::{Recorder, Recording};
 use crate::play::partition::groups;
+use crate::play::recorder::{RecordTo, Recorder};
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
 use crate::text::role_words;
@@ -175,7 +175,7 @@ fn next_event(session: &RunSession, runner: &mut ScriptRunner, servers: &mut [Be
     let index = runner.cluster.position();
     let cuts = runner.cluster.cuts();
     let mut event = DiagramEvent { position: index + 1, ..DiagramEvent::default() };
-    runner.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut event));
+    runner.advance(&session.scenario, Time(u64::MAX), usize::MAX, RecordTo::Custom(&mut event));
 
     let cluster = &*runner.cluster;
     let first_id = session.sent_before(index).len();

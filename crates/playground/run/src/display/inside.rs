@@ -3,7 +3,7 @@
 use crate::display::draw::ServerFacts;
 use crate::explain::rules::shown_from;
 use crate::play::cluster::Cluster;
-use crate::play::observers::Recording;
+use crate::play::recorder::RecordTo;
 use crate::play::session::RunSession;
 use protocol::{FactView, NodeId, NodeView, PeerView, Tally, Time};
 use serde::Serialize;
@@ -120,7 +120,7 @@ pub(crate) fn program_calls(session: &RunSession, from: u32, to: u32) -> Vec<Pro
 
     let mut calls = Vec::new();
     while replay.cluster.position() < to {
-        replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::None);
+        replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, RecordTo::Nowhere);
         let position = replay.cluster.position();
         let Time(at) = replay.cluster.now();
 

@@ -2,7 +2,7 @@
 
 use crate::explain::rules::verdict_name;
 use crate::play::cluster::Cluster;
-use crate::play::observers::{Recorder, Recording};
+use crate::play::recorder::{RecordTo, Recorder};
 use crate::play::session::RunSession;
 use protocol::{Firing, NodeId, ProtocolSpec, RuleId, SheetBox, Time, Verdict};
 use serde::Serialize;
@@ -105,7 +105,7 @@ pub(crate) fn applied_rules(session: &mut RunSession, position: u32) -> Vec<Appl
     // The trace leaves out the checks that pass without being worth a sentence, so the event is played again.
     let mut verdicts = Verdicts::default();
     let mut replay = session.replay_to(position - 1);
-    replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut verdicts));
+    replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, RecordTo::Custom(&mut verdicts));
 
     let spec = session.spec();
     let switched = session.scenario.config.switched();

@@ -1,6 +1,6 @@
 //! Steps over keep-alive traffic.
 
-use crate::play::observers::Recording;
+use crate::play::recorder::RecordTo;
 use crate::play::script::Progress;
 use crate::play::session::RunSession;
 use protocol::{Grade, Time};
@@ -31,7 +31,7 @@ impl RunSession {
             }
 
             let waits = matches!(
-                runner.advance(&self.scenario, Time(u64::MAX), self.waits_from, Recording::None),
+                runner.advance(&self.scenario, Time(u64::MAX), self.waits_from, RecordTo::Nowhere),
                 Progress::Waits(_)
             );
             if waits {

@@ -3,7 +3,7 @@
 //! A schedule is a scenario's actions and waits, without captions or expectations. When another run follows
 //! it, for example with a rule switched off, each action happens at the same time as in the original.
 
-use crate::play::observers::Recording;
+use crate::play::recorder::RecordTo;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::text::{as_caption, with_full_stop};
 use check::Violation;
@@ -202,7 +202,7 @@ pub(super) fn end_where_broken(
     let mut scratch = like.with_scenario(scenario);
     while scratch.checker.holds(key) {
         if scratch.script_done(scenario)
-            || scratch.advance(scenario, Time(u64::MAX), usize::MAX, Recording::None) != Progress::Event
+            || scratch.advance(scenario, Time(u64::MAX), usize::MAX, RecordTo::Nowhere) != Progress::Event
         {
             return None;
         }

@@ -7,10 +7,11 @@ use crate::play::budget::{Cost, Effort};
 use crate::play::cluster::Cluster;
 use crate::play::conditions::ConditionContext;
 use crate::play::counts::Counts;
+use crate::play::fan_out::FanOut;
 use crate::play::journal::Journal;
 use crate::play::needs;
-use crate::play::observers::{Observers, Recording};
 use crate::play::past_messages::{PastMessages, looked_kinds};
+use crate::play::recorder::RecordTo;
 use check::history::BUDGET;
 use check::{Checker, Meter};
 use protocol::{ProtocolSpec, Time};
@@ -249,7 +250,7 @@ impl ScriptRunner {
         scenario: &Scenario,
         limit: Time,
         waits_from: usize,
-        mut recording: Recording<'_>,
+        mut record_to: RecordTo<'_>,
     ) -> Progress {
         if let Some(why) = self.exhausted() {
             self.give_up(scenario, why);
@@ -258,13 +259,13 @@ impl ScriptRunner {
 
         // The first event boots the cluster, before any line of the script.
         if self.cluster.position() == 0 {
-            self.process_event(recording);
+            self.process_event(record_to);
             self.drifted = false;
             return Progress::Event;
         }
 
         while let Some(line) = scenario.lines.get(self.line) {
-            match self.advance_line(scenario, line, limit, waits_from, recording.reborrow()) {
+            match self.advance_line(scenario, line, limit, waits_from, record_to.reborrow()) {
                 Some(progress) => return progress,
                 None => self.finish_line(scenario),
             }
@@ -274,7 +275,7 @@ impl ScriptRunner {
         // The script has finished, so the cluster runs freely.
         match self.cluster.next_at() {
             Some(next) if next <= limit => {
-                self.process_event(recording);
+                self.process_event(record_to);
                 Progress::Event
             }
             _ => Progress::Limit,
@@ -324,7 +325,7 @@ impl ScriptRunner {
         loop {
             self.settle_to(scenario, limit, usize::MAX, end);
             let is_there = self.line >= end && self.cluster.position() > 0;
-            if is_there || self.advance(scenario, limit, usize::MAX, Recording::None) != Progress::Event {
+            if is_there || self.advance(scenario, limit, usize::MAX, RecordTo::Nowhere) != Progress::Event {
                 return;
             }
         }
@@ -337,21 +338,21 @@ impl ScriptRunner {
         line: &Line,
         limit: Time,
         waits_from: usize,
-        recording: Recording<'_>,
+        record_to: RecordTo<'_>,
     ) -> Option<Progress> {
         if waits(line) && self.line >= waits_from {
             return Some(Progress::Waits(self.line));
         }
 
         match line {
-            Line::Act { action, tolerant } => Some(self.perform(scenario, action, *tolerant, recording)),
+            Line::Act { action, tolerant } => Some(self.perform(scenario, action, *tolerant, record_to)),
             Line::Invite { what: Invitation::Act(action), .. } => {
                 // Clear the caption, so that the engine narrates what follows and thereby answers the
                 // question.
                 self.caption = None;
                 self.clear_step();
                 self.past_messages.pass_stop();
-                Some(self.perform(scenario, action, false, recording))
+                Some(self.perform(scenario, action, false, record_to))
             }
             Line::DeliverAll => {
                 let next = self.next_delivery()?;
@@ -359,8 +360,8 @@ impl ScriptRunner {
                 self.progress.delivered.push(next.clone());
 
                 // `next_delivery` only returns actions that are possible, so this can't fail.
-                let (cluster, mut observers) = self.cluster_and_observers(recording);
-                let _ = cluster.act(&next, &mut observers);
+                let (cluster, mut fan_out) = self.cluster_and_fan_out(record_to);
+                let _ = cluster.act(&next, &mut fan_out);
                 self.after_event(None);
                 Some(Progress::Event)
             }
@@ -371,7 +372,7 @@ impl ScriptRunner {
 
                 match self.cluster.next_at() {
                     Some(next) if next <= limit && self.covers(line, next) => {
-                        self.process_event(recording);
+                        self.process_event(record_to);
                         Some(Progress::Event)
                     }
                     _ => Some(Progress::Limit),
@@ -390,16 +391,16 @@ impl ScriptRunner {
         scenario: &Scenario,
         action: &Action,
         tolerant: bool,
-        recording: Recording<'_>,
+        record_to: RecordTo<'_>,
     ) -> Progress {
         self.effort.add_action(&*self.cluster, action);
-        if matches!(recording, Recording::Trace(_)) {
+        if matches!(record_to, RecordTo::Trace(_)) {
             self.last_action = action_text::describe(&*self.cluster, action);
             self.last_summary = action_text::summary(action, self.spec(), Some(&*self.cluster));
         }
 
-        let (cluster, mut observers) = self.cluster_and_observers(recording);
-        let done = cluster.act(action, &mut observers);
+        let (cluster, mut fan_out) = self.cluster_and_fan_out(record_to);
+        let done = cluster.act(action, &mut fan_out);
         self.refusal = done.err().map(|refusal| refusal.to_string()).unwrap_or_default();
         if !self.refusal.is_empty() && !tolerant {
             self.fail(self.refusal.clone());
@@ -615,9 +616,9 @@ impl ScriptRunner {
         self.cluster.next_delivery()
     }
 
-    fn process_event(&mut self, recording: Recording<'_>) {
-        let (cluster, mut observers) = self.cluster_and_observers(recording);
-        cluster.step(&mut observers);
+    fn process_event(&mut self, record_to: RecordTo<'_>) {
+        let (cluster, mut fan_out) = self.cluster_and_fan_out(record_to);
+        cluster.step(&mut fan_out);
         self.after_event(None);
     }
 
@@ -653,15 +654,12 @@ impl ScriptRunner {
         self.attempt = Some(attempt);
     }
 
-    /// Borrows the cluster together with its observers, for one event.
-    fn cluster_and_observers<'a>(
-        &'a mut self,
-        recording: Recording<'a>,
-    ) -> (&'a mut dyn Cluster, Observers<'a>) {
+    /// Borrows the cluster together with everything that follows the run, for one event.
+    fn cluster_and_fan_out<'a>(&'a mut self, record_to: RecordTo<'a>) -> (&'a mut dyn Cluster, FanOut<'a>) {
         let ScriptRunner { cluster, checker, counts, meter, past_messages, journal, .. } = self;
         past_messages.begin_event();
         let seen = journal.as_mut().map(|journal| &mut journal.seen);
-        (&mut **cluster, Observers { checker, counts, meter, past_messages, seen, recording })
+        (&mut **cluster, FanOut { checker, counts, meter, past_messages, seen, record_to })
     }
 
     fn fail(&mut self, text: String) {

@@ -10,8 +10,8 @@ use crate::play::blame::Blame;
 use crate::play::budget;
 use crate::play::cluster::Cluster;
 use crate::play::ending::{TwoRunStory, without_ending};
-use crate::play::observers::Recording;
 use crate::play::partition::groups;
+use crate::play::recorder::RecordTo;
 use crate::play::repeats::Stops;
 use crate::play::script::{Progress, ScriptRunner, waits};
 use crate::play::trace_line::TraceLineWriter;
@@ -150,8 +150,7 @@ impl RunSession {
 
     /// Advances the head by one event. Returns false if there is none by `limit`.
     fn advance_head(&mut self, limit: Time) -> bool {
-        let progress =
-            self.head.advance(&self.scenario, limit, usize::MAX, Recording::Trace(&mut self.trace));
+        let progress = self.head.advance(&self.scenario, limit, usize::MAX, RecordTo::Trace(&mut self.trace));
         if progress != Progress::Event {
             return false;
         }
@@ -328,7 +327,7 @@ impl RunSession {
 
     /// Advances the cursor by one event. The head keeps up with it, because only the head writes the trace.
     pub(crate) fn advance_cursor(&mut self, limit: Time, waits_from: usize) -> Progress {
-        let progress = self.cursor.advance(&self.scenario, limit, waits_from, Recording::None);
+        let progress = self.cursor.advance(&self.scenario, limit, waits_from, RecordTo::Nowhere);
         self.ahead_to(self.position());
         progress
     }
@@ -555,7 +554,7 @@ impl RunSession {
         let near = self.checkpoints.partition_point(|checkpoint| checkpoint.cluster.position() <= position);
         let mut replay = self.checkpoints[near.saturating_sub(1)].clone();
         while replay.cluster.position() < position {
-            replay.advance(&self.scenario, Time(u64::MAX), usize::MAX, Recording::None);
+            replay.advance(&self.scenario, Time(u64::MAX), usize::MAX, RecordTo::Nowhere);
         }
         replay
     }
@@ -580,7 +579,7 @@ impl RunSession {
         for position in from..to {
             writer.action = self.action_in(position).map_or_else(String::new, PastAction::trace_text);
             writer.record_statuses(&*replay.cluster);
-            replay.advance(&self.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut writer));
+            replay.advance(&self.scenario, Time(u64::MAX), usize::MAX, RecordTo::Custom(&mut writer));
             lines.push(std::mem::take(&mut writer.line));
         }
         lines

@@ -1,7 +1,7 @@
 //! Navigation within a story: continuing from a pause, jumping to a step, leaving the story and returning to
 //! it.
 
-use crate::play::observers::Recording;
+use crate::play::recorder::RecordTo;
 use crate::play::schedule::without_rule;
 use crate::play::script::{Progress, waits};
 use crate::play::session::{Branch, Moments, RunSession};
@@ -142,7 +142,7 @@ impl RunSession {
         let mut fresh = self.checkpoints[near.saturating_sub(1)].clone();
         let end = Time(u64::MAX);
         while fresh.cluster.position() < self.position()
-            && fresh.advance(&self.scenario, end, usize::MAX, Recording::None) == Progress::Event
+            && fresh.advance(&self.scenario, end, usize::MAX, RecordTo::Nowhere) == Progress::Event
         {}
 
         fresh.settle(&self.scenario, self.at, 0);

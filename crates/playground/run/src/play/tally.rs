@@ -2,7 +2,7 @@
 
 use crate::frame::OpView;
 use crate::play::cluster::{Cluster, Message, Server};
-use crate::play::observers::Recorder;
+use crate::play::recorder::Recorder;
 use protocol::{ClientId, Fact, Index, NodeId, ProtocolSpec, RoleKind, Table, Term, Time, WriteId};
 use sim::{Addr, Event, Kind, Operation, Outcome, What};
 

@@ -12,7 +12,7 @@
 //! A change names its server or client, unless that is where the event happened.
 
 use crate::play::cluster::{Cluster, Message};
-use crate::play::observers::Recorder;
+use crate::play::recorder::Recorder;
 use protocol::{ProtocolSpec, Status};
 use sim::{Addr, Event, Fate, Loss, Operation, What};
 use std::fmt::Write;

@@ -5,7 +5,7 @@
 //! question describe the original run, so they are dropped. Expectations for the resulting violations are
 //! added instead, so that the new scenario passes `verify`.
 
-use crate::play::observers::Recording;
+use crate::play::recorder::RecordTo;
 use crate::play::schedule::describe_violation;
 use crate::play::schedule::{keep_times, times};
 use crate::play::script::{Progress, ScriptRunner};
@@ -161,7 +161,7 @@ fn play(like: &ScriptRunner, what_if: &Scenario, fork: usize) -> Played {
         }
 
         if runner.script_done(what_if)
-            || runner.advance(what_if, end, usize::MAX, Recording::None) != Progress::Event
+            || runner.advance(what_if, end, usize::MAX, RecordTo::Nowhere) != Progress::Event
         {
             let forked_at = forked_at.unwrap_or_else(|| runner.moment());
             return Played { runner, forked_at, worst };

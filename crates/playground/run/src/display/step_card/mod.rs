@@ -20,7 +20,7 @@ use crate::explain::caption;
 use crate::explain::event::EventSummary;
 use crate::play::action_text::{ActionText, timer_name};
 use crate::play::cluster::{Cluster, Server};
-use crate::play::observers::Recording;
+use crate::play::recorder::RecordTo;
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
 use entries::Aftermath;
@@ -51,13 +51,13 @@ pub(crate) fn step_card(session: &mut RunSession, position: u32, combines: bool)
 /// Plays on to the end of an event, and returns its card and the servers whose variables it changed.
 fn card_of(session: &RunSession, replay: &mut ScriptRunner, event: u32) -> (StepCard, NodeSet) {
     for _ in replay.cluster.position()..event {
-        replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::None);
+        replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, RecordTo::Nowhere);
     }
 
     let spec = session.spec();
     let before = replay.cluster.clone();
     let mut recorder = StepRecorder::default();
-    replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut recorder));
+    replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, RecordTo::Custom(&mut recorder));
 
     let action = session.action_in(event).map(|past| &past.description);
     let fired = match (session.trace.records[event as usize].what, action) {

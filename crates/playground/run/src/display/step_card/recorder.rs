@@ -2,8 +2,8 @@
 
 use super::entries::holds_entries;
 use crate::play::cluster::Message;
-use crate::play::observers::Recorder;
 use crate::play::past_messages::PastMessage;
+use crate::play::recorder::Recorder;
 use protocol::{Check, Firing, NodeId, ProtocolSpec, SentEntry, Time};
 use sim::{Addr, Event, Fate, What};
 

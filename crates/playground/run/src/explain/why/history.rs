@@ -9,7 +9,7 @@ use super::hardware::HardwareFault;
 use super::{at, last_change};
 use crate::explain::words::{saved, subject};
 use crate::play::journal::{Count, Happening, Journal};
-use crate::play::observers::{Recorder, Recording};
+use crate::play::recorder::{RecordTo, Recorder};
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
 use check::{Chosen, Subject, Witness};
@@ -103,7 +103,7 @@ impl<'a> History<'a> {
         let mut hardware_faults = Vec::new();
 
         for event in 0..session.position() {
-            let recording = Recording::Other(&mut collector);
+            let recording = RecordTo::Custom(&mut collector);
             if runner.advance(&session.scenario, Time(u64::MAX), usize::MAX, recording) != Progress::Event {
                 break;
             }

@@ -23,7 +23,7 @@ pub(crate) use event::{
 pub(crate) use log::{CommitStatus, Entry, chosen_at};
 
 use crate::play::cluster::{Cluster, Server};
-use crate::play::observers::Recording;
+use crate::play::recorder::RecordTo;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
 use check::{Checker, Group, LONG, Meter};
@@ -579,7 +579,7 @@ impl<'a> Replay<'a> {
     /// Plays on to a position, and returns the journal there.
     fn journal_at(&mut self, position: u32) -> Journal {
         while self.runner.cluster.position() < position
-            && self.runner.advance(self.scenario, Time(u64::MAX), usize::MAX, Recording::None)
+            && self.runner.advance(self.scenario, Time(u64::MAX), usize::MAX, RecordTo::Nowhere)
                 == Progress::Event
         {}
         self.runner.journal.as_deref().expect("a replay has a journal").clone()

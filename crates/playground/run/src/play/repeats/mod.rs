@@ -5,7 +5,7 @@
 mod broadcast;
 mod novelty;
 
-use crate::play::observers::Recording;
+use crate::play::recorder::RecordTo;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
 use broadcast::MAX_GAP;
@@ -165,7 +165,7 @@ impl RunSession {
 
         let mut probe = self.cursor.clone();
         for _ in self.position()..target {
-            let progress = probe.advance(&self.scenario, Time(u64::MAX), self.waits_from, Recording::None);
+            let progress = probe.advance(&self.scenario, Time(u64::MAX), self.waits_from, RecordTo::Nowhere);
             if matches!(progress, Progress::Waits(_)) {
                 self.run(probe.cluster.now());
                 return;

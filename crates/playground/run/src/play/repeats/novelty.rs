@@ -6,7 +6,7 @@
 use super::broadcast::{Effect, Pattern, Stop, Trigger};
 use crate::play::cluster::{Cluster, Message, Server};
 use crate::play::heartbeats::sends_only_heartbeats;
-use crate::play::observers::{Recorder, Recording};
+use crate::play::recorder::{RecordTo, Recorder};
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
 use protocol::{FactView, Grade, Index, NodeId, PeerView, ProtocolSpec, Status, Term, Time, Topic, Verdict};
@@ -50,7 +50,7 @@ impl Novelty {
         let violations = runner.checker.violations().len();
         let chosen = runner.checker.chosen().len();
         let mut seen = Seen::default();
-        runner.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::Other(&mut seen));
+        runner.advance(&session.scenario, Time(u64::MAX), usize::MAX, RecordTo::Custom(&mut seen));
 
         // A program's variables are its own, so anything but a heartbeat may have changed one that matters.
         let has_changed = if session.spec().is_program() {
