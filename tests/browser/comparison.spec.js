@@ -15,7 +15,7 @@ const LESSON = lesson("same-failure-three-protocols-the-entry-lives-on");
 const TEXT = `consensus 1
 title "The leader dies, and its entry with it"
 protocol raft
-beside multi-paxos zab
+compare multi-paxos zab
 servers 5
 clients 2
 
@@ -120,7 +120,7 @@ test("the protocols to compare are chosen in the cluster menu", async ({ page })
   await expect(box("Multi-Paxos")).toBeDisabled(); // at least one must stay selected
   const { Run } = await loadEngine();
   const named = () => Run.fromLink(page.url().split("#")[1]).toText();
-  await expect.poll(named).toContain("\nbeside multi-paxos\n");
+  await expect.poll(named).toContain("\ncompare multi-paxos\n");
 });
 
 test("dragging moves the playhead that all protocols share", async ({ page }) => {

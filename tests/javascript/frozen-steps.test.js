@@ -36,7 +36,7 @@ const frozen = new Map(
 const eventAt = (run) => `${run.frame().position}:${run.fingerprint().slice(0, 4)}`;
 
 function storySteps(text) {
-  const isComparison = /^beside /m.test(text);
+  const isComparison = /^compare /m.test(text);
   const run = isComparison ? comparisonRun(Beside.fromText(text)) : Run.fromText(text);
   const info = run.info();
 

@@ -22,7 +22,7 @@ const isQuestion = ({ kind }) => kind === "ask";
 
 /** Returns the answers to each of a lesson's questions, and the index of the right one. */
 function questionsOf(text) {
-  if (/^beside /m.test(text)) {
+  if (/^compare /m.test(text)) {
     const { steps } = Beside.fromText(text).comparison().story;
     return steps.filter(isQuestion).map(({ answers, decided }) => ({ answers, right: decided.right }));
   }

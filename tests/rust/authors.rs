@@ -55,12 +55,6 @@ fn every_word_in_every_lesson_is_offered_as_a_completion() {
             for (at, word) in words(line) {
                 let before = &line[..at];
                 let context = (protocol.clone(), before.to_owned(), word.to_owned());
-                // Completion offers the standard names of these two keywords.
-                let word = match word {
-                    "mend" => "restore",
-                    "beside" => "compare",
-                    word => word,
-                };
                 if is_user_defined(before, word) || !seen.insert(context) {
                     continue;
                 }

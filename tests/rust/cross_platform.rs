@@ -107,7 +107,7 @@ fn covered_by(scenario: &Scenario) -> BTreeSet<String> {
 
 /// Returns everything that some scenario has to cover.
 fn wanted() -> BTreeSet<String> {
-    let actions = "submit crash restart pause resume sync wipe clock cut mend partition heal network fire deliver drop \
+    let actions = "submit crash restart pause resume sync wipe clock cut restore partition heal network fire deliver drop \
                    duplicate delay transfer snapshot damage run until link client-timeout client-retries";
     let mut wanted: BTreeSet<String> = actions.split_whitespace().map(str::to_owned).collect();
     for both in ["hold messages", "hold timers", "release messages", "release timers", "disk explicit"] {

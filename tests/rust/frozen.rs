@@ -162,11 +162,11 @@ fn words(text: &str) -> BTreeSet<String> {
 #[test]
 #[ignore = "slow"]
 fn the_frozen_links_cover_the_whole_scenario_language() {
-    const SETTINGS: &str = "title protocol beside raft paxos servers clients seed option without network link latency jitter \
+    const SETTINGS: &str = "title protocol compare raft paxos servers clients seed option without network link latency jitter \
                             loss duplicate reorder disk explicit client-timeout client-retries";
     const LINES: &str = "run at until within deliver all caption stop ask answer goal moves look entry message panel \
                          expect violation try leave open past";
-    const ACTIONS: &str = "submit set get append cas incr crash restart pause resume sync wipe clock cut mend partition \
+    const ACTIONS: &str = "submit set get append cas incr crash restart pause resume sync wipe clock cut restore partition \
                            heal fire hold release messages timers drop delay by transfer -> <-> | * leader follower last-crashed";
     const CONDITIONS: &str = "and or not == != < <= > >= true false none role term commit applied last up log kv ops op \
                               outcome reply inflight sent delivered lost leaders elections wins violations holds \

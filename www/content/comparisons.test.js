@@ -10,5 +10,5 @@ test("each protocol is compared by default with the right number of other protoc
     expect(known).not.toContain(key);
     expect(known).toEqual(expect.arrayContaining(others));
   }
-  expect(COMPARISONS.every(({ title, text }) => title && text.includes("\nbeside "))).toBe(true);
+  expect(COMPARISONS.every(({ title, text }) => title && text.includes("\ncompare "))).toBe(true);
 });

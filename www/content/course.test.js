@@ -30,7 +30,7 @@ test("each chapter ends with a question that is answered on the stage and shows 
     const text = await lesson(questions[0].key);
     const answers = [...text.matchAll(/^ {2}answer "(.+?)" if (.*)$/gm)];
     expect(answers.filter(([, words]) => isPicture(words)).length, key).toBeGreaterThanOrEqual(2);
-    if (!/^beside /m.test(text)) expect(answers.join(), key).toContain(" without ");
+    if (!/^compare /m.test(text)) expect(answers.join(), key).toContain(" without ");
   }
 });
 

@@ -6,7 +6,7 @@ import { callFigure, caption, expect, figureWith, test } from "./article.js";
 /** A story whose first caption comes after some events, like the one in docs/author.md. */
 const STORY = `consensus 1
 protocol raft
-beside zab
+compare zab
 
 until leader within 2s
 crash leader
@@ -73,7 +73,7 @@ test("it prints as a picture, or unchanged if the picture isn't ready", async ({
 });
 
 for (const [name, text] of [
-  ["one protocol", STORY.replace("beside zab\n", "").replaceAll("raft(leader)", "leader")],
+  ["one protocol", STORY.replace("compare zab\n", "").replaceAll("raft(leader)", "leader")],
   ["several protocols", STORY],
 ])
   test(`the host page can step through a story with ${name}, and time is paused until play()`, async ({

@@ -2,8 +2,8 @@
 
 import { checksumOf } from "../../javascript/records.js";
 
-/** Matches the `beside` line and protocol names in conditions, which only comparisons have. */
-const OF_SEVERAL = /^beside .*\n|\b(multi-paxos|paxos|raft|zab)(?=\()/gm;
+/** Matches the `compare` line and protocol names in conditions, which only comparisons have. */
+const OF_SEVERAL = /^compare .*\n|\b(multi-paxos|paxos|raft|zab)(?=\()/gm;
 
 /** Runs in the page. */
 async function playInPage(source, events) {

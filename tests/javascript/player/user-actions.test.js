@@ -8,7 +8,7 @@ import { Story } from "../../../www/views/player/story/story.js";
 import { Run, scenarios } from "../engines.js";
 import { connectTo, openPlayer } from "./open-player.js";
 
-const LESSONS = scenarios("www/lessons").filter(({ text }) => !/^beside /m.test(text));
+const LESSONS = scenarios("www/lessons").filter(({ text }) => !/^compare /m.test(text));
 /**
  * The playback speed, followed by the frame time and the longest wait for a highlighted button in
  * milliseconds.

@@ -201,7 +201,7 @@ pub fn action(protocol: &'static str, servers: u8) -> impl Strategy<Value = Stri
     let wires = prop_oneof![
         (ends(servers), any::<bool>())
             .prop_map(|((a, b), both)| format!("cut {a}{}{b}", if both { "<->" } else { "->" })),
-        ends(servers).prop_map(|(a, b)| format!("mend {a}<->{b}")),
+        ends(servers).prop_map(|(a, b)| format!("restore {a}<->{b}")),
         group.prop_map(|groups| partition(&groups)),
         Just("heal".to_owned()),
         (ends(servers), 1u8..60).prop_map(|((a, b), ms)| format!("network {a}<->{b} latency {ms}ms")),

@@ -17,7 +17,7 @@ const REPAIRS = {
   wipe: ["restart"],
   pause: ["resume", "crash"],
   partition: ["heal", "partition"],
-  cut: ["heal", "partition", "mend"],
+  cut: ["heal", "partition", "restore"],
   hold: ["release"],
 };
 

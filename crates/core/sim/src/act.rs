@@ -81,7 +81,7 @@ impl<P: Protocol> Sim<P> {
             Action::Disk { node, takes } => self.check_disk(*node, *takes),
             Action::Damage { node, index } => self.check_damage(*node, *index),
             Action::Cut { from, to, .. } => self.ends(*from, *to).map(drop),
-            Action::Mend { a, b } => self.check_restore(*a, *b),
+            Action::Restore { a, b } => self.check_restore(*a, *b),
             Action::Partition(groups) => self.groups(groups).map(drop),
             Action::Heal if self.cuts().next().is_none() => refuse("nothing is cut"),
             Action::Heal => Ok(()),
@@ -170,7 +170,7 @@ impl<P: Protocol> Sim<P> {
                 self.hold(action)?;
             }
             Action::Cut { .. }
-            | Action::Mend { .. }
+            | Action::Restore { .. }
             | Action::Partition(_)
             | Action::Heal
             | Action::Network { .. } => {
@@ -240,7 +240,7 @@ impl<P: Protocol> Sim<P> {
                     self.network.set_cut(to, from, true);
                 }
             }
-            Action::Mend { a, b } => {
+            Action::Restore { a, b } => {
                 let (a, b) = self.ends(*a, *b)?;
                 self.network.set_cut(a, b, false);
                 self.network.set_cut(b, a, false);

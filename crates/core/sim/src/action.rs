@@ -195,7 +195,7 @@ pub enum Action {
         both: bool,
     },
     /// Restores a cut link in both directions.
-    Mend {
+    Restore {
         /// One end.
         a: Place,
         /// The other end.

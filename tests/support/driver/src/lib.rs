@@ -254,7 +254,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Restores a cut link in both directions.
     pub fn restore_link(&mut self, a: u8, b: u8) {
-        self.act(&Action::Mend { a: Place::Server(target(a)), b: Place::Server(target(b)) });
+        self.act(&Action::Restore { a: Place::Server(target(a)), b: Place::Server(target(b)) });
     }
 
     /// Crashes a server. Its pending writes are lost, along with any messages that were waiting for them.

@@ -58,7 +58,7 @@ test("only delayed messages say when they were sent", async () => {
 test("reports every action on a server", async () => {
   const done =
     "run 100ms\npause n2\nrun 100ms\nresume n2\nrun 100ms\ncrash n3\nrun 100ms\nrestart n3\nrun 100ms\n";
-  const text = await written("text", 500_000, `consensus 1\nprotocol raft\nbeside zab\n${done}`);
+  const text = await written("text", 500_000, `consensus 1\nprotocol raft\ncompare zab\n${done}`);
   for (const expected of ["n2 pauses", "n2 resumes", "n3 crashes", "n3 restarts"])
     expect(text.replace(/ +/g, " ").split(expected), expected).toHaveLength(3);
 });

@@ -36,7 +36,7 @@ fn a_cut_loses_messages_in_flight_even_if_the_link_is_restored() {
     run.act(fire(1, TICK));
     run.run(4);
     run.act(cut(server(1), server(2), true));
-    run.act(Action::Mend { a: server(2), b: server(1) });
+    run.act(Action::Restore { a: server(2), b: server(1) });
     run.run(30);
     assert_eq!(run.heard(2), [""; 0]);
     assert_eq!(run.take("ended 0"), ["ended 0 4ms Lost(Cut)"]);
@@ -110,6 +110,6 @@ fn restoring_one_link_leaves_other_cuts_in_place() {
     let mut run = DatagramHarness::new(|_| {});
     run.act(cut(server(1), server(2), true));
     run.act(cut(server(1), server(3), false));
-    run.act(Action::Mend { a: server(1), b: server(2) });
+    run.act(Action::Restore { a: server(1), b: server(2) });
     assert_eq!(run.sim.cuts().collect::<Vec<_>>(), [(N1, N3)]);
 }

@@ -71,7 +71,7 @@ fn action() -> impl Strategy<Value = Action> {
     ];
     let wires = prop_oneof![
         cut,
-        (place(), place()).prop_map(|(a, b)| Action::Mend { a, b }),
+        (place(), place()).prop_map(|(a, b)| Action::Restore { a, b }),
         groups.prop_map(Action::Partition),
         Just(Action::Heal),
         network.prop_map(|(ends, link)| Action::Network { ends, link }),

@@ -86,7 +86,7 @@ fn links_that_do_not_exist_or_are_not_cut_are_refused() {
     let mut run = busy();
     run.assert_refused(cut(server(1), server(1), true), "n1 has no link to itself");
     run.assert_refused(Action::Heal, "nothing is cut");
-    run.assert_refused(Action::Mend { a: server(1), b: server(2) }, "n1 and n2 are not cut");
+    run.assert_refused(Action::Restore { a: server(1), b: server(2) }, "n1 and n2 are not cut");
     run.assert_refused(Action::Partition(vec![vec![server(1)], vec![server(1)]]), "n1 stands in two groups");
     run.assert_refused(
         Action::Partition(vec![vec![server(1), Target::Leader.into_place()]]),

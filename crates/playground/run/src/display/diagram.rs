@@ -101,7 +101,7 @@ fn can_open_story(action: &Action) -> bool {
             | Action::PauseFor(..)
             | Action::Resume(_)
             | Action::Cut { .. }
-            | Action::Mend { .. }
+            | Action::Restore { .. }
             | Action::Partition(_)
             | Action::Heal
     )

@@ -186,7 +186,7 @@ impl Menu<'_> {
             let leader = Addr::Server(leader);
             let are_replies_cut = cluster.cuts().iter().any(|(a, b)| *a == leader && b.to_string() == client);
             menu.push(if are_replies_cut {
-                self.entry(format!("Restore replies from {leader}"), format!("mend {leader}<->{client}"))
+                self.entry(format!("Restore replies from {leader}"), format!("restore {leader}<->{client}"))
             } else {
                 self.entry(format!("Block replies from {leader}"), format!("cut {leader}->{client}"))
             });
@@ -251,12 +251,10 @@ impl Menu<'_> {
         }
 
         if is_cut(from, to) || is_cut(to, from) {
-            menu.push(
-                self.entry(
-                    format!("Restore the link between {from} and {to}"),
-                    format!("mend {from}<->{to}"),
-                ),
-            );
+            menu.push(self.entry(
+                format!("Restore the link between {from} and {to}"),
+                format!("restore {from}<->{to}"),
+            ));
         }
         menu
     }

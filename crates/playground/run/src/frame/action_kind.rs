@@ -77,9 +77,9 @@ impl ActionInfo {
                 new("partition", "Partition", Fault).about("a partition").until(&["heal", "partition"])
             }
             Action::Cut { .. } => {
-                new("cut", "Cut", Fault).about("a cut link").until(&["heal", "partition", "mend"])
+                new("cut", "Cut", Fault).about("a cut link").until(&["heal", "partition", "restore"])
             }
-            Action::Mend { .. } => new("mend", "Restore", Maintenance),
+            Action::Restore { .. } => new("restore", "Restore", Maintenance),
             Action::Heal => new("heal", "Heal", Maintenance),
             Action::Network { link, .. } => {
                 new("network", "Network", fault_if(link.loss + link.duplicate + link.reorder > 0))

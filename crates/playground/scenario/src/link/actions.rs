@@ -27,7 +27,7 @@ impl Coder<'_> {
                 self.put_ends(8, *from, *to);
                 self.flag(BOTH, *both);
             }
-            Action::Mend { a, b } => self.put_ends(9, *a, *b),
+            Action::Restore { a, b } => self.put_ends(9, *a, *b),
             Action::Partition(groups) => {
                 self.put_action_tag(10);
                 self.put_groups(groups);
@@ -101,7 +101,7 @@ impl Coder<'_> {
             }
             9 => {
                 let (a, b) = self.take_ends()?;
-                Action::Mend { a, b }
+                Action::Restore { a, b }
             }
             10 => Action::Partition(self.take_groups()?),
             11 => Action::Heal,

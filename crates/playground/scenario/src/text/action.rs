@@ -60,7 +60,7 @@ impl Parser<'_> {
             "cut" => self.cut()?,
             "restore" | "mend" => {
                 let (a, b) = self.ends()?;
-                Action::Mend { a, b }
+                Action::Restore { a, b }
             }
             "partition" => Action::Partition(self.groups()?),
             "heal" => Action::Heal,

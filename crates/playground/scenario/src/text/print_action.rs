@@ -38,8 +38,8 @@ impl Printer<'_> {
                 self.push("cut ");
                 self.link(from, if *both { "<->" } else { "->" }, to);
             }
-            Action::Mend { a, b } => {
-                self.push("mend ");
+            Action::Restore { a, b } => {
+                self.push("restore ");
                 self.link(a, "<->", b);
             }
             Action::Partition(groups) => self.partition(groups),

@@ -83,8 +83,7 @@ const ACTIONS: [Word; 29] = [
     ("reconfigure", "replaces the cluster's membership"),
 ];
 
-/// Alternative spellings and the keywords they stand for. They aren't offered as completions, but they're
-/// still what the printer writes, so that printed scenarios stay the same from one version to the next.
+/// The spellings that stored scenarios may have, and the keywords they stand for. They are neither offered nor printed.
 const ALIASES: [(&str, &str); 2] = [("mend", "restore"), ("beside", "compare")];
 
 /// Words that people are likely to try, each with the keyword to suggest instead.

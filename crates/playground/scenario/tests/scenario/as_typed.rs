@@ -55,12 +55,12 @@ fn alternative_notations_parse_to_the_same_scenario() {
 }
 
 #[test]
-fn old_keywords_are_aliases_and_are_still_printed() {
+fn stored_keywords_are_read_and_printed_as_the_standard_ones() {
     let old = "beside zab\n\nmend n1<->n2\ntry mend n2<->n3\ninvite \"Fix it\" mend n1<->n3\n";
     let new = old.replace("beside", "compare").replace("mend", "restore");
     assert_eq!(read(&new), read(old));
-    let printed = print(&read(&new), &TOY);
-    assert!(old.lines().all(|line| printed.contains(line)), "{printed}");
+    let printed = print(&read(old), &TOY);
+    assert!(new.lines().all(|line| printed.contains(line)), "{printed}");
 }
 
 #[test]

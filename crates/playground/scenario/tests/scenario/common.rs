@@ -249,7 +249,7 @@ pub(crate) fn action() -> impl Strategy<Value = Action> {
         (target(), 1..1_000_u64).prop_map(|(node, index)| Action::Damage { node, index }),
         (target(), span(), any::<bool>()).prop_map(|(node, by, back)| Action::SetClock { node, by, back }),
         (ends(), any::<bool>()).prop_map(|((from, to), both)| Action::Cut { from, to, both }),
-        ends().prop_map(|(a, b)| Action::Mend { a, b }),
+        ends().prop_map(|(a, b)| Action::Restore { a, b }),
         groups().prop_map(Action::Partition),
         Just(Action::Heal),
         client().prop_map(Action::Retry),

@@ -69,7 +69,7 @@ fn resolved(cx: &Context<'_>, action: &Action) -> Option<UserAction> {
         Action::AutoRetry(_) => UserAction::SwitchRetries,
         Action::ReleaseTimers(None) => UserAction::ReleaseTimers,
         Action::Cut { from, to, .. } => UserAction::Cut { from: addr(from)?, to: addr(to)? },
-        Action::Mend { a, b } => UserAction::Restore(addr(a)?, addr(b)?),
+        Action::Restore { a, b } => UserAction::Restore(addr(a)?, addr(b)?),
         Action::Fire { .. } => UserAction::Fire(cx.node()?),
         Action::Snapshot(_) => cx.seen.facts.iter().find_map(|(node, fact)| match fact {
             Fact::Compacted { index } => Some(UserAction::Snapshot(*node, *index)),
