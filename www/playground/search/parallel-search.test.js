@@ -6,7 +6,7 @@ const ORDER = { protocol: "p", without: ["r"], runs: 10 };
 
 /** @param {Partial<import("../../engine/types").SearchView>} news */
 function view(news) {
-  const none = { schedules: 0, overridden: 0, shrinks: 0, seed: 1, tried: "", found: null };
+  const none = { schedules: 0, overridden: 0, seed: 1, tried: "", found: null };
   return { stand: /** @type {const} */ ("searching"), runs: 0, of: 10, events: 0, ...none, ...news };
 }
 

@@ -101,7 +101,6 @@ pub struct PeerView {
 
 /// A node's progress towards a majority.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Tally {
     /// What is being counted, such as `votes`.
     pub what: &'static str,
@@ -113,8 +112,6 @@ pub struct Tally {
     pub of: usize,
     /// The counts for both groups during joint consensus, such as `2 of 3 & 3 of 4`. The other fields then
     /// describe the group that is furthest from a majority.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional))]
     pub groups: Option<String>,
 }
 

@@ -78,12 +78,7 @@ fn parallel<P: Protocol>(
 
             if results.tried.events >= last_reported + u64::from(SLICE) {
                 last_reported = results.tried.events;
-                on_progress(Progress {
-                    phase: Phase::Searching,
-                    runs: results.runs,
-                    tried: results.tried,
-                    shrinks: 0,
-                });
+                on_progress(Progress { phase: Phase::Searching, runs: results.runs, tried: results.tried });
             }
         }
     });

@@ -60,8 +60,6 @@ pub struct Progress {
     pub runs: u32,
     /// The coverage of those runs.
     pub tried: Tried,
-    /// The number of candidate schedules tried while shrinking.
-    pub shrinks: u32,
 }
 
 /// A run that violates an invariant.
@@ -187,7 +185,6 @@ pub struct Search<P: Protocol> {
     results: Results,
     trial: Option<Trial<P>>,
     shrink: Option<Shrink<P>>,
-    shrinks: u32,
     /// The number of hits that have been shrunk. `best` is the best result among them.
     shrunk: usize,
     best: Option<Counterexample>,
@@ -198,7 +195,7 @@ impl<P: Protocol> Search<P> {
     pub fn new(protocol: &'static ProtocolSpec, spec: &SearchSpec) -> Search<P> {
         let aim = aim_of(protocol, spec);
         let results = Results::new(spec);
-        Search { aim, seed: spec.seed, results, trial: None, shrink: None, shrinks: 0, shrunk: 0, best: None }
+        Search { aim, seed: spec.seed, results, trial: None, shrink: None, shrunk: 0, best: None }
     }
 
     /// Creates a search that continues from results collected elsewhere.
@@ -238,7 +235,7 @@ impl<P: Protocol> Search<P> {
         if let Some(trial) = &self.trial {
             tried.add(trial.tried);
         }
-        Progress { phase: self.phase(), runs: self.results.runs, tried, shrinks: self.shrinks }
+        Progress { phase: self.phase(), runs: self.results.runs, tried }
     }
 
     /// Returns the counterexample, once shrinking has finished.
@@ -264,7 +261,6 @@ impl<P: Protocol> Search<P> {
         let Some((run, hit)) = self.results.hits.get(self.shrunk) else { return 0 };
         let shrink =
             self.shrink.get_or_insert_with(|| Shrink::new(hit, self.aim.constraints.config.is_some()));
-        self.shrinks += 1;
         if let Some(used) = shrink.advance() {
             return used;
         }

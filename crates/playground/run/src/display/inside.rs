@@ -5,7 +5,7 @@ use crate::explain::rules::shown_from;
 use crate::play::cluster::Cluster;
 use crate::play::recorder::RecordTo;
 use crate::play::session::RunSession;
-use protocol::{FactView, NodeId, NodeView, PeerView, Tally, Time};
+use protocol::{FactView, NodeId, NodeView, PeerView, Time};
 use serde::Serialize;
 
 /// A server's internal state.
@@ -16,8 +16,6 @@ pub struct Inside {
     pub name: String,
     /// The server's state variables.
     pub facts: Vec<FactInside>,
-    /// The majority that the server is counting, if any.
-    pub tally: Option<Tally>,
     /// What the server has recorded about each of its peers.
     pub peers: Vec<PeerInside>,
     /// How far the server's clock is ahead of simulation time, in microseconds. Negative if it is behind.
@@ -70,7 +68,6 @@ pub(crate) fn inside(session: &RunSession, node: NodeId) -> Option<Inside> {
     Some(Inside {
         name: node.to_string(),
         facts: facts.collect(),
-        tally: now.view.tally.filter(|_| now.up),
         peers: peers.map(|peer| compared(peer, &before.view.peers)).collect(),
         ahead: now.ahead,
     })
