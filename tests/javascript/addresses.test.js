@@ -74,11 +74,24 @@ test("both parsers find the same story in an address, or else the same run", () 
   };
 
   const disagreements = [];
+  const opened = new Set();
   for (let n = 0; n < 2_000; n += 1) {
     const address = pick(WRAPPERS)(PARTS.map(pick).join(""));
     const [inRust, inFigure] = [Run.repairLink(address), fragmentOf(address)];
     if (destinationOf(inRust) !== destinationOf(inFigure))
       disagreements.push(`${address}: ${inFigure}, but ${inRust} in Rust`);
+    opened.add(destinationOf(inRust));
   }
   expect(disagreements).toEqual([]);
+  expect([...opened]).toEqual(expect.arrayContaining([destinationOf(CODE), "make-n3-lead", "rules/raft"]));
+});
+
+test("a whole link opens its run from any page, however it's wrapped", () => {
+  const expected = Run.fromLink(CODE).toText();
+  const addresses = PARTS[1].flatMap((page) =>
+    SLUGS.flatMap((slug) => WRAPPERS.map((wrap) => wrap(`https://example.org/${page}#${slug}${CODE}`))),
+  );
+
+  for (const find of [(address) => Run.repairLink(address), fragmentOf])
+    expect(addresses.filter((address) => destinationOf(find(address)) !== expected)).toEqual([]);
 });
