@@ -1,4 +1,4 @@
-//! Formatting helpers that the workspace's crates share. They aren't part of the published API.
+//! Formatting helpers that the workspace's crates share.
 
 use crate::{Content, Op};
 use std::borrow::Borrow;
