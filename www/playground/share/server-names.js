@@ -1,6 +1,6 @@
 // Reads the names that an author types for the servers, and takes them out of a caption before it is stored.
 
-import { IN_WORD, wholeWord } from "../../ui/letters.js";
+import { IN_WORD, PATH, wholeWord } from "../../ui/letters.js";
 
 /** The scenario language's limit on a name, in characters. */
 const MAX_LENGTH = 12;
@@ -81,20 +81,20 @@ function problemWith(names, count) {
 
 /**
  * Returns a caption as it is stored, with `n1` in place of that server's name. A name such as `A` or `1` may also
- * be an ordinary word, so it stays as typed if the author has added one.
+ * be an ordinary word, so it stays as typed if the author has added one. So does a name in a path.
  * @param {string} typed
  * @param {string[]} names
  * @param {string} [before] the stored caption that the author has edited
  */
 export function withoutNames(typed, names, before = "") {
   /** @param {string} word */
-  const patternOf = (word) => new RegExp(wholeWord(word), "gu");
+  const patternOf = (word) => new RegExp(`${PATH}|(${wholeWord(word)})`, "gu");
   /** @type {(text: string, word: string) => number} */
-  const countOf = (text, word) => text.match(patternOf(word))?.length ?? 0;
+  const countOf = (text, word) => [...text.matchAll(patternOf(word))].filter(([, name]) => name).length;
 
   return names.reduce((text, name, n) => {
     const server = `n${n + 1}`;
     const isServer = /\D\d+$/.test(name) || countOf(text, name) <= countOf(before, server);
-    return isServer ? text.replace(patternOf(name), server) : text;
+    return isServer ? text.replace(patternOf(name), (path, found) => (found ? server : path)) : text;
   }, typed);
 }

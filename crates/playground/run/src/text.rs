@@ -9,6 +9,12 @@ pub(crate) fn listed(things: &[String]) -> String {
     if things.is_empty() { "nobody".to_owned() } else { phrase::listed(things) }
 }
 
+/// Returns a key or a value that stands alone, in quotes if it would be taken for a server, as `n2` would.
+pub(crate) fn unlike_a_server(text: &str) -> String {
+    let is_like_server = text.strip_prefix('n').is_some_and(|number| number.parse::<u8>().is_ok());
+    if is_like_server { format!("“{text}”") } else { text.to_owned() }
+}
+
 /// Escapes text for use as a caption, truncating it to the maximum length.
 pub(crate) fn as_caption(words: &str) -> String {
     let whole = scenario::as_caption(words);
