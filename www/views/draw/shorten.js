@@ -1,31 +1,22 @@
-// Shortens a label that doesn't fit, so that it still differs from the labels around it.
+// Shortens a label to a box in which it can't wrap, so that it still differs from the labels around it.
 
-import { cached } from "./cached.js";
-import { textWidth } from "./labels.js";
+import { lettersOf, textWidth } from "./labels.js";
+import { wordCutter } from "./words-to-keep.js";
 
 /**
  * What is left of a label: `front` starts at the letter `from`, and `back` is its end.
  * @typedef {{ from: number, front: string, back: string }} Cut
  */
 
-/** Matches text in which every character is a letter of its own, so that it needs no segmenter. */
-const SIMPLE = /^[ -~]*$/;
-/** @type {Intl.Segmenter | undefined} */
-let segmenter;
 /** The most room that a label may claim in order to differ from the others, in ems. Three of these fit on a phone. */
 const MAX_CLAIM = 6;
-
-/** Splits a text into the letters that a user sees, so that an emoji or an accented letter stays in one piece. */
-const lettersOf = cached((text) => {
-  if (SIMPLE.test(text)) return text.split("");
-
-  segmenter ??= new Intl.Segmenter();
-  return Array.from(segmenter.segment(text), ({ segment }) => segment);
-});
+/** The least room in which it's worth trying to keep whole words, in ems. */
+const ROOM_FOR_WORDS = 7;
 
 /**
- * Returns a label that fits a width. It loses its middle, because names and commands mostly differ at their ends. If
- * the rest could also stand for another label, it keeps a part that differs instead: `…42=alice`, or even `…2…e`.
+ * Returns a label that fits a width. A command loses whole words if that is enough, as it does in a sentence. Otherwise
+ * a label loses its middle, because names and commands mostly differ at their ends. If the rest could also stand for
+ * another label, it keeps a part that differs instead: `…42=alice`, or even `…2…e`.
  * @param {string} text
  * @param {number} room in pixels
  * @param {number} size the font size
@@ -33,6 +24,9 @@ const lettersOf = cached((text) => {
  */
 export function shortened(text, room, size, others = []) {
   if (textWidth(text, size) <= room || text.length <= 3) return text;
+
+  const words = room >= ROOM_FOR_WORDS * size ? wordCutter([text, ...others], room / size)(text) : text;
+  if (textWidth(words, size) <= room) return words;
 
   const cut =
     ownCut(text, room, size, others) ?? ownCut(text, room, size, []) ?? cutsOf(lettersOf(text), 1, [-1])[0];
@@ -93,7 +87,11 @@ function ownCut(text, room, size, others) {
  */
 function cutsOf(letters, kept, ends) {
   const backs = backsOf(letters, kept);
-  const cuts = ends.flatMap((end) => backs.map((back) => cutOf(letters, kept, back, end)));
+  const cutsFrom = (/** @type {(end: number) => number} */ startOf) =>
+    ends.flatMap((end) => backs.map((back) => cutOf(letters, kept, back, end, startOf(end))));
+  const wordStart = (/** @type {number} */ end) => letters.slice(0, end + 1).findLastIndex(isPunctuation) + 1;
+
+  const cuts = [...cutsFrom(wordStart), ...cutsFrom(() => 0)];
   return cuts.filter(({ from }) => from + kept < letters.length);
 }
 
@@ -118,14 +116,18 @@ function backsOf(letters, kept) {
  * @param {number} kept
  * @param {number} back how many of those come from the end
  * @param {number} [end] see `cutsOf`
+ * @param {number} [start] the earliest letter at which the front starts, if it can't start with the label
  * @returns {Cut}
  */
-function cutOf(letters, kept, back, end = -1) {
+function cutOf(letters, kept, back, end = -1, start = 0) {
   const length = kept - back;
-  const from = length && Math.max(0, end + 1 - length);
+  const from = length > 0 && end >= length ? Math.max(start, end + 1 - length) : 0;
   const [front, rest] = [letters.slice(from, from + length), letters.slice(letters.length - back)];
   return { from, front: front.join(""), back: rest.join("") };
 }
+
+/** @param {string} letter */
+const isPunctuation = (letter) => "/:. ".includes(letter);
 
 /** @param {Cut} cut */
 const labelOf = ({ from, front, back }) => `${from > 0 ? "…" : ""}${front}…${back}`;

@@ -16,7 +16,7 @@ import { rulesOf, styled } from "./cascade.js";
 /** The font sizes, which are the same as a figure's. */
 export const [SMALL, TEXT, STRONG] = SIZES.small;
 /** The width of bold text relative to regular text. */
-const BOLD = 1.1;
+export const BOLD = 1.1;
 /** The geometry of a command's chip, in ems. `ascent` is its height above the baseline. */
 const CHIP = { padding: 0.3, ascent: 0.98, height: 1.28, radius: 0.28 };
 /** `textWidth` errs on the wide side. This share of its estimate lies between what Arial and Inter need. */
@@ -101,7 +101,7 @@ function linesOf(sentence, face) {
   /** @type {Piece[][]} */
   const lines = [];
   for (const word of wordsOf(sentence)) {
-    for (const [n, fragment] of fragmentsOf(word, isWide(word)).entries()) {
+    for (const [n, fragment] of fragmentsOf(word, isWide).entries()) {
       const last = lines.at(-1);
       const longer = last && joined([...last, { text: n === 0 ? " " : "" }, ...fragment]);
       if (longer && !isWide(longer)) lines[lines.length - 1] = longer;
@@ -116,19 +116,22 @@ function linesOf(sentence, face) {
 /**
  * Splits a word wherever a line may break inside it: between ideographs, or else anywhere if it's too wide.
  * @param {Piece[]} word
- * @param {boolean} isTooWide
+ * @param {(line: Piece[]) => boolean} isWide
  * @returns {Piece[][]}
  */
-function fragmentsOf(word, isTooWide) {
+function fragmentsOf(word, isWide) {
   const hasIdeographs = BETWEEN_IDEOGRAPHS.test(textOf(word));
-  if (!hasIdeographs && !isTooWide) return [word];
+  if (!hasIdeographs && !isWide(word)) return [word];
 
   /** @param {string} text */
   const split = (text) =>
     hasIdeographs
       ? text.split(BETWEEN_IDEOGRAPHS)
       : Array.from(new Intl.Segmenter().segment(text), ({ segment }) => segment);
-  return word.flatMap((piece) => (piece.state ? [[piece]] : split(piece.text).map((text) => [{ text }])));
+  // A chip that is wider than a line becomes plain text, so that none of its command is lost.
+  return word.flatMap((piece) =>
+    piece.state && !isWide([piece]) ? [[piece]] : split(piece.text).map((text) => [{ text }]),
+  );
 }
 
 /**
