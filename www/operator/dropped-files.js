@@ -3,7 +3,7 @@
 import { loadFiles } from "../engine/load-wasm.js";
 import { readBytes } from "../engine/read-bytes.js";
 import { listed } from "../ui/format.js";
-import { readScenario } from "../views/panel/editor/read-file.js";
+import { encodingOf } from "../views/panel/editor/decode-text.js";
 
 /** @import { FileKind } from "../engine/types" */
 
@@ -46,9 +46,11 @@ export async function openLogsOrHistory({ modes }, files, to) {
  * @returns {Promise<FileKind>}
  */
 export async function kindOf(file) {
-  const beginning = await readScenario(file); // throws a helpful error for a folder
-  if (/\.scenario$/i.test(file.name) || isScenario(beginning)) return "scenario";
-  return (await loadFiles()).kindOf(file.name, await readBytes(file, 0, BEGINNING));
+  const beginning = await readBytes(file, 0, BEGINNING); // throws a helpful error for a folder
+  // Invalid bytes don't matter yet: a log may have some, and a scenario is decoded again when it's opened.
+  const text = new TextDecoder(encodingOf(beginning)).decode(beginning);
+  if (/\.scenario$/i.test(file.name) || isScenario(text)) return "scenario";
+  return (await loadFiles()).kindOf(file.name, beginning);
 }
 
 /**
