@@ -17,7 +17,7 @@ await main(async (args) => {
   await installPackages();
   const { readPicture } = await import("../www/package/cli/picture.js");
   const { gifOf, resolveUserPath, openRun, pngOf, sourceOf, svgOf } = await import("./picture/draw.mjs");
-  const { run, file, where, appearance } = readPicture(args);
+  const { run, file, where, appearance } = readPicture(args, resolveUserPath("."));
   await buildEngines(["engine"]);
 
   const source = sourceOf(run);

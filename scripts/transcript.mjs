@@ -15,7 +15,7 @@ await main(async (args) => {
   const options = { at: { type: "string" }, address: { type: "string" } };
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   const [what, form = "markdown"] = positionals;
-  if (!what || !Object.hasOwn(FORMS, form))
+  if (!what || positionals.length > 2 || !Object.hasOwn(FORMS, form))
     throw new UserError(
       `usage: npm run -s transcript -- RUN [${Object.keys(FORMS).join("|")}] [--at STEP|TIME] [--address LINK]`,
     );

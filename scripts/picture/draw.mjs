@@ -1,12 +1,12 @@
 // Opens and draws runs in Node, without a browser, using the page's own drawing code in www/views/pictures.
 
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { resolveRuleLink } from "../../www/content/rule-link.js";
 import { fragmentOf } from "../../www/content/story-address.js";
+import { read } from "../../www/package/cli/files.js";
 import { animationOf, pictureOf } from "../../www/package/cli/picture.js";
 import { FACES, fileOf, Rasteriser } from "../../www/package/cli/raster.js";
-import { encodingOf } from "../../www/views/panel/editor/decode-text.js";
 import { loadEngine } from "../build/engine.mjs";
 import * as stories from "../build/rule-stories.mjs";
 import { at, UserError } from "../tools.mjs";
@@ -34,11 +34,7 @@ export const resolveUserPath = (file) => path.resolve(process.env.INIT_CWD ?? ".
  * @returns {({ text: string } | { link: string }) & { step?: number }}
  */
 export function sourceOf(what) {
-  if (existsSync(resolveUserPath(what))) {
-    // Invalid bytes are replaced rather than rejected, because a file that has some can still be drawn.
-    const bytes = readFileSync(resolveUserPath(what));
-    return { text: new TextDecoder(encodingOf(bytes)).decode(bytes) };
-  }
+  if (existsSync(resolveUserPath(what))) return { text: read(resolveUserPath(what)) };
 
   const link = fragmentOf(what);
   const [key, step] = link.split("/");
@@ -46,7 +42,7 @@ export function sourceOf(what) {
     (file) => path.basename(String(file)) === `${key}.scenario`,
   );
   if (lesson) {
-    const text = readFileSync(path.join(LESSONS, String(lesson)), "utf8");
+    const text = read(path.join(LESSONS, String(lesson)));
     return Number(step) > 0 ? { text, step: Number(step) } : { text };
   }
 

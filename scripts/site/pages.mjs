@@ -16,7 +16,7 @@ import { headerOf } from "../build/header.mjs";
 import { SECTION_PAGES } from "../build/landing-pages.mjs";
 import { withQuestionPages } from "../build/question-list.mjs";
 import { momentOf, openRun, pngOf } from "../picture/draw.mjs";
-import { at } from "../tools.mjs";
+import { at, readText } from "../tools.mjs";
 
 /** @import { Site } from "./make.mjs" */
 
@@ -174,7 +174,7 @@ export function writeStyles({ out }) {
  * @param {Site} site
  */
 export async function describeAppPages(site) {
-  const moment = momentOf(await openRun({ text: readFileSync(firstStoryFile(), "utf8") }), "2");
+  const moment = momentOf(await openRun({ text: readText(firstStoryFile()) }), "2");
   const picture = "preview.png";
   writeFileSync(
     path.join(site.out, picture),

@@ -1,18 +1,33 @@
-import { mkdtempSync, writeFileSync } from "node:fs";
+import { linkSync, mkdtempSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { sourceOf } from "../../scripts/picture/draw.mjs";
+import { readPicture } from "../../www/package/cli/picture.js";
 
-test.each([
-  ["utf16le", "\ufeff# café", "# café"],
-  ["latin1", "# café au lait", "# caf\ufffd au lait"],
-])("the picture script reads a scenario that is saved as %s", (encoding, saved, text) => {
+const TEXT = 'consensus 1\nprotocol raft\nuntil leader within 2s\ncaption "Café: élection"\nstop\n';
+
+function saved(text, encoding) {
   const folder = mkdtempSync(path.join(tmpdir(), "picture-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   const file = path.join(folder, "my.scenario");
-  writeFileSync(file, saved, encoding);
+  writeFileSync(file, text, encoding);
+  return file;
+}
 
-  expect(sourceOf(file)).toEqual({ text });
+test("the picture and transcript scripts read UTF-16, and refuse Latin-1", () => {
+  expect(sourceOf(saved(`\ufeff${TEXT}`, "utf16le"))).toEqual({ text: TEXT });
+  expect(() => sourceOf(saved(TEXT, "latin1"))).toThrow(
+    "my.scenario:4:13: invalid UTF-8; save the file as UTF-8",
+  );
+});
+
+test("a picture never replaces its own scenario", () => {
+  const file = saved(TEXT);
+  const folder = path.dirname(file);
+  linkSync(file, path.join(folder, "my.svg"));
+
+  expect(() => readPicture(["my.scenario", "my.svg"], folder)).toThrow("also reads this file");
+  expect(readPicture(["my.scenario", "other.svg"], folder).file).toBe("other.svg");
 });

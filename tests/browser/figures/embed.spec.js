@@ -271,7 +271,7 @@ const BAD = [
   ['text="consensus 1&#10;protocol nonsense"', "nonsense"],
   ['src="nowhere.scenario"', "the server returned 404"],
   ['src="long.scenario"', "larger than the 256 kB limit"],
-  ['src="latin.scenario"', "isn't valid UTF-8"],
+  ['src="latin.scenario"', "invalid UTF-8; save the file as UTF-8"],
   ['show="stage nonsense"', "unknown part “nonsense”"], // the run itself is valid
 ];
 
@@ -283,7 +283,7 @@ test("an invalid figure shows an error without affecting its neighbour", async (
 }) => {
   watch.expectError(/404/);
   const plain = { "Content-Type": "text/plain" };
-  site.put("/long.scenario", `${three}${"# on and on\n".repeat(22_000)}`, plain);
+  site.put("/long.scenario", `${three}${"# on and on\n".repeat(44_000)}`, plain);
   site.put("/latin.scenario", Buffer.from(`${three}title "Grün"`, "latin1"), plain);
   const figures = BAD.map(([attributes]) => `<consensus-playground ${attributes}></consensus-playground>`);
   const listen = `<script>failures = []; addEventListener("failure", ({ detail }) => failures.push(detail.message), true)</script>`;

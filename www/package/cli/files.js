@@ -1,7 +1,10 @@
-// Reads scenarios and programs, however an editor or operating system has saved them.
+// Reads scenarios and programs, however an editor or operating system has saved them, and keeps outputs from
+// replacing them.
 
 import { existsSync, readFileSync, statSync } from "node:fs";
+import path from "node:path";
 import { decodeText } from "../../views/panel/editor/decode-text.js";
+import { UserError } from "./user-error.js";
 
 const REASONS = {
   ENOENT: "no such file",
@@ -10,7 +13,7 @@ const REASONS = {
 };
 
 /** An error in a file. A line or column of 0 means unknown. */
-export class FileError extends Error {
+export class FileError extends UserError {
   /**
    * @param {string} file
    * @param {{ line: number, column: number, message: string }} mistake
@@ -35,13 +38,8 @@ export const isFolder = (file) => existsSync(file) && statSync(file).isDirectory
 export function read(file) {
   try {
     return decodeText(readFileSync(file));
-  } catch ({ code, message }) {
-    const [, line = 0, column = 0, reason = message] = /^(\d+):(\d+): (.*)/.exec(message) ?? [];
-    throw new FileError(file, {
-      line: Number(line),
-      column: Number(column),
-      message: REASONS[code] ?? reason,
-    });
+  } catch ({ code, message, mistake }) {
+    throw new FileError(file, mistake ?? { line: 0, column: 0, message: REASONS[code] ?? message });
   }
 }
 
@@ -50,3 +48,24 @@ export function read(file) {
  * @param {string} file
  */
 export const readSource = (file) => read(file).replace(/\r+\n?/g, "\n");
+
+/**
+ * Throws if an output file is one of the command's other files, however the paths are spelled.
+ * @param {string} output
+ * @param {string[]} others
+ */
+export function refuseSameFile(output, others) {
+  const identity = identityOf(output);
+  if (others.some((other) => identityOf(other) === identity))
+    throw new UserError(`${output}: the command also reads this file, so choose another name`);
+}
+
+/**
+ * Returns a string that is the same for every path to a file, through links or in another case.
+ * @param {string} file
+ */
+function identityOf(file) {
+  if (!existsSync(file)) return path.resolve(file);
+  const { dev, ino } = statSync(file, { bigint: true });
+  return `${dev}:${ino}`;
+}

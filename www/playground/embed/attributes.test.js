@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { partsOf, readUpTo, sourceOf, unknownPartsError } from "./attributes.js";
 
 test("a response is only read up to the scenario size limit", async () => {
@@ -46,4 +46,18 @@ test("the `text` attribute can leave out the header, like text inside the elemen
   expect(await textOf({ text: "servers 5" })).toBe("consensus 1\nprotocol raft\nservers 5");
   expect(await textOf({ text: "consensus 1\nprotocol zab" })).toBe("consensus 1\nprotocol zab");
   expect(await textOf({ text: "", sandbox: "" })).toContain("servers 5");
+});
+
+test("a file in `src` may be UTF-16, and is refused with the cause if it's Latin-1", async () => {
+  const text = 'consensus 1\ncaption "Café: élection"';
+  const load = (bytes) => {
+    vi.stubGlobal("document", { baseURI: "https://example.org/" });
+    vi.stubGlobal("fetch", async () => new Response(bytes));
+    return sourceOf({ getAttribute: (name) => (name === "src" ? "my.scenario" : null) });
+  };
+
+  expect(await load(Buffer.from(`\ufeff${text}`, "utf16le"))).toEqual({ text });
+  await expect(load(Buffer.from(text, "latin1"))).rejects.toThrow(
+    "my.scenario, line 2, column 13: invalid UTF-8",
+  );
 });
