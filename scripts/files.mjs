@@ -21,3 +21,14 @@ export function listFiles(folder, ...extensions) {
     .filter((file) => extensions.includes(path.extname(file)) && !file.split("/").some(isStray))
     .sort();
 }
+
+/**
+ * Returns every file in a generated folder and its subfolders, including hidden ones, in the same form as `listFiles`.
+ * @param {string} folder
+ */
+export function filesIn(folder) {
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, "/"))
+    .sort();
+}

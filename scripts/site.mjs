@@ -26,6 +26,7 @@ function read(args) {
     throw new UserError(
       `--address ${address}: expected the site's base URL, such as https://example.org/playground/`,
     );
+  if (isOne && isPlayer) throw new UserError("--one-file and --player write different files: choose one");
   return {
     isOne,
     isPlayer,

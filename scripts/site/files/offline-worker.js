@@ -2,11 +2,19 @@
 // and are served from the cache. Everything else is fetched from the network first, with the cache as a
 // fallback. The site build prepends the definitions of `globalThis.precache` and `globalThis.storyOfPage`.
 //
+// The folder may hold other pages too, so the worker only handles the files that the build has listed.
+//
 // Each version of the site has its own cache, whose pages always match its scripts. An update takes over at
 // once, but earlier caches stay for as long as an open tab might load one of their scripts.
 
 const CACHE_PREFIX = `consensus-playground ${registration.scope} `;
 const CACHE = CACHE_PREFIX + globalThis.precache.version;
+
+/** The paths of this version's files, relative to the scope. */
+const OWN_FILES = new Set([...globalThis.precache.files, ...globalThis.precache.onDemand]);
+
+/** Matches the name that any version gives to an asset, with its content hash. */
+const HASHED_ASSET = /^assets\/[^/]+-[\w-]{8}\.[^/]+$/;
 
 /** The engine and the interpreter for users' programs, which are only cached for visitors who use them. */
 const FOR_PROGRAMS = /\/assets\/(program_bg|emscripten-module)-[^/]*\.wasm$/;
@@ -39,8 +47,14 @@ addEventListener("activate", (event) => {
 addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(registration.scope)) return;
-  event.respondWith(isAsset(request.url) ? cacheFirst(event) : networkFirst(event));
-  if (request.mode === "navigate") event.waitUntil(deleteUnusedCaches(event.resultingClientId));
+
+  const file = request.url.slice(registration.scope.length).replace(/[?#].*/, "") || "index.html";
+  const isNavigation = request.mode === "navigate";
+  if (OWN_FILES.has(file) || OWN_FILES.has(`${file}.html`))
+    event.respondWith(isAsset(request.url) ? cacheFirst(event) : networkFirst(event));
+  else if (HASHED_ASSET.test(file) && !isNavigation) event.respondWith(earlierAsset(request));
+
+  if (isNavigation) event.waitUntil(deleteUnusedCaches(event.resultingClientId));
 });
 
 async function install() {
@@ -104,7 +118,7 @@ async function deleteUnusedCaches(openingId) {
 }
 
 /**
- * Serves an asset. A tab that was opened before an update finds its scripts in an earlier cache.
+ * Serves one of this version's assets.
  * @param {FetchEvent} event
  */
 async function cacheFirst(event) {
@@ -113,11 +127,31 @@ async function cacheFirst(event) {
   const cached = await findCached(request.url, cache);
   if (cached) return cached;
 
-  // An earlier version's worker may have kept a stray page.
-  const earlier = await caches.match(request.url);
-  const response = earlier && !isStrayPage(request.url, earlier) ? earlier : await fetchAsset(request);
+  const response = (await findInAnyVersion(request.url)) ?? (await fetchAsset(request));
   store(event, cache, response);
   return response;
+}
+
+/**
+ * Serves a script to a tab that was opened before an update. The name may also be that of someone else's file, so the
+ * host's copy comes first and nothing is stored.
+ * @param {Request} request
+ */
+async function earlierAsset(request) {
+  const response = await fetch(request).catch(() => Response.error());
+  if (response.ok && !isStrayPage(request.url, response)) return response;
+  return (await findInAnyVersion(request.url)) ?? response;
+}
+
+/**
+ * Looks up an asset in all of this site's caches.
+ * @param {string} url
+ */
+async function findInAnyVersion(url) {
+  for (const cacheName of await cacheNames()) {
+    const cached = await caches.match(url, { cacheName });
+    if (cached && !isStrayPage(url, cached)) return cached; // an earlier worker may have kept a stray page
+  }
 }
 
 /**
