@@ -20,6 +20,6 @@ runs:
     - run: |
         npm run site -- --one-file --out target
         npm run package
-        node target/package/bin/cli.js verify www/content/starts/raft.scenario
+        node target/npm-package/bin/cli.js verify www/content/starts/raft.scenario
       shell: bash
       working-directory: ${{ inputs.folder }}
