@@ -12,6 +12,8 @@ const ELEMENT = fileURLToPath(new URL("../element/", import.meta.url));
 const PORT = 4174;
 /** The debounce delay in milliseconds. Editors save a file in several steps. */
 const DEBOUNCE_MS = 60;
+/** Matches the `Host` header of a request for this computer. Another site could point its own name at 127.0.0.1. */
+const LOOPBACK_HOST = /^(([\w-]+\.)*localhost|127(\.\d{1,3}){3}|\[::1\])(:\d+)?$/i;
 const TYPES = {
   ".css": "text/css",
   ".js": "text/javascript",
@@ -125,7 +127,10 @@ export async function preview(paths, check, port = PORT) {
   const pages = new Set();
 
   const server = createServer((request, response) => {
-    const { pathname } = new URL(request.url ?? "/", "http://localhost");
+    if (!LOOPBACK_HOST.test(request.headers.host ?? ""))
+      return response.writeHead(403).end("The preview only answers at localhost or 127.0.0.1.\n");
+
+    const [pathname] = (request.url ?? "/").split("?");
     if (pathname.startsWith("/element/")) return sendElement(response, pathname.slice("/element/".length));
 
     if (pathname === "/changes") {

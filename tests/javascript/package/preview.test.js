@@ -1,8 +1,10 @@
+import { once } from "node:events";
 import { mkdtempSync, realpathSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
+import { get } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { preview } from "../../../www/package/preview.js";
 
 test("the preview server lists a folder's lessons, reports changes and serves no other files", async () => {
@@ -21,11 +23,25 @@ test("the preview server lists a folder's lessons, reports changes and serves no
     let received = "";
     while (!received.includes("changed")) received += new TextDecoder().decode((await changes.read()).value);
     expect(await names()).toHaveLength(2);
-    for (const other of ["element/..%2f..%2fpackage.json", "element/%2e%2e/cli.js", "notes.txt"])
+    for (const other of ["element/..%2f..%2fpackage.json", "element/%2e%2e/cli.js", "notes.txt", "/"])
       expect((await fetch(`${address}${other}`)).status, other).toBe(404);
   } finally {
     close();
     await rm(folder, { recursive: true });
   }
   await expect(preview([lesson], () => ({ text: "", remarks: [] }))).rejects.toThrow("ENOENT");
+});
+
+test("the preview server only answers loopback host names", async () => {
+  const { address, close } = await preview([import.meta.filename], () => ({ text: "", remarks: [] }), 0);
+  onTestFinished(close);
+  const statusFor = async (host) => {
+    const [response] = await once(get(`${address}lessons`, { headers: { host } }), "response");
+    return response.resume().statusCode;
+  };
+
+  for (const host of ["localhost", "LOCALHOST:4174", "my.localhost:80", "127.0.0.1:4174", "[::1]:4174"])
+    expect(await statusFor(host), host).toBe(200);
+  for (const host of ["example.org", "localhost.example.org:4174", "127.0.0.1.example.org", "notlocalhost"])
+    expect(await statusFor(host), host).toBe(403);
 });
