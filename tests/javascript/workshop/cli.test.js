@@ -2,7 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { linkSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -16,7 +16,7 @@ import { Journal } from "../../../www/workshop/cli/journal.js";
 import { readOptions } from "../../../www/workshop/cli/options.js";
 import { readSubmissions } from "../../../www/workshop/cli/submissions.js";
 import { THREADS } from "../../../www/workshop/cli/threads.js";
-import { encodeProgramLink } from "../../../www/workshop/program/link.js";
+import { decodeProgramLink, encodeProgramLink } from "../../../www/workshop/program/link.js";
 import { shipped } from "./harness.js";
 import { plant } from "./planted-bugs.js";
 
@@ -193,6 +193,67 @@ test("a submission is never overwritten by a spreadsheet or a journal", async ()
   await expect(run("--csv", list, list)).rejects.toThrow("also reads");
   await expect(run("--resume", one, list)).rejects.toThrow("choose another name");
   expect(readFileSync(one, "utf8")).toBe(THROWS);
+});
+
+test("a spreadsheet only replaces a file that has exactly its own header", async () => {
+  const results = path.join(folder, "results.csv");
+  createCsv(results, true)({ name: "Ann", ...unfinished(SETTINGS) });
+  createCsv(results, false);
+  const header = readFileSync(results, "utf8");
+  expect(header).toMatch(/^\uFEFFname,verdict,stage,.+\r\n$/);
+
+  for (const marks of [
+    "Student,Midterm,Final\nAnn Lee,81,92\n",
+    header.replace("\r", ",mark\r"),
+    "\nAnn,81",
+  ]) {
+    const gradebook = write("gradebook.csv", marks);
+    await expect(run(linkTo(THROWS), "--csv", gradebook)).rejects.toThrow("won't be overwritten");
+    expect(readFileSync(gradebook, "utf8")).toBe(marks);
+  }
+});
+
+test("an input is never written to, however its path is spelled", async () => {
+  const list = write("real/earlier.csv", "");
+  createCsv(list, false)({ name: "Ann", ...unfinished(SETTINGS), link: linkTo("a") });
+  const empty = write("real/ann/raft.js", "");
+  symlinkSync(path.join(folder, "real"), path.join(folder, "linked"), "junction");
+  linkSync(list, path.join(folder, "hard.csv"));
+
+  for (const args of [
+    [list, "--csv", path.join(folder, "linked", "earlier.csv")],
+    [list, "--csv", path.join(folder, "hard.csv")],
+    [path.dirname(empty), "--csv", empty],
+    [path.join(folder, "linked", "ann"), "--resume", empty],
+  ])
+    await expect(run(...args), args.join(" ")).rejects.toThrow("also reads");
+  expect([readFileSync(list, "utf8"), readFileSync(empty, "utf8")]).toEqual([
+    expect.stringContaining("Ann"),
+    "",
+  ]);
+});
+
+test("a link only claims a pass with the public seed, even if a journal's link has another", async () => {
+  const source = shipped("stages/elect");
+  const args = [write("seeded.js", source), "--stage", "elect", "--schedules", "5", "--json"];
+  const claimOf = async (...more) => {
+    const [{ verdict, link }] = JSON.parse((await run(...args, ...more)).printed);
+    return [verdict, decodeProgramLink(link).passed];
+  };
+  expect(await claimOf()).toEqual(["passed", { seed: 1, schedules: 5 }]);
+  expect(await claimOf("--seed", "48213")).toEqual(["passed", null]);
+
+  const settings = { stage: "elect", findsHighest: false, seed: 48213, schedules: 5 };
+  const link = `#${encodeProgramLink({ source, stage: "elect", run: "", passed: settings })}`;
+  const journal = new Journal(path.join(folder, "seeded.journal"), settings, "1.0.0");
+  journal.record(source, { ...unfinished(settings), verdict: "passed", link });
+  const connect = vi.spyOn(THREADS, "connect");
+  expect(await claimOf("--seed", "48213", "--resume", journal.file)).toEqual(["passed", null]);
+  expect(connect).not.toHaveBeenCalled();
+});
+
+test("two stages are refused, because only one of them would be checked", () => {
+  expect(() => readOptions(["a.js", "--stage", "crashes", "--stage", "elect"])).toThrow("use --highest");
 });
 
 test("a program that is stopped is unfinished, and hasn't failed", async () => {

@@ -2,9 +2,10 @@
 // Submissions are attacked one after another, each on all cores, and every result is written as soon as it's
 // known. Whatever happens to one submission, the others still get theirs.
 
+import { refuseSameFile } from "../../package/cli/files.js";
 import { print, printError, printJsonItem } from "../../package/cli/output.js";
 import { createCsv } from "./csv.js";
-import { grade, isProvisional, unfinished } from "./grade.js";
+import { grade, isProvisional, unfinished, withLink } from "./grade.js";
 import { Journal } from "./journal.js";
 import { defaultTimeLimit, HELP, readOptions } from "./options.js";
 import { readSubmissions } from "./submissions.js";
@@ -43,6 +44,7 @@ export async function attack(args, version) {
   const submissions = await readSubmissions(options.inputs, options.column);
   const isClass = submissions.length > 1;
   const timeLimit = options.timeLimit ?? (isClass ? defaultTimeLimit(settings) : 0);
+  protectInputs(options, submissions);
   const journal = options.resume === undefined ? null : new Journal(options.resume, settings, version);
   const addRow = options.csv === undefined ? null : createCsv(options.csv, settings.findsHighest);
   // A link has thousands of characters, which would bury a class's verdicts.
@@ -77,6 +79,17 @@ export async function attack(args, version) {
 }
 
 /**
+ * Throws if the spreadsheet or the journal is a file that the command reads, including one in a student's folder.
+ * @param {Options} options
+ * @param {Submission[]} submissions
+ */
+function protectInputs({ csv, resume }, submissions) {
+  const inputs = [...new Set(submissions.map(({ file }) => file))];
+  if (resume !== undefined) refuseSameFile(resume, inputs);
+  if (csv !== undefined) refuseSameFile(csv, resume === undefined ? inputs : [...inputs, resume]);
+}
+
+/**
  * @param {Submission} submission
  * @param {Grading} grading
  * @returns {Promise<Grade>}
@@ -84,7 +97,8 @@ export async function attack(args, version) {
 async function gradeSubmission({ name, source, mistake }, { settings, timeLimit, journal, interruption }) {
   if (source === undefined) return { ...unfinished(settings), verdict: "invalid", mistake };
   const recorded = journal?.find(source);
-  if (recorded) return recorded;
+  // A journal's own link to a pass may contain the seed.
+  if (recorded) return recorded.verdict === "passed" ? withLink(recorded, source, settings) : recorded;
   if (interruption.aborted) return unfinished(settings);
 
   const controller = new AbortController();
@@ -126,11 +140,9 @@ async function interruptibly(work) {
  * @param {Options} options
  * @param {Submission[]} submissions
  */
-function warnAboutStages({ stages, settings: { stage, findsHighest } }, submissions) {
-  if (stages > 1)
-    printError(`Only the last --stage counts, which is ${stage}. To try several, use --highest.`);
+function warnAboutStages({ hasStage, settings: { stage, findsHighest } }, submissions) {
   const other = submissions.find((submission) => submission.stage && submission.stage !== stage);
-  if (other && stages === 0 && !findsHighest)
+  if (other && !hasStage && !findsHighest)
     printError(
       `Attacking at stage ${stage}, although ${other.name} was made at ${other.stage}. Use --stage to choose.`,
     );

@@ -1,7 +1,7 @@
 // Writes the spreadsheet behind `--csv`, a row at a time. Names and messages come from students, so no cell may
 // be run as a formula.
 
-import { appendFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { describe } from "./text.js";
 
 /** @import { Report } from "./text.js" */
@@ -29,15 +29,36 @@ const COLUMNS = {
 };
 
 /**
- * Creates a CSV file with its header, and returns a function that adds a report to it.
+ * Creates a CSV file with its header, and returns a function that adds a report to it. Throws if the file has
+ * anything other than earlier results.
  * @param {string} file
  * @param {boolean} hasHighest
  * @returns {(report: Report) => void}
  */
 export function createCsv(file, hasHighest) {
-  const names = Object.keys(COLUMNS).filter((name) => hasHighest || name !== "highest");
+  if (existsSync(file) && !isReplaceable(file))
+    throw new Error(
+      `--csv ${file}: this file doesn't have the header that --csv writes, so it won't be overwritten; choose another name`,
+    );
+
+  const names = columnNames(hasHighest);
   writeFileSync(file, BYTE_ORDER_MARK + row(names));
   return (report) => appendFileSync(file, row(names.map((name) => COLUMNS[name](report))));
+}
+
+/** @param {boolean} hasHighest */
+const columnNames = (hasHighest) => Object.keys(COLUMNS).filter((name) => hasHighest || name !== "highest");
+
+/**
+ * Whether a file is empty or starts with exactly this command's header. A teacher's own column changes the header.
+ * @param {string} file
+ */
+function isReplaceable(file) {
+  if (!statSync(file).isFile()) return false;
+
+  const text = readFileSync(file, "utf8");
+  const [header] = text.replace(BYTE_ORDER_MARK, "").split(/[\r\n]/, 1);
+  return text === "" || [true, false].some((hasHighest) => header === columnNames(hasHighest).join(","));
 }
 
 /** @param {(string | number)[]} values */

@@ -1,7 +1,7 @@
 // Attacks one submission, at one stage or at each in turn until it fails one.
 
 import { messageOf } from "../../package/cli/output.js";
-import { attackWith, DEFAULT_SCHEDULES } from "../program/coordinator.js";
+import { attackWith, DEFAULT_SCHEDULES, DEFAULT_SEED } from "../program/coordinator.js";
 import { encodeProgramLink } from "../program/link.js";
 import { WORKSHOP_STAGES } from "../program/stages.js";
 
@@ -111,10 +111,23 @@ async function attackOnce(pool, source, settings, { signal, onProgress }) {
     if (!signal?.aborted) Object.assign(result, { verdict: "invalid", schedules: 0, mistake });
   }
 
-  // A link can't record the cluster size, so the page couldn't repeat such an attack.
-  const passed = result.verdict === "passed" && !servers ? { seed, schedules } : null;
+  return withLink(result, source, settings, run);
+}
+
+/**
+ * Returns a grade with the link that the student gets.
+ * @param {Grade} result
+ * @param {string} source
+ * @param {Settings} settings
+ * @param {string} [run] the failing run's link
+ * @returns {Grade}
+ */
+export function withLink(result, source, { seed, schedules, servers }, run = "") {
+  // A claim of a pass lets the page repeat the attack. It would reveal a teacher's seed, and can't record a cluster size.
+  const isRepeatable = seed === DEFAULT_SEED && !servers;
+  const passed = result.verdict === "passed" && isRepeatable ? { seed, schedules } : null;
   try {
-    return { ...result, link: `#${encodeProgramLink({ source, stage, run, passed })}` };
+    return { ...result, link: `#${encodeProgramLink({ source, stage: result.stage, run, passed })}` };
   } catch {
     return result; // the program is too large for a link
   }

@@ -1,7 +1,5 @@
 // Parses and checks the arguments of `attack`.
 
-import { existsSync } from "node:fs";
-import path from "node:path";
 import { parseArgs } from "node:util";
 import { expandWildcards } from "../../package/cli/wildcards.js";
 import { DEFAULT_SCHEDULES, DEFAULT_SEED } from "../program/coordinator.js";
@@ -16,7 +14,7 @@ import { STAGE_KEYS } from "./program-scenario.js";
  * @property {string[]} inputs the files, folders and links
  * @property {string} [column] the heading of the column that identifies the students in a list
  * @property {Settings} settings
- * @property {number} stages how often `--stage` was given
+ * @property {boolean} hasStage true if `--stage` was given
  * @property {number} [timeLimit] in seconds, where 0 means none
  * @property {string} page
  * @property {boolean} json
@@ -102,10 +100,12 @@ export function readOptions(args) {
   const timeLimit = number("time-limit", 0, MAX_TIME_LIMIT);
 
   if (inputs.length === 0) throw new Error(`attack needs at least one file or link\n\n${HELP}`);
-  if (csv !== undefined) checkCsvPath(csv, [...inputs, resume ?? ""]);
 
-  const stages = tokens.filter(({ name }) => name === "stage").length;
-  return { inputs, column, settings, stages, timeLimit, page: page.replace(/#.*/s, ""), json, csv, resume };
+  const stages = new Set(tokens.filter(({ name }) => name === "stage").map(({ value }) => value));
+  if (stages.size > 1) throw new Error("--stage takes one stage; to attack at several, use --highest");
+
+  const hasStage = stages.size > 0;
+  return { inputs, column, settings, hasStage, timeLimit, page: page.replace(/#.*/s, ""), json, csv, resume };
 }
 
 /**
@@ -116,18 +116,6 @@ export function defaultTimeLimit(settings) {
   const schedules = settings.schedules * stagesOf(settings).length;
   const seconds = Math.ceil((DEFAULT_TIME_LIMIT * schedules) / DEFAULT_SCHEDULES);
   return Math.min(MAX_TIME_LIMIT, Math.max(MIN_DEFAULT_TIME_LIMIT, seconds));
-}
-
-/**
- * Refuses to overwrite a submission, as `--csv *.js` would.
- * @param {string} csv
- * @param {string[]} others the other files that the command uses
- */
-function checkCsvPath(csv, others) {
-  const isInput = others.some((other) => path.resolve(other) === path.resolve(csv));
-  if (isInput) throw new Error(`--csv ${csv}: the command also reads this file, so choose another name`);
-  if (existsSync(csv) && !/\.csv$/i.test(csv))
-    throw new Error(`--csv ${csv}: this file exists and doesn't end in .csv, so it won't be overwritten`);
 }
 
 /**
