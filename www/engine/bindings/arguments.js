@@ -2,7 +2,7 @@
 // misread an invalid one or trap, so complete-bindings.js checks every call against these tables first.
 
 import { KINDS, SIGNATURES } from "./signatures.js";
-import { warnAboutSurplus } from "./surplus.js";
+import { rejectSurplus } from "./surplus.js";
 
 /** @import { Frame } from "../types" */
 
@@ -93,7 +93,7 @@ export const PARAMETERS = CLASSES.Run;
 CLASSES.Observed = PARAMETERS; // `Observed` has a subset of the same methods
 
 /**
- * Throws a descriptive error if a call is invalid. Extra arguments are ignored.
+ * Throws a descriptive error if one of the arguments that a method takes is invalid.
  * @param {string} method
  * @param {unknown[]} args
  * @param {Record<string, Parameters>} [methods]
@@ -137,7 +137,7 @@ export function checkedArguments(method, given, methods = PARAMETERS) {
   checkCall(method, args, methods);
 
   const { length } = Object.keys(methods[method]);
-  warnAboutSurplus(method, args, length);
+  rejectSurplus(method, args, length);
   return args.slice(0, length).map(copy);
 }
 

@@ -1,6 +1,4 @@
-// A method only warns once, so each test uses other methods.
-
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { checkedArguments } from "./arguments.js";
 
 /** Returns a function that checks its arguments as one of a run's methods does. */
@@ -8,37 +6,27 @@ function method(name) {
   return (...args) => checkedArguments(name, args);
 }
 
-let warn;
-beforeEach(() => {
-  warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-});
-afterEach(() => warn.mockRestore());
-
 test.each([
-  ["step", [10], [], "10"],
-  ["heal", ["n1"], [], '"n1"'],
-  ["crash", ["n1", "n2"], ["n1"], '"n2"'],
-  ["drop", [3, 4], [3], "4"],
-])("%s %j drops its surplus argument and warns once", (name, given, used, surplus) => {
-  expect([method(name)(...given), method(name)(...given)]).toEqual([used, used]);
-  expect(warn.mock.calls).toEqual([
-    [`consensus-playground: ${name}() ignores the extra argument ${surplus}.`],
-  ]);
+  ["step", [10], "no arguments", "10"],
+  ["heal", ["n1", "n2"], "no arguments", '"n1"'],
+  ["heal", [["n1", "n2"]], "no arguments", '["n1","n2"]'],
+  ["crash", ["n1", "n2"], "1 argument", '"n2"'],
+  ["drop", [3, 4], "1 argument", "4"],
+  ["partition", [[["n1"]], [["n2"]]], "1 argument", '[["n2"]]'],
+  ["submit", ["c1", "n1", "x=1", "y=2"], "3 arguments", '"y=2"'],
+])("%s %j throws because of its surplus argument", (name, given, count, surplus) => {
+  expect(() => method(name)(...given)).toThrow(
+    `${name}() takes ${count}, but got the extra argument ${surplus}`,
+  );
 });
 
-test("a method that is passed as a callback doesn't warn", async () => {
+test("a method that is passed as a callback drops what it doesn't take", async () => {
   const [stepBack, restart] = [method("stepBack"), method("restart")];
-  ["n1", "n2"].forEach(restart);
-  new Set(["n1"]).forEach(restart);
-  [1, 2].map(stepBack);
+  expect(["n1", "n2"].map(restart)).toEqual([["n1"], ["n2"]]);
+  expect(() => new Set(["n1"]).forEach(restart)).not.toThrow();
+  expect([1, 2].map(stepBack)).toEqual([[], []]);
+  expect([stepBack(new Event("click")), restart("n1", new Event("click"))]).toEqual([[], ["n1"]]);
 
-  const button = new EventTarget();
-  button.addEventListener("click", stepBack);
-  button.addEventListener("click", restart.bind(null, "n1"));
-  button.dispatchEvent(new Event("click"));
-
-  const results = [undefined, true, 2_000_000, { at: 0 }, [true]];
-  for (const result of results) await Promise.resolve(result).then(stepBack);
-
-  expect(warn).not.toHaveBeenCalled();
+  const results = [undefined, true, 2_000_000, { at: 0 }, [true], []];
+  for (const result of results) expect(await Promise.resolve(result).then(stepBack)).toEqual([]);
 });

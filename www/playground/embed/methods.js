@@ -1,6 +1,6 @@
 // Adds the engine's methods to the element, with the same names and arguments. Each returns a promise.
 
-import { warnAboutSurplus } from "../../engine/bindings/surplus.js";
+import { handOn, rejectSurplus } from "../../engine/bindings/surplus.js";
 import { CURSOR_MOVES, QUERIES } from "../../engine/remote-run.js";
 
 /** @import { Run } from "../../engine/types" */
@@ -65,23 +65,26 @@ export const OWN_METHODS = [
   "ready",
 ];
 
+/** No argument could change what these methods mean, and `halt()` always resolves. */
+const UNMISTAKABLE = ["halt", "ready"];
+
 /**
- * Adds the engine's methods to a prototype, and makes its own methods warn about surplus arguments as those do.
+ * Adds the engine's methods to a prototype, and makes its own methods reject surplus arguments as those do.
  * @param {{ call: (kind: MethodKind, method: string, args: unknown[]) => Promise<unknown> }} prototype
  */
 export function addMethods(prototype) {
   for (const name of OWN_METHODS) {
     const own = Reflect.get(prototype, name);
-    define(prototype, name, function (...args) {
-      warnAboutSurplus(name, args, own.length);
-      return own.apply(this, args);
+    define(prototype, name, async function (...args) {
+      if (!UNMISTAKABLE.includes(name)) rejectSurplus(name, args, own.length);
+      return handOn(await own.apply(this, args));
     });
   }
 
   for (const [method, kind] of Object.entries(METHODS)) {
     if (Object.hasOwn(prototype, method)) throw new Error(`${method} clashes with an engine method.`);
-    define(prototype, method, function (...args) {
-      return this.call(kind, method, args);
+    define(prototype, method, async function (...args) {
+      return handOn(await this.call(kind, method, args));
     });
   }
 }

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { EVENTS } from "./events.js";
 import { addMethods } from "./methods.js";
 import { ATTRIBUTES } from "./properties.js";
@@ -20,15 +20,19 @@ test("links in the documentation use the newest engine version", () => {
   expect(new Set(asked.map(([, version]) => version))).toEqual(new Set([newest]));
 });
 
-test("the element's own methods ignore a surplus argument, and warn about it", () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  const element = { highlight: (target) => target };
+test("the element's own methods reject a surplus argument, except for halt", async () => {
+  const element = { highlight: (target) => target, halt: () => "halted" };
   addMethods(element);
 
-  expect(element.highlight("n1")).toBe("n1");
-  expect(warn).not.toHaveBeenCalled();
+  await expect(element.highlight("n1", "n2")).rejects.toThrow(
+    'takes 1 argument, but got the extra argument "n2"',
+  );
+  expect([await element.highlight("n1"), await element.halt("n2")]).toEqual(["n1", "halted"]);
+});
 
-  expect(element.highlight("n1", "n2")).toBe("n1");
-  expect(warn.mock.calls).toEqual([['consensus-playground: highlight() ignores the extra argument "n2".']]);
+test.each([5_000, "a link"])("a promise chain may pass the result %j to the next method", async (result) => {
+  const element = { call: async () => result, next: () => "arrived" };
+  addMethods(element);
+
+  expect(await element.run(5_000).then(element.next.bind(element))).toBe("arrived");
 });
