@@ -138,7 +138,7 @@ async function cacheFirst(event) {
  * @param {Request} request
  */
 async function earlierAsset(request) {
-  const response = await fetch(request).catch(() => Response.error());
+  const response = await fetchAsset(request).catch(() => Response.error());
   if (response.ok && !isStrayPage(request.url, response)) return response;
   return (await findInAnyVersion(request.url)) ?? response;
 }
