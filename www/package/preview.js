@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, statSync, watch } from "node:fs";
 import { createServer } from "node:http";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { isFolder } from "./cli/files.js";
 
 /** The directory that contains the packaged element. */
 const ELEMENT = fileURLToPath(new URL("../element/", import.meta.url));
@@ -89,7 +90,7 @@ const PAGE = `<!doctype html>
  */
 function filesOf(paths) {
   return paths.flatMap((entry) => {
-    if (!statSync(entry).isDirectory()) return [entry];
+    if (!isFolder(entry)) return [entry];
     const inside = readdirSync(entry).filter((name) => name.endsWith(".scenario") && !name.startsWith("."));
     return inside.sort().map((name) => path.join(entry, name));
   });
@@ -121,7 +122,7 @@ function sendElement(response, name) {
  * @returns {Promise<{ address: string, close: () => void }>}
  */
 export async function preview(paths, check, port = PORT) {
-  filesOf(paths); // fail immediately if a path doesn't exist
+  for (const entry of paths) statSync(entry); // fail immediately if a path doesn't exist
 
   /** @type {Set<import("node:http").ServerResponse>} */
   const pages = new Set();

@@ -45,3 +45,17 @@ test("the preview server only answers loopback host names", async () => {
   for (const host of ["example.org", "localhost.example.org:4174", "127.0.0.1.example.org", "notlocalhost"])
     expect(await statusFor(host), host).toBe(403);
 });
+
+test("a lesson that has been deleted is still checked, so that its error replaces its verdict", async () => {
+  const folder = mkdtempSync(path.join(realpathSync.native(tmpdir()), "lessons-"));
+  const lesson = path.join(folder, "one.scenario");
+  writeFileSync(lesson, "consensus 1\n");
+  const { address, close } = await preview([lesson], () => ({ text: "", remarks: [] }), 0);
+  onTestFinished(async () => {
+    close();
+    await rm(folder, { recursive: true });
+  });
+
+  await rm(lesson);
+  expect(await (await fetch(`${address}lessons`)).json()).toMatchObject([{ name: lesson }]);
+});
