@@ -4,22 +4,6 @@
 const MAX_COUNT = 10_000;
 
 /**
- * The value that a method's promise last resolved to. `then` passes it to the next method in a chain.
- * @type {unknown}
- */
-let lastResult;
-
-/**
- * Records and returns a value that a method's promise is about to resolve to.
- * @template T
- * @param {T} result
- */
-export function handOn(result) {
-  lastResult = result;
-  return result;
-}
-
-/**
  * Throws if a method is given a surplus name, list of names or count. Other values are what a callback receives,
  * such as an event or a promise's result.
  * @param {string} method
@@ -31,7 +15,7 @@ export function rejectSurplus(method, args, parameterCount) {
   const isDeliberate = isNames(surplus) || (Number.isInteger(surplus) && surplus <= MAX_COUNT);
   // `forEach` and `map` pass an item, its index and the collection.
   const isIteration = args.length > 2 && args.at(-1)?.forEach;
-  if (!isDeliberate || isIteration || surplus === lastResult) return;
+  if (!isDeliberate || isIteration) return;
 
   const count = parameterCount === 1 ? "1 argument" : `${parameterCount || "no"} arguments`;
   throw new Error(`${method}() takes ${count}, but got the extra argument ${JSON.stringify(surplus)}`);

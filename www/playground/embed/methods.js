@@ -1,6 +1,6 @@
 // Adds the engine's methods to the element, with the same names and arguments. Each returns a promise.
 
-import { handOn, rejectSurplus } from "../../engine/bindings/surplus.js";
+import { rejectSurplus } from "../../engine/bindings/surplus.js";
 import { CURSOR_MOVES, QUERIES } from "../../engine/remote-run.js";
 
 /** @import { Run } from "../../engine/types" */
@@ -77,14 +77,14 @@ export function addMethods(prototype) {
     const own = Reflect.get(prototype, name);
     define(prototype, name, async function (...args) {
       if (!UNMISTAKABLE.includes(name)) rejectSurplus(name, args, own.length);
-      return handOn(await own.apply(this, args));
+      return own.apply(this, args);
     });
   }
 
   for (const [method, kind] of Object.entries(METHODS)) {
     if (Object.hasOwn(prototype, method)) throw new Error(`${method} clashes with an engine method.`);
-    define(prototype, method, async function (...args) {
-      return handOn(await this.call(kind, method, args));
+    define(prototype, method, function (...args) {
+      return this.call(kind, method, args);
     });
   }
 }

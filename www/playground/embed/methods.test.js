@@ -29,10 +29,3 @@ test("the element's own methods reject a surplus argument, except for halt", asy
   );
   expect([await element.highlight("n1"), await element.halt("n2")]).toEqual(["n1", "halted"]);
 });
-
-test.each([5_000, "a link"])("a promise chain may pass the result %j to the next method", async (result) => {
-  const element = { call: async () => result, next: () => "arrived" };
-  addMethods(element);
-
-  expect(await element.run(5_000).then(element.next.bind(element))).toBe("arrived");
-});
