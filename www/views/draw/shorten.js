@@ -72,8 +72,18 @@ function ownCut(text, room, size, others) {
   const differenceFrom = (rival) => letters.findIndex((letter, n) => letter !== rival[n]);
   const differences = [...new Set(rivals.map(lettersOf).map(differenceFrom))];
 
+  /** @type {(kept: number, startOf: (end: number) => number) => Cut | undefined} */
+  const ownOf = (kept, startOf) =>
+    cutsOf(letters, kept, [-1]).find(isOwn) ?? cutsOf(letters, kept, differences, startOf).find(isOwn);
+  const wordStart = (/** @type {number} */ end) => letters.slice(0, end + 1).findLastIndex(isPunctuation) + 1;
+
+  // Starting at the word that differs is worth two letters.
+  for (let kept = most; kept > Math.max(0, most - 3); kept -= 1) {
+    const own = ownOf(kept, wordStart);
+    if (own) return own;
+  }
   for (let kept = most; kept > 0; kept -= 1) {
-    const own = cutsOf(letters, kept, [-1]).find(isOwn) ?? cutsOf(letters, kept, differences).find(isOwn);
+    const own = ownOf(kept, () => 0);
     if (own) return own;
   }
   return undefined;
@@ -84,14 +94,11 @@ function ownCut(text, room, size, others) {
  * @param {string[]} letters
  * @param {number} kept
  * @param {number[]} ends the letters that the front must reach, even if it then can't start with the label. −1 for none
+ * @param {(end: number) => number} [startOf] returns the earliest letter at which such a front starts
  */
-function cutsOf(letters, kept, ends) {
+function cutsOf(letters, kept, ends, startOf = () => 0) {
   const backs = backsOf(letters, kept);
-  const cutsFrom = (/** @type {(end: number) => number} */ startOf) =>
-    ends.flatMap((end) => backs.map((back) => cutOf(letters, kept, back, end, startOf(end))));
-  const wordStart = (/** @type {number} */ end) => letters.slice(0, end + 1).findLastIndex(isPunctuation) + 1;
-
-  const cuts = [...cutsFrom(wordStart), ...cutsFrom(() => 0)];
+  const cuts = ends.flatMap((end) => backs.map((back) => cutOf(letters, kept, back, end, startOf(end))));
   return cuts.filter(({ from }) => from + kept < letters.length);
 }
 

@@ -115,16 +115,20 @@ function isSimilar({ key }, other) {
 
 /**
  * Returns the words that a family of commands never loses: the start of the value, and the first word of the key and
- * of the value in which each differs from each of the other commands.
+ * of the value in which each differs from each related command.
  * @param {Words[]} family
  * @param {Words[]} all
  * @returns {Position[]}
  */
 function essentials(family, all) {
+  // A command whose key has no word in common with these can't be mistaken for them.
+  const words = new Set(family.flatMap(({ key }) => key));
+  const related = all.filter(({ key }) => key.some((word) => words.has(word)));
+
   const firsts = FIELDS.flatMap((field) => {
     const indexes = new Set();
     for (const one of family)
-      for (const other of all) indexes.add(one[field].findIndex((word, n) => word !== other[field][n]));
+      for (const other of related) indexes.add(one[field].findIndex((word, n) => word !== other[field][n]));
     return [...indexes]
       .filter((index) => index >= 0)
       .map((index) => /** @type {Position} */ ([field, index]));
