@@ -5,6 +5,7 @@
 //! afterwards.
 
 use crate::limits;
+use percent_encoding::percent_decode_str;
 
 /// The maximum number of times that a link is unescaped. Each redirect adds one layer.
 const MAX_ESCAPES: usize = 3;
@@ -100,14 +101,7 @@ pub(super) fn unwrapped(text: &str) -> String {
 
 /// Decodes the valid percent-escapes and leaves any other `%` in place.
 fn unescape_leniently(text: &str) -> String {
-    let mut pieces = text.split('%');
-    let mut bytes = pieces.next().unwrap_or_default().as_bytes().to_vec();
-    for piece in pieces {
-        let (byte, rest) = escaped_byte(piece.as_bytes()).unwrap_or((b'%', piece.as_bytes()));
-        bytes.push(byte);
-        bytes.extend_from_slice(rest);
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
 /// Decodes percent-encoding, treating `+` as a space like HTML forms do. Returns `None` if a `%` isn't

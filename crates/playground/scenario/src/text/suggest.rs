@@ -41,7 +41,9 @@ pub(crate) fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
         return None;
     }
 
-    let scored = known.iter().map(|name| (distance(word, name), *name));
+    let lowercase = word.to_ascii_lowercase();
+    let scored =
+        known.iter().map(|name| (strsim::osa_distance(&lowercase, &name.to_ascii_lowercase()), *name));
     let (edits, name) = scored.min_by_key(|(edits, _)| *edits)?;
     if edits <= (word.len().min(name.len()) / 3).max(1) {
         return Some(name);
@@ -53,31 +55,6 @@ pub(crate) fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
 
 /// The minimum length of a prefix that gets a suggestion.
 const MIN_PREFIX: usize = 3;
-
-/// Returns the case-insensitive Damerau–Levenshtein distance between two words.
-fn distance(one: &str, two: &str) -> usize {
-    let one = one.to_ascii_lowercase();
-    let two = two.to_ascii_lowercase();
-    let one = one.as_bytes();
-    let two = two.as_bytes();
-
-    let mut above: Vec<usize> = Vec::new();
-    let mut row: Vec<usize> = (0..=two.len()).collect();
-    for i in 0..one.len() {
-        let mut next = vec![i + 1];
-        for j in 0..two.len() {
-            let change = row[j] + usize::from(one[i] != two[j]);
-            let mut least = change.min(row[j + 1] + 1).min(next[j] + 1);
-            if i > 0 && j > 0 && one[i] == two[j - 1] && one[i - 1] == two[j] {
-                least = least.min(above[j - 1] + 1);
-            }
-            next.push(least);
-        }
-        above = std::mem::replace(&mut row, next);
-    }
-
-    row.last().copied().unwrap_or(0)
-}
 
 #[cfg(test)]
 mod tests {
