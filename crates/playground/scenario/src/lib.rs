@@ -28,9 +28,8 @@
 //! bidirectional formatting characters are rejected everywhere, and markup is treated as ordinary text. After
 //! a syntax error the parser continues on the next line, so the author sees all errors at once.
 //!
-//! Published scenarios must keep opening. A likely mistake that has always parsed is therefore a warning
-//! rather than an error (see [`Reading`]). Warnings are reported when a scenario is edited or checked, but
-//! not when it's opened.
+//! Stored scenarios must keep opening, so a likely mistake such as `leader != N2` is a warning rather than an
+//! error (see [`Reading`]). A scenario with a warning still plays, but it never passes a check.
 //!
 //! [`print()`] is canonical: it writes the engine version and non-default settings in a fixed order, and has
 //! exactly one spelling for each construct. Parsing its output gives back the same scenario.

@@ -3,20 +3,49 @@
 use super::endpoint::SERVER;
 use super::parser::Parser;
 use super::suggest::{self, unknown};
-use crate::{ClientField, Expr, Field, Literal, Part, Value};
+use crate::{ClientField, Expr, Field, Literal, OUTCOMES, Part, Value};
 use protocol::{FactKind, NodeId};
+
+/// The values that an expression can have, apart from `none`.
+#[derive(PartialEq, Eq)]
+pub(super) enum ValueKind {
+    Number,
+    Server,
+    /// One of these words, such as a role, an outcome, `true` or `false`.
+    Word(Vec<&'static str>),
+}
+
+impl ValueKind {
+    fn overlaps(&self, other: &ValueKind) -> bool {
+        match (self, other) {
+            (ValueKind::Word(words), ValueKind::Word(others)) => {
+                words.iter().any(|word| others.contains(word))
+            }
+            _ => self == other,
+        }
+    }
+
+    fn describe(&self) -> String {
+        match self {
+            ValueKind::Number => "a number".to_owned(),
+            ValueKind::Server => "a server".to_owned(),
+            ValueKind::Word(words) => format!("one of {}", words.join(", ")),
+        }
+    }
+}
 
 impl Parser<'_> {
     /// Warns if the two sides of a comparison can never be equal.
     pub(super) fn check_comparison(&self, (at, one): (usize, &Expr), (other_at, other): (usize, &Expr)) {
         let found = match (self.kind_of(one), self.kind_of(other)) {
-            (Some(kind), _) if matches!(other, Expr::Literal(_)) => {
-                self.mismatch(kind, other).map(|warning| (other_at, warning))
-            }
-            (_, Some(kind)) if matches!(one, Expr::Literal(_)) => {
-                self.mismatch(kind, one).map(|warning| (at, warning))
-            }
-            _ => match (one, other) {
+            (Some(kind), Some(other_kind)) => (!kind.overlaps(&other_kind)).then(|| {
+                let message =
+                    format!("this is {}, so the two sides can never be equal", other_kind.describe());
+                (other_at, (message, kind.describe()))
+            }),
+            (Some(kind), None) => self.mismatch(kind, other).map(|warning| (other_at, warning)),
+            (None, Some(kind)) => self.mismatch(kind, one).map(|warning| (at, warning)),
+            (None, None) => match (one, other) {
                 (Expr::Literal(Literal::Text(word)), Expr::Literal(_)) => Some((at, unknown_name(word))),
                 (Expr::Literal(_), Expr::Literal(Literal::Text(word))) => {
                     Some((other_at, unknown_name(word)))
@@ -30,23 +59,43 @@ impl Parser<'_> {
         }
     }
 
-    /// Returns the type of an expression, if it's known statically.
-    pub(super) fn kind_of(&self, value: &Expr) -> Option<FactKind> {
-        match value {
-            Expr::Server(_) | Expr::Field { field: Field::Leader, .. } => Some(FactKind::Server),
-            Expr::Field { field: Field::Role | Field::Up, .. } => None,
-            Expr::Field { .. } | Expr::Entry { part: Part::Term, .. } => Some(FactKind::Number),
-            Expr::Client { field: ClientField::Ops, .. } => Some(FactKind::Number),
-            Expr::Messages { .. } | Expr::Counter(_) => Some(FactKind::Number),
-            Expr::Fact { key, .. } => {
-                self.scope.spec.facts.iter().find(|fact| fact.key == key).map(|fact| fact.kind)
+    /// Returns the kind of an expression's value, or `None` for a literal and for what may be any text.
+    pub(super) fn kind_of(&self, value: &Expr) -> Option<ValueKind> {
+        let flag = || ValueKind::Word(vec!["true", "false"]);
+        Some(match value {
+            Expr::Literal(_) | Expr::Pair { .. } | Expr::Entry { part: Part::Content, .. } => return None,
+            Expr::Server(_) | Expr::Field { field: Field::Leader, .. } => ValueKind::Server,
+            Expr::Field { field: Field::Role, .. } => ValueKind::Word(self.roles()),
+            Expr::Field { field: Field::Up, .. } => flag(),
+            Expr::Field { .. } | Expr::Entry { .. } | Expr::Messages { .. } | Expr::Counter(_) => {
+                ValueKind::Number
             }
-            _ => None,
-        }
+            Expr::Client { field, .. } => match field {
+                ClientField::Ops => ValueKind::Number,
+                ClientField::Last | ClientField::Outcome(_) => ValueKind::Word(OUTCOMES.to_vec()),
+                ClientField::Reply(_) => return None,
+            },
+            Expr::Fact { key, .. } => match self.scope.spec.facts.iter().find(|fact| fact.key == key)?.kind {
+                FactKind::Number => ValueKind::Number,
+                FactKind::Server => ValueKind::Server,
+                FactKind::Word(words) => ValueKind::Word(words.to_vec()),
+                FactKind::Text => return None,
+            },
+            Expr::Holds(_)
+            | Expr::Violated(_)
+            | Expr::Compare { .. }
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Always(_)
+            | Expr::Never(_)
+            | Expr::With { .. }
+            | Expr::Stalled(_) => flag(),
+        })
     }
 
     /// If a literal can't be a value of type `kind`, returns a warning and what was expected instead.
-    fn mismatch(&self, kind: FactKind, literal: &Expr) -> Option<(String, String)> {
+    fn mismatch(&self, kind: ValueKind, literal: &Expr) -> Option<(String, String)> {
         let Expr::Literal(literal) = literal else { return None };
         if *literal == Literal::Nothing {
             return None;
@@ -54,13 +103,13 @@ impl Parser<'_> {
 
         let word = Value::from(literal).to_string();
         match kind {
-            FactKind::Number => {
+            ValueKind::Number => {
                 let is_number = Value::from(literal).is_number();
                 (!is_number).then(|| {
                     (format!("`{}` isn't a number", suggest::excerpt(&word)), "a number or `none`".into())
                 })
             }
-            FactKind::Server => {
+            ValueKind::Server => {
                 let servers: Vec<String> = (1..=self.scope.servers).map(|n| NodeId(n).to_string()).collect();
                 if servers.contains(&word) {
                     return None;
@@ -71,10 +120,8 @@ impl Parser<'_> {
                 let hint = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
                 Some((format!("unknown server `{}`{hint}", suggest::excerpt(&word)), SERVER.into()))
             }
-            FactKind::Word(words) if !words.contains(&word.as_str()) => {
-                Some((unknown("value", &word, "possible values:", words), String::new()))
-            }
-            _ => None,
+            ValueKind::Word(words) => (!words.contains(&word.as_str()))
+                .then(|| (unknown("value", &word, "possible values:", &words), String::new())),
         }
     }
 }

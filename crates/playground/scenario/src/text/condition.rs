@@ -1,6 +1,7 @@
 //! Parses conditions. From loosest to tightest, the operators are `or`, `and`, `not` and the comparisons.
 
 use super::TextError;
+use super::comparisons::ValueKind;
 use super::cursor::excerpt;
 use super::error::ParseResult;
 use super::parser::Parser;
@@ -176,9 +177,9 @@ impl Parser<'_> {
         }
 
         // Next to anything but a server, a given name is a string, as in `n1.kv[owner] == s1`.
-        if self.kind_of(&left) == Some(FactKind::Server) {
+        if self.kind_of(&left) == Some(ValueKind::Server) {
             self.name_server(right_at, &mut right)?;
-        } else if self.kind_of(&right) == Some(FactKind::Server) {
+        } else if self.kind_of(&right) == Some(ValueKind::Server) {
             self.name_server(at, &mut left)?;
         }
 
@@ -205,7 +206,7 @@ impl Parser<'_> {
     }
 
     /// Returns the protocol's role names, plus the labels for non-members if it supports membership changes.
-    fn roles(&self) -> Vec<&'static str> {
+    pub(super) fn roles(&self) -> Vec<&'static str> {
         let ProtocolSpec { roles, no_members, .. } = self.scope.spec;
         let outside = NO_MEMBER.into_iter().filter(|_| no_members.is_empty());
         roles.iter().map(|role| role.name).chain(outside).collect()

@@ -6,7 +6,7 @@
 use super::TextError;
 use super::error::ParseResult;
 use super::offers::Offer;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 
 /// The maximum number of errors to report for one scenario. Warnings have the same limit.
 const MAX_REPORTED: usize = 20;
@@ -16,8 +16,6 @@ pub(super) struct Diagnostics {
     offers: RefCell<Vec<Offer>>,
     errors: RefCell<Vec<TextError>>,
     warnings: RefCell<Vec<TextError>>,
-    /// True for scenarios that name an older engine. They don't get warnings that were added later.
-    ignores_warnings: Cell<bool>,
 }
 
 impl Diagnostics {
@@ -47,14 +45,9 @@ impl Diagnostics {
     /// Records a warning about something that parses but is almost certainly a mistake.
     pub(super) fn warn(&self, warning: TextError) {
         let mut warnings = self.warnings.borrow_mut();
-        if !self.ignores_warnings.get() && warnings.len() < MAX_REPORTED {
+        if warnings.len() < MAX_REPORTED {
             warnings.push(warning);
         }
-    }
-
-    /// Ignores all warnings from now on.
-    pub(super) fn ignore_warnings(&self) {
-        self.ignores_warnings.set(true);
     }
 
     /// Returns the parsed value or the first error, along with all errors and warnings in source order.

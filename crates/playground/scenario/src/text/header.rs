@@ -17,9 +17,6 @@ use sim::{Addr, Config, Disk, Link, Place, Target};
 /// The language version that this crate writes. It can also read all earlier versions.
 pub(crate) const VERSION: u64 = 1;
 
-/// The first engine version whose scenarios get warnings about likely mistakes.
-const FIRST_ENGINE_WITH_WARNINGS: u16 = 3;
-
 /// The error for `protocol program` if no program has been loaded.
 const NEEDS_PROGRAM: &str = "this scenario needs a JavaScript program, which can't be loaded here; install the \
                              npm package (see docs/install.md), then check it with `consensus-playground verify FILE` \
@@ -86,10 +83,6 @@ pub(super) fn read(
     };
 
     header.settings(lines, &key, specs, given)?;
-    if header.config.engine < FIRST_ENGINE_WITH_WARNINGS {
-        lines.diagnostics.ignore_warnings();
-    }
-
     header.check_timing();
     if let Err(error) = header.check_quorums() {
         lines.diagnostics.error(error)?;
