@@ -1,12 +1,14 @@
 //! Tracks `always` and `never` conditions, whose results depend on the whole history of a run.
 
-use crate::{EvalError, Expr, Line, Moment, Scenario, World, holds};
+use crate::{EvalError, Expr, Line, Missing, Moment, Scenario, World, holds, print_condition};
+use protocol::ProtocolSpec;
 use std::sync::Arc;
 
 /// Watches every `always` and `never` in a scenario. It must be fed at the start and after every event. It's
 /// stored in each checkpoint, and cloning it only copies a few machine words per condition.
 ///
-/// Moments at which a condition has no value, such as `leader.term` with no leader, are skipped.
+/// Moments at which a condition has no value, such as `leader.term` with no leader, are skipped. If that
+/// leaves no moment at all, the condition plays as true, and [`Monitor::unchecked`] reports it.
 #[derive(Clone, Debug, Default)]
 pub struct Monitor {
     watched: Arc<[Expr]>,
@@ -15,6 +17,8 @@ pub struct Monitor {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum State {
+    /// The condition hasn't had a value yet. This is what it lacked last, if it has been evaluated at all.
+    Unchecked(Option<Missing>),
     Held,
     Failed(Moment),
     Wrong(String),
@@ -42,7 +46,7 @@ impl Monitor {
             }
         }
 
-        Monitor { states: vec![State::Held; watched.len()], watched: watched.into() }
+        Monitor { states: vec![State::Unchecked(None); watched.len()], watched: watched.into() }
     }
 
     /// Evaluates the watched conditions. Call this once before the first event and then after every event.
@@ -55,10 +59,12 @@ impl Monitor {
                 _ => continue,
             };
 
-            if *state == State::Held {
+            if matches!(state, State::Unchecked(_) | State::Held) {
                 match holds(condition, world, &nothing) {
                     Ok(found) if found != wanted => *state = State::Failed(now),
-                    Ok(_) | Err(EvalError::Absent(_)) => {}
+                    Ok(_) => *state = State::Held,
+                    Err(EvalError::Absent(_)) if *state == State::Held => {}
+                    Err(EvalError::Absent(missing)) => *state = State::Unchecked(Some(missing)),
                     Err(EvalError::Wrong(why)) => *state = State::Wrong(why),
                 }
             }
@@ -73,9 +79,24 @@ impl Monitor {
         }
     }
 
+    /// Returns a message for each `always` and `never` in a condition that hasn't had a value at any moment so far.
+    pub fn unchecked(&self, condition: &Expr, spec: &ProtocolSpec) -> Vec<String> {
+        let mut messages = Vec::new();
+        condition.each_watched(&mut |watched| {
+            if let Some(State::Unchecked(Some(missing))) = self.state(watched) {
+                messages.push(format!(
+                    "{} couldn't be checked at any moment: {}",
+                    print_condition(watched, spec),
+                    EvalError::Absent(*missing)
+                ));
+            }
+        });
+        messages
+    }
+
     pub(crate) fn verdict(&self, watched: &Expr) -> Result<bool, EvalError> {
         match self.state(watched) {
-            Some(State::Held) => Ok(true),
+            Some(State::Unchecked(_) | State::Held) => Ok(true),
             Some(State::Failed(_)) => Ok(false),
             Some(State::Wrong(why)) => Err(EvalError::Wrong(why.clone())),
             None => Err(EvalError::Wrong("`always` and `never` must be watched from the start".into())),

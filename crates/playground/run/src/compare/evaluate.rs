@@ -77,6 +77,18 @@ fn with_each(condition: &Expr, sides: &[Side<'_>]) -> Result<bool, String> {
     Ok(true)
 }
 
+/// Returns a message for each part of a condition that has never had a value in one of the runs.
+pub(super) fn unchecked(condition: &Expr, sides: &[Side<'_>]) -> Vec<String> {
+    let mut messages = Vec::new();
+    for Side { vocabulary, play } in sides {
+        for asked in conditions_for(condition, *vocabulary) {
+            let name = vocabulary.to.name;
+            messages.extend(play.unchecked(&asked).iter().map(|message| format!("{name}: {message}")));
+        }
+    }
+    messages
+}
+
 /// Explains why a condition doesn't hold, listing the parts that failed in each run.
 pub(super) fn report(condition: &Expr, spec: &ProtocolSpec, sides: &[Side<'_>]) -> String {
     let mut text = format!("{} does not hold side by side", print_condition(condition, spec));

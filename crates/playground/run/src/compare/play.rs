@@ -59,6 +59,11 @@ impl Play {
         holds(condition, &ConditionContext::of(&self.runner), &self.runner.monitor)
     }
 
+    /// Returns a message for each part of a condition that has never had a value.
+    pub(super) fn unchecked(&self, condition: &Expr) -> Vec<String> {
+        self.runner.monitor.unchecked(condition, self.runner.spec())
+    }
+
     /// Explains why a condition doesn't hold.
     pub(super) fn report(&self, condition: &Expr) -> String {
         report(condition, &ConditionContext::of(&self.runner), &self.runner.monitor, self.runner.spec())

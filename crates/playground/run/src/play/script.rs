@@ -99,6 +99,8 @@ pub(crate) struct ScriptRunner {
     pub(crate) counts: Counts,
     pub(crate) meter: Meter,
     pub(crate) monitor: Monitor,
+    /// The conditions that the script has relied on although they never had a value, each with its line.
+    pub(crate) unchecked: Vec<(usize, String)>,
     /// The key events so far, if anybody has asked for them.
     pub(crate) journal: Option<Box<Journal>>,
     /// True if the scenario has `always` or `never` conditions to monitor.
@@ -156,6 +158,7 @@ impl ScriptRunner {
             counts: Counts::of(scenario, spec),
             meter: Meter::default(),
             monitor: Monitor::of(scenario),
+            unchecked: Vec::new(),
             journal: None,
             watches: needs::monitor(scenario),
             watch_cost: Cost::watched(scenario),
@@ -466,7 +469,10 @@ impl ScriptRunner {
                 let deadline = *self.progress.deadline.get_or_insert(self.cluster.now() + *within);
 
                 match holds(condition, &ConditionContext::of_wait(self), &self.monitor) {
-                    Ok(true) => return true,
+                    Ok(true) => {
+                        self.note_unchecked(self.line, condition);
+                        return true;
+                    }
                     Ok(false) | Err(scenario::EvalError::Absent(_)) => {}
                     Err(error) => {
                         self.fail(error.to_string());
@@ -550,6 +556,7 @@ impl ScriptRunner {
             }
             Line::Expect(condition) => {
                 self.resume_checks_for(scenario, condition);
+                self.note_unchecked(self.line, condition);
                 if holds(condition, &ConditionContext::of(self), &self.monitor) != Ok(true) {
                     self.fail(report(condition, &ConditionContext::of(self), &self.monitor, self.spec()));
                 }
@@ -585,6 +592,7 @@ impl ScriptRunner {
         let Some(Line::Ask { answers, .. }) = scenario.lines.get(line) else { return };
 
         answers.iter().for_each(|answer| self.resume_checks_for(scenario, &answer.condition));
+        answers.iter().for_each(|answer| self.note_unchecked(line, &answer.condition));
         let right = |condition| holds(condition, &ConditionContext::of(self), &self.monitor) == Ok(true);
         let correct = answers.iter().enumerate().filter(|(_, answer)| right(&answer.condition));
         let correct: Vec<usize> = correct.map(|(index, _)| index).collect();
@@ -660,6 +668,13 @@ impl ScriptRunner {
         past_messages.begin_event();
         let seen = journal.as_mut().map(|journal| &mut journal.seen);
         (&mut **cluster, FanOut { checker, counts, meter, past_messages, seen, record_to })
+    }
+
+    fn note_unchecked(&mut self, line: usize, condition: &Expr) {
+        if self.watches {
+            let messages = self.monitor.unchecked(condition, self.spec());
+            self.unchecked.extend(messages.into_iter().map(|message| (line, message)));
+        }
     }
 
     fn fail(&mut self, text: String) {
