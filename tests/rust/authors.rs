@@ -276,7 +276,7 @@ fn until_can_wait_for_a_fact_that_has_no_value_yet() {
             let text = |engine: &str| {
                 format!(
                     "consensus 1\nprotocol {}\n{engine}\nrun 1s\ncrash n3\n\
-                     until n3.{fact} == none or n1.up within 1s\nrun 1s\nexpect always(n3.{fact} == n3.{fact})\n",
+                     until n3.{fact} == none or n1.up within 1s\nrun 1s\nexpect always(n3.{fact} == n3.{fact} or n1.up)\n",
                     spec.key
                 )
             };
@@ -312,6 +312,62 @@ fn a_scenario_that_passes_with_an_older_engine_gets_a_conditional_hint() {
 }
 
 #[test]
+fn a_rival_is_verified_like_the_first_run() {
+    let text = |script: &str| {
+        format!("consensus 1\nprotocol raft\nrun 1s\nrival\nconsensus 1\nprotocol raft\n{script}\n")
+    };
+    assert_eq!(verified(&text("run 1s\nexpect leaders == 1")), [""; 0]);
+    assert_eq!(
+        verified(&text("run 1s\nexpect leaders == 7")),
+        ["8 failure: rival: leaders == 7 does not hold: leaders is 1 (at 1000ms)"]
+    );
+
+    let split = "servers 4\nwithout more-than-half\npartition n1 n2 | n3 n4\nfire n1 election\nfire n3 election\ndeliver all";
+    let found = verified(&text(split));
+    assert!(found[0].starts_with("12 failure: rival: election-safety is violated"), "{found:?}");
+}
+
+#[test]
+fn a_condition_that_never_had_a_value_does_not_pass() {
+    let of = |script: &str| verified(&format!("consensus 1\nprotocol raft\n{script}\n"));
+    for (script, line) in [
+        ("until leader within 2s\nexpect always(follower.7.term == 99)", 4),
+        ("expect never(leader.term > 1)\nuntil leader within 2s", 3),
+        ("run 1s\nexpect leader and never(c1.last == failed)", 4),
+        ("until always(leader.term == 99) within 1s", 3),
+        ("ask \"Safe?\"\nanswer \"Yes\" if never(leader.term > 1)\nanswer \"No\" if leader", 3),
+        ("compare zab\nrun 1ms\nexpect zab(always(leader.last == 99))", 5),
+    ] {
+        let found = of(script);
+        let is_unknown = |remark: &String| remark.starts_with(&format!("{line} unknown: "));
+        assert!(found.len() == 1 && is_unknown(&found[0]), "{script}: {found:?}");
+    }
+
+    assert_eq!(of("until leader within 2s\ncrash leader\nexpect always(leader.term == 1)"), [""; 0]);
+    assert_eq!(of("expect never(leader and leader.term > 1)"), [""; 0]);
+}
+
+#[test]
+fn a_given_name_means_its_server_in_every_engine() {
+    let text = |engine: &str, rest: &str| {
+        format!(
+            "consensus 1\nprotocol raft\nnames A B C\n{engine}\nfire n1 election\nuntil leader within 2s\n{rest}\n"
+        )
+    };
+    for engine in ["", "engine 2"] {
+        let found = verified(&text(engine, "expect leader != A"));
+        assert!(
+            found.len() == 1 && found[0].starts_with("7 failure: leader != n1 does not hold"),
+            "{found:?}"
+        );
+    }
+
+    let question =
+        "ask \"Does A lead?\"\nanswer \"Yes\" if leader == A\nanswer \"No\" if leader == B\nrun 100ms";
+    assert_eq!(verified(&text("", question)), [""; 0]);
+}
+
+#[test]
 fn incompatible_options_are_reported() {
     for (header, is_mistake) in [
         ("raft\noption election-timeout-min 2s", true),
@@ -327,7 +383,7 @@ fn incompatible_options_are_reported() {
         ("zab\noption ping-interval 400ms", true),
         ("zab\noption sync-limit 50ms", true),
         ("zab\noption sync-limit 1s", false),
-        ("raft\nengine 2\noption election-timeout-min 2s", false),
+        ("raft\nengine 2\noption election-timeout-min 2s", true),
     ] {
         let remarks = PROTOCOLS.check(&format!("consensus 1\nprotocol {header}\n")).remarks;
         assert_eq!(remarks.len(), usize::from(is_mistake), "{header}: {remarks:?}");

@@ -14,7 +14,7 @@ use crate::views::Error;
 use scenario::{Reading, Source, TextError, TextPlace};
 use serde::Serialize;
 
-/// An error, failure or hint, with its location in the text.
+/// A problem or a hint, with its location in the text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Remark {
@@ -22,8 +22,9 @@ pub struct Remark {
     pub line: u32,
     /// The column in characters, starting at 1.
     pub column: u32,
-    /// `error` if the text can't be parsed, `failure` if something it states is false, `hint` for a likely mistake.
-    #[cfg_attr(feature = "types", ts(type = "\"error\" | \"failure\" | \"hint\""))]
+    /// `error` if the text can't be parsed, `failure` if something it states is false, `unknown` if something
+    /// couldn't be checked, `hint` for a likely mistake.
+    #[cfg_attr(feature = "types", ts(type = "\"error\" | \"failure\" | \"unknown\" | \"hint\""))]
     pub kind: &'static str,
     /// The message.
     pub text: String,

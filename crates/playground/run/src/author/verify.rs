@@ -1,11 +1,12 @@
-//! Runs a scenario to its end and reports every failed expectation and unexpected violation, with its line.
+//! Runs a scenario to its end and reports every failed expectation, unexpected violation and inconclusive check, with
+//! its line.
 
 use crate::author::{Remark, hints};
 use crate::compare::ComparisonSession;
 use crate::open::{Opened, Protocols};
 use crate::run::{Run, idle_beliefs};
 use protocol::ENGINE;
-use scenario::{Reading, TextPlace};
+use scenario::{Reading, Scenario, Source, TextPlace};
 
 /// The result of running a scenario to its end.
 pub struct Verified {
@@ -32,60 +33,87 @@ impl Verified {
     }
 }
 
+/// What playing one run has shown. Each message comes with the index of its script line.
+#[derive(Default)]
+struct Findings {
+    failed: Vec<(usize, String)>,
+    unchecked: Vec<(usize, String)>,
+}
+
 impl Protocols {
-    /// Runs a scenario to its end and checks its expectations, under every protocol that it names.
+    /// Runs a scenario and its rival to their ends and checks their expectations, under every protocol that they name.
     pub fn verify(&self, text: &str) -> Verified {
         let Reading { source, mistakes } = self.read_text(text);
         let mut remarks = Remark::all(&mistakes, source.is_ok());
         let Ok(source) = source else { return Verified { remarks, played: None } };
         remarks.extend(hints::hints(text, &source));
 
-        let mut opened = match self.open_source(source) {
-            Ok(opened) => opened,
-            Err(error) => {
-                return Verified { remarks: vec![Remark::at(None, "error", error)], played: None };
-            }
+        let rival = source.rival().map(|rival| self.play(rival, "rival: "));
+        let (opened, mut found) = match self.play(source, "") {
+            Ok(played) => played,
+            Err(error) => return Verified { remarks: vec![error], played: None },
         };
-
-        let mut failed = failures_of_ending(opened.run.as_mut());
-        let end = opened.run.ahead_to_script_end();
-        failed.extend(failures(opened.run.as_ref()));
-        failed.extend(unexpected_violations(opened.run.as_mut()));
-        failed.extend(idle_beliefs(opened.run.as_ref()));
-
-        if opened.run.scenario().compares() {
-            match ComparisonSession::of_text(self, text) {
-                Ok(comparison) => {
-                    let broken = comparison.violations().into_iter().map(|broken| (usize::MAX, broken));
-                    let found = comparison.failures().iter().cloned().chain(broken);
-                    failed.extend(found.map(|(line, found)| (line, format!("side by side: {found}"))));
-                }
-                Err(error) => failed.push((usize::MAX, format!("side by side: {error}"))),
-            }
+        if let Some(rival) = rival {
+            found.extend(rival.map_or_else(|error| vec![error], |(_, found)| found));
         }
 
-        opened.run.seek(end);
-        let undecided = undecided(&opened);
-
-        // If this engine couldn't decide an invariant, an older one can't either. Nor is a run that has reached a
+        // If this engine couldn't check something, an older one can't either. Nor is a run that has reached a
         // limit played again, which would take as long for each engine.
-        let may_be_older = mistakes.is_empty() && undecided.is_empty() && !failed.is_empty();
+        let only_fails = !found.is_empty() && found.iter().all(|remark| remark.kind == "failure");
+        let may_be_older = mistakes.is_empty() && only_fails;
         if may_be_older && opened.run.scenario().config.engine == ENGINE && !opened.run.frame().ended {
             remarks.extend(self.older_engine(text));
         }
 
-        let failure = |(line, found)| Remark::at(opened.places.get(line), "failure", found);
-        let failures = failed.into_iter().map(failure);
         // Don't report a failure on a line that already has an error, because it is just a consequence.
-        remarks.extend(failures.filter(|found| mistakes.iter().all(|mistake| mistake.line != found.line)));
-        remarks.extend(undecided);
+        found.retain(|remark| mistakes.iter().all(|mistake| mistake.line != remark.line));
+        remarks.extend(found);
         protocol::sort_by_key(&mut remarks, |remark| (remark.line, remark.column));
 
         Verified { remarks, played: Some(opened) }
     }
-}
 
-impl Protocols {
+    /// Plays one run to the end of its script. Returns it with its problems, whose messages start with `prefix`.
+    fn play(&self, source: Source, prefix: &str) -> Result<(Opened, Vec<Remark>), Remark> {
+        let compared = source.scenario.compares().then(|| source.scenario.clone());
+        let mut opened = self.open_source(source).map_err(|error| Remark::at(None, "error", error))?;
+        let run = opened.run.as_mut();
+
+        let mut findings = findings_in_ending(run);
+        let end = run.ahead_to_script_end();
+        findings.failed.extend(failures(run));
+        findings.unchecked.extend(run.unchecked());
+        findings.failed.extend(unexpected_violations(run));
+        findings.failed.extend(idle_beliefs(run));
+        run.seek(end);
+
+        if let Some(scenario) = compared {
+            let Findings { failed, unchecked } = self.findings_side_by_side(scenario);
+            let label = |(line, message)| (line, format!("side by side: {message}"));
+            findings.failed.extend(failed.into_iter().map(label));
+            findings.unchecked.extend(unchecked.into_iter().map(label));
+        }
+
+        let mut remarks = Vec::new();
+        for (kind, messages) in [("failure", findings.failed), ("unknown", findings.unchecked)] {
+            for (line, message) in messages {
+                remarks.push(Remark::at(opened.places.get(line), kind, format!("{prefix}{message}")));
+            }
+        }
+        Ok((opened, remarks))
+    }
+
+    fn findings_side_by_side(&self, scenario: Scenario) -> Findings {
+        match ComparisonSession::of(self, scenario) {
+            Ok(comparison) => {
+                let broken = comparison.violations().into_iter().map(|broken| (usize::MAX, broken));
+                let failed = comparison.failures().iter().cloned().chain(broken).collect();
+                Findings { failed, unchecked: comparison.unchecked() }
+            }
+            Err(error) => Findings { failed: vec![(usize::MAX, error)], unchecked: Vec::new() },
+        }
+    }
+
     /// Returns a hint if a failing scenario passes under an older engine. That may be a coincidence, so the hint
     /// doesn't claim that the scenario was written for that engine.
     fn older_engine(&self, text: &str) -> Option<Remark> {
@@ -114,10 +142,10 @@ fn failures(run: &dyn Run) -> Vec<(usize, String)> {
 }
 
 /// Plays a story's restored ending, if it has one, and returns to the start of the story.
-fn failures_of_ending(run: &mut dyn Run) -> Vec<(usize, String)> {
+fn findings_in_ending(run: &mut dyn Run) -> Findings {
     let last = run.scenario().lines.len().saturating_sub(1);
     if run.scenario().restores_at().is_none_or(|invitation| invitation == last) {
-        return Vec::new();
+        return Findings::default();
     }
 
     run.seek_line(last);
@@ -129,16 +157,9 @@ fn failures_of_ending(run: &mut dyn Run) -> Vec<(usize, String)> {
         }
     }
 
+    let unchecked = run.unchecked();
     run.seek_line(0);
-    failed
-}
-
-/// Returns a hint for each invariant that the checker couldn't decide.
-fn undecided(opened: &Opened) -> Vec<Remark> {
-    let invariants = opened.run.frame().checks.promises.into_iter();
-    let doubted = invariants.filter_map(|invariant| Some((invariant.key, invariant.doubt?)));
-    let words = doubted.map(|(key, doubt)| format!("{key} couldn't be checked: {doubt}"));
-    words.map(|words| Remark::at(opened.places.last(), "hint", words)).collect()
+    Findings { failed, unchecked }
 }
 
 /// Returns the violations that the scenario doesn't expect, each with the line that triggered it.
