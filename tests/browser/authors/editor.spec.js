@@ -88,6 +88,16 @@ test("running from the cursor's line reports failed expectations", async ({ page
   expect(at).toBeGreaterThan(1_000_000);
 });
 
+test("an expectation that couldn't be checked is reported, ahead of any hint", async ({ page }) => {
+  await openInEditor(page);
+  await fill(
+    page,
+    'consensus 1\nprotocol raft\ncaption "n2 waits."\nrun 1ms\nexpect never(leader.term > 1)\n',
+  );
+  await run(page).click();
+  await expect(status(page)).toContainText("Line 5: never(leader.term > 1) couldn't be checked");
+});
+
 test("a draft survives a change to the run and a reload", async ({ page }) => {
   await openInEditor(page);
   await fill(page, "consensus 1\nprotocol raft\nservers 4\n# not yet");

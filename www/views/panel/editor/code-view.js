@@ -54,7 +54,7 @@ const here = StateField.define({
  * The diagnostic severity for each kind of remark.
  * @type {Record<Remark["kind"], "error" | "warning" | "info">}
  */
-const SEVERITY = { error: "error", failure: "warning", hint: "info" };
+const SEVERITY = { error: "error", failure: "warning", unknown: "warning", hint: "info" };
 
 /**
  * Creates the editor.

@@ -82,7 +82,8 @@ const styles = css`
     text-underline-offset: 2px;
   }
   .said .error .line,
-  .said .failure .line {
+  .said .failure .line,
+  .said .unknown .line {
     color: var(--red);
   }
 
@@ -336,7 +337,8 @@ class TextEditor extends BaseElement {
 
   render() {
     const choose = () => /** @type {HTMLElement} */ (this.renderRoot.querySelector("input")).click();
-    const [remark] = this.remarks;
+    // A hint mustn't hide the reason why the scenario doesn't pass.
+    const remark = this.remarks.find(({ kind }) => kind !== "hint") ?? this.remarks[0];
 
     return html`
       <div class="row">
