@@ -2,23 +2,22 @@
 
 use crate::output::{print, print_json, print_stderr};
 use crate::progress::Progress;
+use crate::{INCONCLUSIVE, code};
 use clap::builder::RangedI64ValueParser;
 use clap::value_parser;
 use exhaustive::{Bounds, Copies, ExhaustView, exhaust as search};
 use playground::SearchRequest;
 use protocols::EXHAUSTIBLE;
 use std::ops::RangeInclusive;
-
-/// The heading of these flags in the help text.
-pub(crate) const EXHAUSTIVE: &str = "Exhaustive search";
+use std::process::ExitCode;
 
 /// The bounds of an exhaustive search.
 #[derive(clap::Args)]
-#[command(next_help_heading = EXHAUSTIVE)]
-#[group(requires = "exhaustive")]
+#[command(next_help_heading = "Exhaustive search")]
+#[group(requires = "exhaustive", conflicts_with_all = ["runs", "seed", "threads", "shard", "merge"])]
 pub(crate) struct ExhaustiveArguments {
     /// Try every schedule within these bounds, including message delays, losses and duplicates
-    #[arg(long, conflicts_with_all = ["runs", "seed", "threads"])]
+    #[arg(long)]
     pub(crate) exhaustive: bool,
     /// Number of servers [default: 3]
     #[arg(long, value_name = "N", value_parser = count(1..=12))]
@@ -88,7 +87,7 @@ impl ExhaustiveArguments {
     }
 }
 
-/// Runs the search and prints any counterexample as a scenario. Returns true if there is none.
+/// Runs the search and prints any counterexample as a scenario. Returns the exit code.
 ///
 /// # Errors
 /// Fails if the protocol needs a feature that the exhaustive search doesn't model.
@@ -97,7 +96,7 @@ pub(crate) fn exhaust(
     mut request: SearchRequest,
     invariant: Option<&String>,
     json: bool,
-) -> Result<bool, String> {
+) -> Result<ExitCode, String> {
     if let Some(servers) = arguments.servers {
         request = request.with_servers(servers);
         let config = request.search().config.as_ref();
@@ -119,8 +118,14 @@ pub(crate) fn exhaust(
     })?;
     drop(progress);
 
+    let is_incomplete = view.stand == "full";
     match &view.found {
         _ if json => print_json(serde_json::to_string(&view)),
+        None if is_incomplete => print_stderr(&format!(
+            "incomplete: the search reached its memory limit of {} GB with {} states still to check; raise --memory \
+             or lower the bounds\nsearched: {}",
+            arguments.memory, view.waiting, view.tried
+        )),
         None => {
             let held =
                 invariant.map_or("no violations found".to_owned(), |invariant| format!("{invariant} held"));
@@ -135,5 +140,5 @@ pub(crate) fn exhaust(
         }
     }
 
-    Ok(view.found.is_none())
+    Ok(if is_incomplete { ExitCode::from(INCONCLUSIVE) } else { code(view.found.is_none()) })
 }

@@ -1,21 +1,23 @@
 //! `consensus explore`: searches random runs for an invariant violation and shrinks it to a short scenario.
 
-use crate::examples;
 use crate::exhaust::{ExhaustiveArguments, exhaust};
 use crate::input::{is_file, is_name, read};
 use crate::output::{print, print_json, print_stderr};
 use crate::progress::Progress;
-use crate::shards::{Shard, merge};
+use crate::shards::{SearchIdentity, Shard, merge};
+use crate::{code, examples};
 use clap::value_parser;
 use playground::{SearchRequest, SearchView, explore as search};
 use protocols::{PROTOCOLS, SEARCHABLE};
 use serde_json::json;
+use std::process::ExitCode;
 
 /// Search for a short run that violates an invariant
 #[derive(clap::Args)]
 #[command(after_help = examples!(
     ["By default, the search tries random runs. With --exhaustive, it tries every schedule within the \
-         given bounds, shortest first. If it finds a counterexample, it prints it and exits with 1."]
+         given bounds, shortest first. If it finds a counterexample, it prints it and exits with 1. If it \
+         runs out of memory first, it exits with 3."]
     "consensus explore raft --without up-to-date-log"
     "consensus explore crash.scenario --invariant election-safety --threads 4"
     "consensus explore raft --exhaustive --terms 1"
@@ -48,10 +50,11 @@ pub(crate) struct Arguments {
     #[arg(value_parser = value_parser!(u8).range(1..=64))]
     threads: u8,
     /// Run only shard I of N and print its result as a line of JSON
-    #[arg(long, help_heading = RANDOM, value_name = "I/N", conflicts_with = "exhaustive")]
+    #[arg(long, help_heading = RANDOM, value_name = "I/N")]
     shard: Option<Shard>,
     /// Combine the results printed by --shard
-    #[arg(long, help_heading = RANDOM, value_name = "FILE", num_args = 1.., conflicts_with_all = ["what", "shard"])]
+    #[arg(long, help_heading = RANDOM, value_name = "FILE", num_args = 1..)]
+    #[arg(conflicts_with_all = ["what", "without", "invariant", "runs", "seed", "threads", "shard"])]
     pub(crate) merge: Vec<String>,
     #[command(flatten)]
     exhaustive: ExhaustiveArguments,
@@ -59,13 +62,13 @@ pub(crate) struct Arguments {
 
 const RANDOM: &str = "Random search";
 
-/// Runs the search and prints any counterexample as a scenario. Returns true if there is none.
+/// Runs the search and prints any counterexample as a scenario. Returns the exit code.
 ///
 /// # Errors
 /// Fails if the arguments or the scenario are invalid.
-pub(crate) fn explore(arguments: &Arguments) -> Result<bool, String> {
+pub(crate) fn explore(arguments: &Arguments) -> Result<ExitCode, String> {
     if !arguments.merge.is_empty() {
-        return merge(&arguments.merge, arguments.json);
+        return merge(&arguments.merge, arguments.json).map(code);
     }
 
     let mut request = request(arguments)?;
@@ -87,7 +90,7 @@ pub(crate) fn explore(arguments: &Arguments) -> Result<bool, String> {
     drop(progress);
 
     match &view.found {
-        _ if arguments.shard.is_some() => print_json(arguments.shard_line(&view)),
+        _ if arguments.shard.is_some() => print_json(arguments.shard_line(&request, &view)),
         _ if arguments.json => print_json(serde_json::to_string(&view)),
         None => print_stderr(&format!("no violations found: {}", view.tried)),
         Some(found) => {
@@ -102,17 +105,21 @@ pub(crate) fn explore(arguments: &Arguments) -> Result<bool, String> {
         }
     }
 
-    Ok(view.found.is_none())
+    Ok(code(view.found.is_none()))
 }
 
 impl Arguments {
     /// Returns a shard's result: the `--json` output plus the parameters that identify the search.
-    fn shard_line(&self, view: &SearchView) -> serde_json::Result<String> {
+    fn shard_line(&self, request: &SearchRequest, view: &SearchView) -> serde_json::Result<String> {
         let mut value = serde_json::to_value(view)?;
-        let Arguments { what, without, invariant, seed, runs, .. } = self;
-        value["search"] = json!({
-            "what": what, "without": without, "promise": invariant, "seed": seed, "runs": runs,
-            "version": env!("CARGO_PKG_VERSION"),
+        value["search"] = json!(SearchIdentity {
+            source: self.what.clone().unwrap_or_default(),
+            settings: request.settings(),
+            without: self.without.iter().cloned().collect(),
+            invariant: self.invariant.clone(),
+            seed: self.seed,
+            runs: self.runs,
+            version: env!("CARGO_PKG_VERSION").to_owned(),
         });
         value["shard"] = json!(self.shard.map(|Shard { number, of }| [number, of]));
         serde_json::to_string(&value)

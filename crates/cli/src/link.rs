@@ -36,8 +36,13 @@ pub(crate) fn link(arguments: &LinkArguments) -> Result<bool, String> {
     // The link opens at the scenario's own `open at` position.
     let scenario = opened.run.scenario();
     let opens = scenario.open_at.map(|moment| (moment, scenario.passed));
-    print(&format!("{}#{}", arguments.page, opened.run.link_to(opens)?));
+    print(&on_page(&arguments.page, &opened.run.link_to(opens)?));
     Ok(true)
+}
+
+/// Returns the URL of a page with this fragment, in place of any that it already has.
+pub(crate) fn on_page(page: &str, fragment: &str) -> String {
+    format!("{}#{fragment}", page.split('#').next().unwrap_or_default())
 }
 
 /// Prints a scenario.

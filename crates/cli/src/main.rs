@@ -8,7 +8,7 @@
 //! * 0: success.
 //! * 1: an expectation failed, an invariant was violated, or a history isn't linearizable.
 //! * 2: the arguments or the input are invalid.
-//! * 3: the result is inconclusive, for example because a linearizability check gave up.
+//! * 3: nothing failed, but something couldn't be checked, for example because a search reached its limit.
 //!
 //! No protocol can guarantee progress, so a stalled cluster is reported but doesn't affect the exit code. To
 //! make it a failure, add `expect not stalled(5s)` to the scenario.
@@ -34,7 +34,6 @@ mod run;
 mod shards;
 mod spelling;
 mod trace;
-mod unused;
 mod verify;
 mod wildcards;
 
@@ -146,7 +145,6 @@ fn main() -> ExitCode {
             .unwrap_or_else(|error| with_number_tip(error).exit())
     });
     let mut program = Program::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
-    unused::warn_about_arguments(&Program::command(), &matches);
 
     if let Some(files) = program.command.files_mut() {
         *files = wildcards::expand_wildcards(files);
@@ -158,11 +156,11 @@ fn main() -> ExitCode {
         Command::Link(arguments) => link::link(arguments).map(code),
         Command::Text(arguments) => link::text(arguments).map(code),
         Command::Compare(arguments) => compare::compare(arguments).map(code),
-        Command::Explore(arguments) => explore::explore(arguments).map(code),
+        Command::Explore(arguments) => explore::explore(arguments),
         Command::Plan(arguments) => plan::plan(arguments),
         Command::Rules(arguments) => rules::rules(arguments),
         Command::Options(arguments) => Ok(options::options(arguments)),
-        Command::Assign(arguments) => assign::assign(arguments).map(code),
+        Command::Assign(arguments) => assign::assign(arguments, &matches).map(code),
         Command::Grade(arguments) => grade::grade(arguments).map(code),
         Command::History(arguments) => history::history(arguments),
         Command::Trace(arguments) => trace::trace(arguments),
@@ -184,6 +182,9 @@ fn with_number_tip(mut error: clap::Error) -> clap::Error {
     }
     error
 }
+
+/// The exit code of a command that found no failure, but couldn't check all of its input.
+const INCONCLUSIVE: u8 = 3;
 
 fn code(passed: bool) -> ExitCode {
     if passed { ExitCode::SUCCESS } else { ExitCode::from(1) }

@@ -33,7 +33,7 @@ pub(crate) struct Arguments {
     #[arg(long, conflicts_with = "json")]
     worst: bool,
     /// List the known systems and regions
-    #[arg(long)]
+    #[arg(long, conflicts_with_all = ["plan", "json", "worst"])]
     list: bool,
 }
 

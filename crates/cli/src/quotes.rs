@@ -1,26 +1,21 @@
-//! Warns about arguments that a shell has probably split. Command Prompt doesn't treat single quotes as quotes, and
-//! most shells ignore curly ones, so `--secret 'amber owl'` may arrive as the secret `'amber`.
-
-use crate::input::is_list;
-use crate::output::print_stderr;
+//! Recognises a phrase that the shell has split into several arguments. Command Prompt doesn't treat single quotes as
+//! quotes, and most shells ignore curly ones, so `--secret 'amber owl'` may arrive as `'amber` and `owl'`.
 
 const QUOTES: [char; 6] = ['\'', '"', '‘', '’', '“', '”'];
 
-/// Warns if the secret, or any student's entry on the command line, has an unmatched quote at one end. They are
-/// still used as they are, because links may already have been assigned with them.
-pub(crate) fn warn_if_unmatched(secret: Option<&str>, entries: &[String]) {
-    let secret = secret.map(|secret| ("the secret", secret));
-    let entries =
-        entries.iter().filter(|entry| !is_list(entry)).map(|entry| ("the argument", entry.as_str()));
+/// The end of a message about a split phrase.
+pub(crate) const ADVICE: &str = "put \"double quotes\" around a phrase that has spaces";
 
-    for (what, text) in secret.into_iter().chain(entries).filter(|(_, text)| has_unmatched_quote(text)) {
-        print_stderr(&format!(
-            "warning: {what} “{text}” has an unmatched quote; if it's part of a longer phrase, put \"double quotes\" \
-             around that"
-        ));
+/// Checks that an argument isn't just the first word of a quoted phrase. `what` says what the argument is.
+///
+/// # Errors
+/// Fails for a single word that opens a quote and doesn't close it.
+pub(crate) fn check_whole(what: &str, argument: &str) -> Result<(), String> {
+    let is_word = !argument.contains(char::is_whitespace);
+    match argument.strip_prefix(QUOTES) {
+        Some(rest) if is_word && !rest.ends_with(QUOTES) => {
+            Err(format!("the {what} “{argument}” has an unmatched quote; {ADVICE}"))
+        }
+        _ => Ok(()),
     }
-}
-
-fn has_unmatched_quote(text: &str) -> bool {
-    text.starts_with(QUOTES) != text.ends_with(QUOTES) && text.matches(QUOTES).count() % 2 == 1
 }

@@ -11,28 +11,27 @@ pub(crate) fn located(file: &str, line: u32, column: u32, text: &str) -> String 
     format!("{file}:{line}:{column}: {text}")
 }
 
-/// Returns a message for each failed expectation. For a link, the line numbers refer to its text form.
+/// Prefixes a message with the position of a script line. For a link, that is a position in its text form.
+pub(crate) fn at_line(file: &str, opened: &Opened, line: usize, text: &str) -> String {
+    let place = opened.places.get(line);
+    place.map_or_else(|| format!("{file}: {text}"), |place| located(file, place.line, place.column, text))
+}
+
+/// Returns a message for each failed expectation.
 pub(crate) fn failures(file: &str, opened: &Opened) -> Vec<String> {
-    let format_failure = |(line, at, found): (usize, String, String)| {
-        let text = format!("{found} (at {at})");
-        let place = opened.places.get(line);
-        place
-            .map_or_else(|| format!("{file}: {text}"), |place| located(file, place.line, place.column, &text))
-    };
-    opened.run.failures().into_iter().map(format_failure).collect()
+    let failures = opened.run.failures().into_iter();
+    failures.map(|(line, at, found)| at_line(file, opened, line, &format!("{found} (at {at})"))).collect()
 }
 
 /// The summary of a run, and whether the scenario passed.
 pub(crate) struct Report {
     pub(crate) lines: Vec<(Style, String)>,
     pub(crate) passed: bool,
-    /// False if any invariant check was inconclusive.
-    pub(crate) is_conclusive: bool,
 }
 
-/// Summarizes a run at position `end`, including any `remarks` about its text. A violation isn't a failure if
-/// the scenario expects it.
-pub(crate) fn of(opened: &mut Opened, end: u32, remarks: &[String]) -> Report {
+/// Summarizes a run at position `end`, including the `failures` in its text. A violation isn't a failure if
+/// the scenario expects it. `is_conclusive` is false if something in the text wasn't checked.
+pub(crate) fn of(opened: &mut Opened, end: u32, failures: &[String], is_conclusive: bool) -> Report {
     opened.run.seek(end);
     let run: &dyn Run = opened.run.as_ref();
     let frame = run.frame();
@@ -70,26 +69,25 @@ pub(crate) fn of(opened: &mut Opened, end: u32, remarks: &[String]) -> Report {
             if expected.iter().any(|name| name == invariant) { (PLAIN, " (expected)") } else { (BAD, "") };
         lines.push((style, format!("violated at {at}: {invariant}{note}: {description}")));
     }
-    lines.extend(remarks.iter().map(|remark| (BAD, remark.clone())));
+    lines.extend(failures.iter().map(|failure| (BAD, failure.clone())));
     lines.extend(run.stuck().map(|stuck| (WARNING, stuck.to_string())));
 
     let has_unexpected_violation = expected.is_empty() && !violations.is_empty();
+    let passed = failures.is_empty() && !has_unexpected_violation;
 
-    let Checks { holds, of, unjudged, promises: invariants, .. } = &frame.checks;
-    for (key, doubt) in
-        invariants.iter().filter_map(|invariant| Some((invariant.key, invariant.doubt.as_ref()?)))
-    {
-        lines.push((WARNING, format!("could not be checked: {key}: {doubt}")));
-    }
-
-    let passed = run.failures().is_empty() && !has_unexpected_violation;
+    let Checks { holds, of, unjudged, .. } = &frame.checks;
     let inconclusive =
         if *unjudged > 0 { format!(", {unjudged} could not be checked") } else { String::new() };
     let fingerprint = run.fingerprint(end);
     let summary = format!(
         "{end} events, {holds} of {of} invariants hold{inconclusive}, fingerprint {fingerprint:016x}"
     );
-    lines.push((if passed { GOOD } else { BAD }, summary));
+    let style = match (passed, is_conclusive) {
+        (true, true) => GOOD,
+        (true, false) => WARNING,
+        (false, _) => BAD,
+    };
+    lines.push((style, summary));
 
-    Report { lines, passed, is_conclusive: *unjudged == 0 }
+    Report { lines, passed }
 }

@@ -1,9 +1,8 @@
 //! `consensus verify`: runs scenarios as tests and reports which of them pass.
 
-use crate::examples;
 use crate::input::read;
 use crate::output::{BAD, GOOD, PLAIN, WARNING, print, print_stderr, print_styled};
-use crate::report;
+use crate::{INCONCLUSIVE, examples, report};
 use playground::{Remark, Verified};
 use protocols::PROTOCOLS;
 use std::process::ExitCode;
@@ -12,7 +11,8 @@ use std::process::ExitCode;
 #[derive(clap::Args)]
 #[command(after_help = examples!(
     ["Exits with 1 if an expectation fails, or if switching off the rules in an answer's `without` clause \
-         doesn't violate an invariant. A story that compares protocols must pass with each of them."]
+         doesn't violate an invariant. A story that compares protocols must pass with each of them. Exits \
+         with 3 if nothing fails but something can't be checked."]
     "consensus verify lessons/*.scenario"
     "consensus explore raft --without up-to-date-log | consensus verify -"
 ))]
@@ -22,56 +22,94 @@ pub(crate) struct Arguments {
     pub(crate) files: Vec<String>,
 }
 
-/// Verifies each file and returns the worst exit code. An unreadable file doesn't stop the others being
-/// checked.
-pub(crate) fn verify(arguments: &Arguments) -> ExitCode {
-    ExitCode::from(arguments.files.iter().map(|file| verify_file(file)).max().unwrap_or_default())
+/// The result for one file, from best to worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Outcome {
+    Passed,
+    Inconclusive,
+    Failed,
+    Invalid,
 }
 
-fn verify_file(file: &str) -> u8 {
+impl Outcome {
+    fn of(remark: &Remark) -> Outcome {
+        match remark.kind {
+            "hint" => Outcome::Passed,
+            "unknown" => Outcome::Inconclusive,
+            "failure" => Outcome::Failed,
+            _ => Outcome::Invalid,
+        }
+    }
+}
+
+/// Verifies each file and returns the exit code for the worst outcome. An unreadable file doesn't stop the others
+/// being checked.
+pub(crate) fn verify(arguments: &Arguments) -> ExitCode {
+    ExitCode::from(match arguments.files.iter().map(|file| verify_file(file)).max() {
+        Some(Outcome::Passed) => 0,
+        Some(Outcome::Inconclusive) => INCONCLUSIVE,
+        Some(Outcome::Failed) => 1,
+        Some(Outcome::Invalid) | None => 2,
+    })
+}
+
+fn verify_file(file: &str) -> Outcome {
     let verified = match read(file) {
         Ok(text) => PROTOCOLS.verify(&text),
         Err(error) => {
             print_stderr(&error);
-            return 2;
+            return Outcome::Invalid;
         }
     };
 
     let others = verified.also_violated().join(", ");
-    let Verified { remarks, played } = verified;
-    let passed = remarks.iter().all(|remark| remark.kind == "hint");
+    let Verified { mut remarks, played } = verified;
+    let outcome = remarks.iter().map(Outcome::of).max().unwrap_or(Outcome::Passed);
+    if outcome == Outcome::Inconclusive {
+        // There is no line with a verdict, so the first one has to say what wasn't checked.
+        remarks.sort_by_key(|remark| remark.kind == "hint");
+    }
     let messages: Vec<String> = remarks.iter().map(|remark| format_remark(file, remark)).collect();
     remarks.iter().for_each(|remark| annotate(file, remark));
 
     let Some(mut opened) = played else {
         print_stderr(&messages.join("\n"));
-        return 2;
+        return Outcome::Invalid;
     };
 
-    if passed {
-        let stuck = opened.run.stuck().map_or(String::new(), |stuck| format!(" ({stuck})"));
-        let others = if others.is_empty() { others } else { format!(" (also violated: {others})") };
-        print_styled(&[(GOOD, "ok"), (PLAIN, &format!("    {file}")), (WARNING, &(others + &stuck))]);
-        messages.iter().for_each(|hint| print(hint));
-    } else {
-        let end = opened.run.position();
-        print_styled(&[(BAD, "FAIL"), (PLAIN, &format!("  {file}"))]);
-        let report = report::of(&mut opened, end, &messages);
-        report.lines.iter().for_each(|(style, line)| print_styled(&[(*style, line)]));
+    match outcome {
+        Outcome::Passed => {
+            let stuck = opened.run.stuck().map_or(String::new(), |stuck| format!(" ({stuck})"));
+            let others = if others.is_empty() { others } else { format!(" (also violated: {others})") };
+            print_styled(&[(GOOD, "ok"), (PLAIN, &format!("    {file}")), (WARNING, &(others + &stuck))]);
+            messages.iter().for_each(|hint| print(hint));
+        }
+        Outcome::Inconclusive => messages.iter().for_each(|message| print_styled(&[(WARNING, message)])),
+        Outcome::Failed | Outcome::Invalid => {
+            let end = opened.run.position();
+            print_styled(&[(BAD, "FAIL"), (PLAIN, &format!("  {file}"))]);
+            let report = report::of(&mut opened, end, &messages, true);
+            report.lines.iter().for_each(|(style, line)| print_styled(&[(*style, line)]));
+        }
     }
-    u8::from(!passed)
+    outcome
 }
 
 fn format_remark(file: &str, remark: &Remark) -> String {
-    let hint = if remark.kind == "hint" { "hint: " } else { "" };
-    report::located(file, remark.line, remark.column, &format!("{hint}{}", remark.text))
+    let label = match remark.kind {
+        "hint" => "hint: ",
+        "unknown" => "inconclusive: ",
+        _ => "",
+    };
+    report::located(file, remark.line, remark.column, &format!("{label}{}", remark.text))
 }
 
 /// In GitHub Actions, also prints the remark as an annotation, which GitHub shows next to the line.
 fn annotate(file: &str, Remark { line, column, kind, text }: &Remark) {
     if std::env::var("GITHUB_ACTIONS").is_ok_and(|set| set == "true") {
         let level = if *kind == "hint" { "notice" } else { "error" };
-        let text = text.replace('%', "%25").replace('\n', "%0A");
-        print(&format!("::{level} file={file},line={line},col={column}::{text}"));
+        let escaped = |text: &str| text.replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A");
+        let file = escaped(file).replace(':', "%3A").replace(',', "%2C");
+        print(&format!("::{level} file={file},line={line},col={column}::{}", escaped(text)));
     }
 }

@@ -17,7 +17,9 @@ pub(crate) fn expand_wildcards(arguments: &[String]) -> Vec<String> {
 /// As in a shell, both skip hidden files and folders.
 fn matches_of(pattern: &str) -> Vec<String> {
     let literals: Vec<String> = pattern.split('*').map(glob::Pattern::escape).collect();
-    let paths = glob::glob(&literals.join("*")).into_iter().flatten().flatten();
+    let found = glob::glob(&literals.join("*")).into_iter().flatten();
+    // An unreadable folder stays in the list, so that the command refuses it instead of skipping its files.
+    let paths = found.map(|path| path.unwrap_or_else(|error| error.path().to_owned()));
 
     // The library's own option for hidden files panics if a folder has a name in it that isn't UTF-8.
     let spelt_out = hidden_names(Path::new(pattern));

@@ -55,15 +55,38 @@ fn a_puzzle_is_found_by_the_address_of_its_page() {
 }
 
 #[test]
-fn a_phrase_that_the_shell_has_split_gets_a_warning() {
-    let (code, out, err) = run(&["assign", PUZZLE, "Ann", "--secret", "'amber", "owl'"]);
-    assert_eq!((code, out.lines().count()), (0, 3), "{err}");
-    assert!(err.contains("the secret “'amber” has an unmatched") && err.contains("“owl'” has an"), "{err}");
+fn assign_refuses_a_phrase_that_the_shell_has_split() {
+    let assign = |words: &[&str]| run_on(&[&["assign", PUZZLE], words].concat(), "Ann\n");
+    for (line, cause) in [
+        ("Ann --secret 'amber owl 41'", "the secret “'amber” has an unmatched quote"),
+        ("- --secret “amber owl”", "the secret ““amber” has an unmatched quote"),
+        ("Ann --secret amber owl 41", "“owl” could be a student or the rest of the secret"),
+        ("--secret=amber owl -", "“owl” could be a student or the rest of the secret"),
+        ("'Ann Lee' --secret owl", "the student “'Ann” has an unmatched quote"),
+        ("- --column Student ID --secret owl", "“ID” was given as a student along with the class list"),
+    ] {
+        let (code, out, err) = assign(&line.split(' ').collect::<Vec<_>>());
+        assert!(code == 2 && out.is_empty() && err.starts_with(cause), "{line}: {out}{err}");
+    }
 
-    let warns =
-        |secret: &str| run(&["grade", PUZZLE, "--secret", secret, GAME]).2.contains("unmatched quote");
-    assert_eq!(["'amber", "\"amber", "“amber", "owl’"].map(warns), [true; 4]);
-    assert_eq!(["O'Brien", "'O'Brien'", "the \"owl\""].map(warns), [false; 3]);
+    for secret in ["O'Brien", "'O'Brien'", "students'", "'tis the season"] {
+        assert_eq!(assign(&["Ann", "--secret", secret]).0, 0, "{secret}");
+    }
+    assert_eq!(assign(&["--secret", "amber owl", "Ann"]).0, 0);
+}
+
+#[test]
+fn grade_still_uses_half_a_secret_and_warns_about_it() {
+    let (code, out, err) = run(&["grade", PUZZLE, "--secret", "'amber", GAME]);
+    assert!(code == 1 && out.starts_with('✗'), "{out}{err}");
+    assert!(err.starts_with("warning: the secret “'amber” has an unmatched quote"), "{err}");
+}
+
+#[test]
+fn a_column_without_a_class_list_gets_a_warning() {
+    let (code, out, _) = run(&["assign", PUZZLE, "Ann", "--secret", "owl"]);
+    let warning = "warning: --column has no effect without a class list\n".to_owned();
+    assert_eq!(run(&["assign", PUZZLE, "Ann", "--secret", "owl", "--column", "ID"]), (code, out, warning));
 }
 
 /// Returns the link and the solution for each student.

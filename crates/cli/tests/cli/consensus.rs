@@ -397,6 +397,11 @@ fn an_inconclusive_check_is_reported_separately_and_fails_expectations() {
     let (code, out, _) = run_on(&["run", "-"], &text);
     assert_eq!(code, 3, "{out}");
     assert!(out.contains("15 of 16 invariants hold, 1 could not be checked, "), "{out}");
+    let first = "-:26:1: inconclusive: linearizability couldn't be checked: ";
+    assert!(out.starts_with(first), "{out}");
+    let (code, out, _) = run_on(&["verify", "-"], &text);
+    assert!(code == 3 && out.starts_with(first), "{code} {out}");
+
     let claims = "expect not violated(linearizability)\nexpect violations == 0\nexpect holds(log-matching)\n";
     let (code, out, _) = run_on(&["verify", "-"], &(text + claims));
     assert_eq!(code, 1, "{out}");
@@ -514,42 +519,6 @@ fn a_counterexample_keeps_the_settings_of_its_file_and_verifies() {
     assert!(scenario.matches("caption").count() < 6, "{scenario}");
     let (code, out, err) = run_on(&["verify", "-"], scenario);
     assert_eq!(code, 0, "{out}{err}");
-}
-
-#[test]
-fn merged_shards_match_the_unsharded_search() {
-    let part = |number: u32| {
-        let shard = format!("{number}/3");
-        run(&["explore", "paxos", "--runs", "20", "--shard", &shard]).1
-    };
-    let parts = [part(1), part(2), part(3)];
-    let (code, _, whole) = run(&["explore", "paxos", "--runs", "20"]);
-    let (merged, _, summary) = run_on(&["explore", "--merge", "-"], parts.concat());
-    assert!(summary.contains("20 runs"), "{summary}");
-    let (_, events) = summary.rsplit_once("schedules, ").expect("the events are counted");
-    let (events, _) = events.split_once(" in ").expect("the events are counted");
-    assert!((code, merged) == (0, 0) && whole.contains(events), "{whole}{summary}");
-
-    // Windows PowerShell's `>` writes UTF-16.
-    let utf16: Vec<u8> =
-        format!("\u{feff}{}", parts.concat()).encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_eq!(run_on(&["explore", "--merge", "-"], utf16).0, 0);
-
-    let (code, _, summary) = run_on(&["explore", "--merge", "-"], parts[..2].concat());
-    assert!(code == 2 && summary.ends_with("1 of 3 shards are missing: 3\n"), "{summary}");
-}
-
-#[test]
-fn merging_needs_the_result_of_a_shard() {
-    let inputs = [
-        ("{\"stand\":\"searching\",\"runs\":5}\n", "no shard results in standard input"),
-        ("{\"shard\":[0,0],\"runs\":0}\n", "-:1: this isn't output from"),
-        ("{\"shard\":[1,1]}\n", "-:1: this isn't output from"),
-    ];
-    for (input, error) in inputs {
-        let (code, out, err) = run_on(&["explore", "--merge", "-", "--json"], input);
-        assert!(code == 2 && out.is_empty() && err.starts_with(error), "{input}: {code} {out}{err}");
-    }
 }
 
 #[test]
@@ -695,29 +664,46 @@ fn a_printed_scenario_names_its_engine() {
 }
 
 #[test]
-fn an_argument_without_effect_gets_a_warning_and_keeps_the_exit_code() {
-    let shard = run(&["explore", "raft", "--runs", "1", "--shard", "1/1"]).1;
-    let game = "#build-paxos-3=2.";
-    for (plain, extra, expected) in [
-        ("explore raft --runs 1", "--servers 7", "--servers has no effect without --exhaustive"),
-        ("explore raft --runs 1", "--once", "--once has no effect without --exhaustive"),
-        ("explore --merge -", "--seed 2", "--seed has no effect with --merge"),
-        ("explore --merge -", "--exhaustive", "--exhaustive has no effect with --merge"),
-        ("plan --list", "--json", "--json has no effect with --list"),
-        ("plan --list", "etcd", "the plan has no effect with --list"),
-        ("rules raft up-to-date-log", "--all", "--all has no effect when a rule is named"),
-        (
-            "assign make-n3-lead Ann --secret owl",
-            "--column ID",
-            "--column has no effect without a class list",
-        ),
-        (&format!("grade build-paxos {game}"), "--column ID", "--column has no effect without a class list"),
+fn an_argument_that_a_result_would_ignore_is_refused() {
+    for (line, ignored) in [
+        ("explore raft --runs 1 --servers 7", "--servers"),
+        ("explore raft --seed 2 --once", "--once"),
+        ("explore raft --shard 1/2 --terms 3", "--terms"),
+        ("explore --merge - --invariant agreement", "--invariant"),
+        ("explore --merge - --exhaustive", "--exhaustive"),
+        ("plan --list --json", "--json"),
+        ("plan cluster.plan --list", "--list"),
     ] {
-        let run_line = |line: &str| run_on(&line.split(' ').collect::<Vec<_>>(), &shard);
-        let (code, out, err) = run_line(plain);
-        assert!(code < 2 && !err.contains("warning"), "{plain}: {err}");
-        assert_eq!(run_line(&format!("{plain} {extra}")), (code, out, format!("warning: {expected}\n{err}")));
+        let (code, out, err) = run(&line.split(' ').collect::<Vec<_>>());
+        assert!(code == 2 && out.is_empty() && err.contains(ignored), "{line}: {code} {out}{err}");
     }
+}
+
+#[test]
+fn run_exits_with_3_and_starts_with_what_it_has_not_checked() {
+    for (script, first) in [
+        ("expect n1.up != yes", "-:3:17: warning: unknown value `yes`"),
+        ("expect never(leader.term > 1)", "-:3:8: inconclusive: never(leader.term > 1) couldn't be checked"),
+        ("compare zab\nexpect zab(leaders == 7)", "-:4:8: inconclusive: only `consensus verify` checks"),
+        (
+            "rival\nconsensus 1\nprotocol raft\nexpect leaders == 7",
+            "-:6:8: inconclusive: only `consensus verify` plays",
+        ),
+    ] {
+        let text = format!("consensus 1\nprotocol raft\n{script}\n");
+        let (code, out, err) = run_on(&["run", "-"], &text);
+        assert!(code == 3 && format!("{err}{out}").starts_with(first), "{script}: {code} {err}{out}");
+        assert_eq!(run(&["run", run_on(&["link", "-"], &text).1.trim()]).0, 3, "{script}");
+    }
+
+    let failing = "consensus 1\nprotocol raft\nexpect never(leader.term > 1)\nexpect leader\n";
+    assert_eq!(["run", "verify"].map(|command| run_on(&[command, "-"], failing).0), [1, 1]);
+}
+
+#[test]
+fn a_link_replaces_the_fragment_of_the_page() {
+    let link = |page: &str| run(&["link", FIXTURE, "--page", page]);
+    assert_eq!(link("https://playground.example/?present#old"), link("https://playground.example/?present"));
 }
 
 #[cfg(target_os = "linux")]

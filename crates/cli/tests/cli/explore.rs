@@ -152,6 +152,19 @@ fn an_exhaustive_search_reports_its_state_count() {
 }
 
 #[test]
+#[ignore = "slow"]
+fn a_search_that_runs_out_of_memory_is_incomplete() {
+    let line =
+        "explore raft --exhaustive --servers 12 --no-symmetry --once --memory 1 --invariant election-safety";
+    let (code, out, err) = run(&line.split(' ').collect::<Vec<_>>(), "");
+    assert_eq!((code, out.as_str()), (3, ""), "{err}");
+    assert!(
+        err.starts_with("incomplete: the search reached its memory limit") && !err.contains("held"),
+        "{err}"
+    );
+}
+
+#[test]
 fn an_exhaustive_search_prints_its_counterexample_as_text_or_json() {
     let call = ["explore", "raft", "--exhaustive", "--without", "up-to-date-log"];
     let (code, out, err) = run(&call, "");

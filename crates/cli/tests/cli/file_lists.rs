@@ -66,6 +66,44 @@ fn a_wildcard_skips_hidden_files_and_folders_unless_it_spells_out_their_dot() {
 }
 
 #[test]
+fn verify_counts_a_failure_for_more_than_an_inconclusive_file() {
+    let scripts = ["", "expect never(leader.term > 1)", "expect leader"];
+    let [passes, unchecked, fails] = scripts.map(|script| format!("consensus 1\nprotocol raft\n{script}\n"));
+    let folder = Folder::with("worst", &[("passes", &passes), ("unchecked", &unchecked), ("fails", &fails)]);
+
+    let (code, out, _) = folder.run("verify unchecked passes");
+    assert!(code == 3 && out.starts_with("unchecked:3:8: inconclusive: "), "{code} {out}");
+    assert_eq!(folder.run("verify fails unchecked").0, 1);
+}
+
+#[test]
+fn an_annotation_escapes_the_name_of_its_file() {
+    let folder =
+        Folder::with("annotation", &[("a,b 100%.txt", "consensus 1\nprotocol raft\nexpect leader\n")]);
+    let mut command = consensus(&["verify", "a,b 100%.txt"]);
+    let output = command.current_dir(&folder.0).env("GITHUB_ACTIONS", "true").output();
+    let (_, out, _) = captured(&output.expect("the process starts"));
+    assert!(out.starts_with("::error file=a%2Cb 100%25.txt,line=3,col=8::leader does not hold"), "{out}");
+}
+
+#[test]
+fn a_missing_class_list_does_not_become_a_student() {
+    let folder = Folder::with("missing-list", &[("class.csv", "Ann\n"), ("lists/a.csv", "Ann\n")]);
+    let assign = |student: &str| {
+        let mut command = consensus(&["assign", "make-n3-lead", student, "--secret", "owl"]);
+        captured(&command.current_dir(&folder.0).output().expect("the process starts"))
+    };
+
+    for list in ["my class.csv", "Lab 2.XLSX", "class", "class.cvs", "lists", "lists/b", "lab*"] {
+        let (code, out, err) = assign(list);
+        assert!(code == 2 && out.is_empty() && err.starts_with(&format!("{list}: ")), "{list}: {out}{err}");
+    }
+    for name in ["ann.lee", "2027/0417", "Ravi s/o Kumar", "'t Hart"] {
+        assert_eq!(assign(name).0, 0, "{name}");
+    }
+}
+
+#[test]
 fn no_command_succeeds_on_nothing() {
     let folder = Folder::with("nothing", &[("empty.txt", ""), ("blank.txt", "\r\n \n")]);
     for command in COMMANDS {

@@ -8,4 +8,5 @@ mod consensus;
 mod explore;
 mod file_lists;
 mod plan;
+mod shards;
 mod trace;
