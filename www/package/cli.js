@@ -2,7 +2,7 @@
 // The npm package's CLI. It checks scenarios, creates links and pictures from them, and attacks users'
 // programs. It only requires Node.
 
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { attack } from "../workshop/cli/attack.js";
@@ -15,7 +15,7 @@ import { link, open, verify } from "./cli/scenarios.js";
 import { expandWildcards } from "./cli/wildcards.js";
 
 const USAGE = `usage:
-  consensus-playground verify FILE...              run scenarios; exit 1 if an expectation fails
+  consensus-playground verify FILE...              run scenarios; exit 1 if an expectation fails, 3 if one can't be checked
   consensus-playground link FILE [--page ADDRESS]  print a scenario's link, optionally as a full URL
   consensus-playground picture FILE|LINK [FILE.svg|FILE.png] [--at STEP|TIME] [--colours light|dark|auto] [--width N]
                                                    draw one moment (default: where the scenario opens, or its end)
@@ -46,6 +46,9 @@ const loadDrawing = () => import("./cli/picture.js");
 async function picture(args) {
   const { animationOf, pictureOf, readPicture } = await loadDrawing();
   const { run: what, file, where, appearance } = readPicture(args);
+  if (isSameFile(what, file))
+    throw new Error(`${file}: the picture would replace the scenario that it shows`);
+
   const { Run } = await loadEngine();
   const run = /#|:\/\//.test(what) ? Run.fromLink(what) : await open(what);
 
@@ -59,6 +62,17 @@ async function picture(args) {
   if (file) writeFileSync(file, file.endsWith(".png") ? (await loadRasteriser()).png(svg) : svg);
   else process.stdout.write(svg);
   return 0;
+}
+
+/**
+ * Returns true if both paths lead to one existing file, even through a link.
+ * @param {string} one
+ * @param {string} other
+ */
+function isSameFile(one, other) {
+  if (!existsSync(one) || !existsSync(other)) return false;
+  const [first, second] = [one, other].map((file) => statSync(file, { bigint: true }));
+  return first.dev === second.dev && first.ino === second.ino;
 }
 
 /** Returns a rasteriser that has the package's fonts. */

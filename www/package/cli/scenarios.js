@@ -12,22 +12,33 @@ import { annotate, plain, print, printError } from "./output.js";
  * @returns {{ verify(): Promise<any>, link(): Promise<string> } | null}
  */
 
+/** The exit code for each kind of remark. */
+const EXIT_CODES = { hint: 0, failure: 1, error: 2, unknown: 3 };
+/** The prefix of a remark's text, for the kinds that have one. */
+const LABELS = { hint: "hint: ", unknown: "inconclusive: " };
+
 /**
- * Runs scenarios and checks their expectations. Returns the highest exit code.
+ * Returns the worst of some exit codes. A failure counts for more than a check that couldn't be made.
+ * @param {number[]} codes
+ */
+const worst = (codes) => [2, 1, 3].find((code) => codes.includes(code)) ?? 0;
+
+/**
+ * Runs scenarios and checks their expectations. Returns the worst exit code.
  * @param {string[]} files
  * @param {Takeover} takeOver
  */
 export async function verify(files, takeOver) {
-  let code = 0;
+  const codes = [];
   for (const file of files) {
     try {
-      code = Math.max(code, await verifyOne(file, takeOver));
+      codes.push(await verifyOne(file, takeOver));
     } catch (error) {
       printError(error);
-      code = 2; // the remaining files are still checked
+      codes.push(EXIT_CODES.error); // the remaining files are still checked
     }
   }
-  return code;
+  return worst(codes);
 }
 
 /**
@@ -41,16 +52,21 @@ async function verifyOne(file, takeOver) {
     ? await other.verify()
     : (await loadEngine()).Author.verify(text);
 
-  const passed = remarks.every(({ kind }) => kind === "hint");
-  const others = alsoViolated.length > 0 ? ` (also violated: ${alsoViolated.join(", ")})` : "";
-  print(passed ? `ok    ${file}${others}${stuck ? ` (${stuck})` : ""}` : `FAIL  ${file}`);
-  for (const remark of remarks) {
-    const { line, column, kind, text } = remark;
-    print(`${file}:${line}:${column}: ${kind === "hint" ? "hint: " : ""}${text}`);
-    annotate(kind === "hint" ? "notice" : "error", file, remark, text);
+  const code = worst(remarks.map(({ kind }) => EXIT_CODES[kind]));
+  if (code === EXIT_CODES.unknown) {
+    // There is no line with a verdict, so the first one has to say what wasn't checked.
+    remarks.sort((one, other) => Number(one.kind === "hint") - Number(other.kind === "hint"));
+  } else {
+    const others = alsoViolated.length > 0 ? ` (also violated: ${alsoViolated.join(", ")})` : "";
+    print(code === 0 ? `ok    ${file}${others}${stuck ? ` (${stuck})` : ""}` : `FAIL  ${file}`);
   }
 
-  return remarks.some(({ kind }) => kind === "error") ? 2 : Number(!passed);
+  for (const remark of remarks) {
+    const { line, column, kind, text } = remark;
+    print(`${file}:${line}:${column}: ${LABELS[kind] ?? ""}${text}`);
+    annotate(kind === "hint" ? "notice" : "error", file, remark, text);
+  }
+  return code;
 }
 
 /**
@@ -63,7 +79,7 @@ export async function link(file, takeOver, page = "") {
   const text = read(file);
   const other = takeOver(file, text);
   const fragment = other ? await other.link() : (await open(file, text)).toLink(false);
-  console.log(`${page}#${fragment}`);
+  console.log(`${page.split("#")[0]}#${fragment}`);
   return 0;
 }
 
