@@ -2,7 +2,7 @@
 // The npm package's CLI. It checks scenarios, creates links and pictures from them, and attacks users'
 // programs. It only requires Node.
 
-import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { attack } from "../workshop/cli/attack.js";
@@ -46,9 +46,6 @@ const loadDrawing = () => import("./cli/picture.js");
 async function picture(args) {
   const { animationOf, pictureOf, readPicture } = await loadDrawing();
   const { run: what, file, where, appearance } = readPicture(args);
-  if (isSameFile(what, file))
-    throw new Error(`${file}: the picture would replace the scenario that it shows`);
-
   const { Run } = await loadEngine();
   const run = /#|:\/\//.test(what) ? Run.fromLink(what) : await open(what);
 
@@ -62,17 +59,6 @@ async function picture(args) {
   if (file) writeFileSync(file, file.endsWith(".png") ? (await loadRasteriser()).png(svg) : svg);
   else process.stdout.write(svg);
   return 0;
-}
-
-/**
- * Returns true if both paths lead to one existing file, even through a link.
- * @param {string} one
- * @param {string} other
- */
-function isSameFile(one, other) {
-  if (!existsSync(one) || !existsSync(other)) return false;
-  const [first, second] = [one, other].map((file) => statSync(file, { bigint: true }));
-  return first.dev === second.dev && first.ino === second.ino;
 }
 
 /** Returns a rasteriser that has the package's fonts. */

@@ -60,7 +60,7 @@ test("a picture never replaces its own scenario", () => {
 
   const cli = fileURLToPath(new URL("../../../www/package/cli.js", import.meta.url));
   const { status, stderr } = spawnSync(process.execPath, [cli, "picture", scenario, picture]);
-  expect([status, String(stderr)]).toEqual([2, expect.stringContaining("would replace the scenario")]);
+  expect([status, String(stderr)]).toEqual([2, expect.stringContaining("also reads this file")]);
   expect(readFileSync(scenario, "utf8")).toBe("consensus 1\nprotocol raft\n");
 });
 
