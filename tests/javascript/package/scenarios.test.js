@@ -1,7 +1,7 @@
 // The npm CLI's commands for scenarios, and its wildcards.
 
 import { spawnSync } from "node:child_process";
-import { linkSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { linkSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -77,4 +77,12 @@ test.each([
 
   for (const tree of [path.join(folder, "tree"), path.relative(".", path.join(folder, "tree"))])
     expect(expandWildcards(path.join(tree, pattern))).toEqual(expected.map((file) => path.join(tree, file)));
+});
+
+test("a wildcard matches a link to a folder", () => {
+  const [ann, bob] = [write("class/ann/raft.js"), write("elsewhere/bob/raft.js")].map(path.dirname);
+  const linked = path.join(folder, "class", "bob");
+  symlinkSync(bob, linked, "junction");
+
+  expect(expandWildcards(path.join(folder, "class", "*"))).toEqual([ann, linked]);
 });

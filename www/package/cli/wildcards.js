@@ -15,7 +15,11 @@ export function expandWildcards(argument) {
 
   const pattern = argument.split("*").map(convertPathToPattern).join("*");
   const options = { absolute: path.isAbsolute(argument), onlyFiles: false, expandDirectories: false };
+  // The library lists what is in a linked folder, but not the link itself, which may be a student's submission.
+  const folders = globSync(`${pattern}/*`, options).map((inside) => path.dirname(inside));
   // A folder is matched with a trailing slash.
-  const matches = globSync(pattern, options).map((match) => path.normalize(match.replace(/\/$/, "")));
-  return matches.length > 0 ? matches.sort() : [argument];
+  const found = globSync(pattern, options).map((match) => match.replace(/\/$/, ""));
+
+  const matches = new Set([...found, ...folders].map((match) => path.normalize(match)));
+  return matches.size > 0 ? [...matches].sort() : [argument];
 }
