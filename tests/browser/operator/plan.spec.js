@@ -47,10 +47,43 @@ test("a round-trip field accepts a ping summary and reverts after invalid input"
   await expect(page).toHaveURL(/rtt=23\.4$/);
 });
 
-test("on a phone, the map's controls don't overlap or leave the screen", async ({ page }) => {
+test("a new region gets the built-in round trips, and a custom one has to be given its own", async ({
+  page,
+}) => {
+  await page.goto("./#plan/etcd/virginia=2,ireland=2");
+  const field = (ends) => page.getByRole("textbox", { name: `Round trip between ${ends}` });
+  const recommendation = page.locator(".recommendation");
+  await field("Virginia and Ireland").fill("76");
+  await page.getByRole("combobox", { name: "Add a region" }).focus();
+  await page.getByRole("combobox", { name: "Add a region" }).selectOption("ap-southeast-2");
+  await expect(field("Ireland and ap-southeast-2")).toHaveValue("265");
+  await expect(recommendation).toContainText("Raise the election timeout to 3 s.");
+
+  await page.getByRole("combobox", { name: "Add a region" }).selectOption("my-region");
+  await expect(page).toHaveURL(/rtt=76(,auto){5}$/);
+  await page.reload();
+  await expect(caption(page)).toContainText("Enter the 3 missing round trips.");
+  await expect(page.locator(".rows .row")).toHaveCount(0);
+
+  for (const region of ["Virginia", "Ireland", "ap-southeast-2"]) {
+    await field(`${region} and my-region`).fill("400");
+    await page.keyboard.press("Enter");
+  }
+  await expect(recommendation).toContainText("Raise the election timeout to 5 s.");
+});
+
+test("a double click adds two servers", async ({ page }) => {
+  await page.goto("./#plan/etcd/virginia=3");
+  await page.getByRole("button", { name: "Add a server to Virginia" }).dblclick();
+  await expect(page).toHaveURL(/virginia=5$/);
+});
+
+test("the map's controls and labels don't overlap or leave the screen", async ({ page }) => {
   const plans = [
     "virginia=2,washington=2,ireland=2",
     "virginia=3,washington=2",
+    "virginia=5,ireland=4",
+    "virginia=2,us-west-2=2,eu-west-1=1,ap-southeast-2=1",
     "virginia=1,washington=2,ireland=2,tokyo=1,singapore=1",
     "virginia=2,singapore=2",
     "virginia=9",
@@ -59,20 +92,23 @@ test("on a phone, the map's controls don't overlap or leave the screen", async (
   for (const plan of plans) {
     await page.goto(`./#plan/etcd/${plan}`);
     await expect(page.locator(".place")).toHaveCount(plan.split(",").length);
-    for (const width of [320, 390]) {
+    await expect(page.locator(".write").first()).toBeVisible();
+    for (const width of [320, 390, 1024, 1280]) {
       await page.setViewportSize({ width, height: 664 });
-      const misplaced = await page.locator(".ground :is(button, select, .trip, h3)").evaluateAll((all) => {
-        const boxes = all.map((control) => [
-          control.ariaLabel ?? control.textContent,
-          control.getBoundingClientRect(),
-        ]);
-        const overlap = (a, b) =>
-          a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-        const isOffScreen = ({ left, right }) => left < 0 || right > innerWidth;
-        return boxes
-          .filter(([, a]) => isOffScreen(a) || boxes.some(([, b]) => a !== b && overlap(a, b)))
-          .map(([name]) => name);
-      });
+      const misplaced = await page
+        .locator(".ground :is(button, select, .trip, h3, p):visible")
+        .evaluateAll((all) => {
+          const boxes = all.map((control) => [
+            control.ariaLabel ?? control.textContent,
+            control.getBoundingClientRect(),
+          ]);
+          const overlap = (a, b) =>
+            a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+          const isOffScreen = ({ left, right }) => left < 0 || right > innerWidth;
+          return boxes
+            .filter(([, a]) => isOffScreen(a) || boxes.some(([, b]) => a !== b && overlap(a, b)))
+            .map(([name]) => name);
+        });
       expect(misplaced, `${plan} at ${width} px`).toEqual([]);
     }
   }

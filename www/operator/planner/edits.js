@@ -3,8 +3,10 @@
 
 /** @import { PlanAnswer as Answer } from "../../engine/types" */
 
-/** The initial round trip to a new region, in milliseconds, if the plan has its own round trips. */
-const PLACEHOLDER_ROUND_TRIP = "50";
+/** Leaves a round trip to the engine, which uses its built-in figure or asks for one. */
+const BUILT_IN = "auto";
+/** Matches milliseconds with a thousands separator. A round trip is at most 5,000 ms, so "23,456" has decimals. */
+const THOUSANDS = /^([1-9])[,\s](\d{3}(?:\.\d+)?\s*(?:ms)?)$/i;
 const CUSTOM_REGION = "my-region";
 
 /** @param {string} text */
@@ -65,7 +67,7 @@ export function withServers(answer, key, change) {
 
   const site = plan.sites.find(([name]) => name === key);
   if (site) site[1] = String(Number(site[1]) + change);
-  else plan.sites.push([key, "1"]);
+  else if (change > 0) plan.sites.push([key, "1"]);
   const sites = plan.sites.filter(([, count]) => Number(count) > 0);
   const after = sites.map(([name]) => name);
 
@@ -84,7 +86,7 @@ export function withServers(answer, key, change) {
 }
 
 /**
- * Returns the round trips between the regions in `after`, reusing those that the answer has.
+ * Returns the round trips between the regions in `after`, keeping the user's own.
  * @param {Answer} answer
  * @param {string[]} before the regions of the answer
  * @param {string[]} after
@@ -93,20 +95,27 @@ function carriedOver({ links }, before, after) {
   return after.flatMap((high, index) =>
     after.slice(0, index).map((low) => {
       const link = links.find(({ ends: [from, to] }) => before[from] === low && before[to] === high);
-      return link?.roundTrip ?? PLACEHOLDER_ROUND_TRIP;
+      return spelt(link);
     }),
   );
 }
+
+/** @param {Answer["links"][number]} [link] */
+const spelt = (link) => (link?.isOwn ? link.roundTrip : BUILT_IN);
 
 /**
  * Returns the plan with one round trip replaced.
  * @param {Answer} answer
  * @param {number} index of the link in the answer
- * @param {string} input what the user typed: milliseconds, or a ping summary
+ * @param {string} input what the user typed: milliseconds, a ping summary, or nothing for the built-in figure
  */
 export function withRoundTrip({ words, links }, index, input) {
-  // In a field for a single number a comma is a decimal point, whereas in a plan it separates round trips.
-  const roundTrip = input.trim().replace(/(\d),(\d)/g, "$1.$2");
-  const roundTrips = links.map((link, other) => (other === index ? roundTrip : link.roundTrip));
+  // In a plan a comma separates round trips, whereas in a field it marks thousands or decimals.
+  const roundTrip =
+    input
+      .trim()
+      .replace(THOUSANDS, "$1$2")
+      .replace(/,(?=\d)/g, ".") || BUILT_IN;
+  const roundTrips = links.map((link, other) => (other === index ? roundTrip : spelt(link)));
   return withSetting(words, `rtt=${roundTrips.join()}`);
 }

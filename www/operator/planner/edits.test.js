@@ -15,7 +15,12 @@ const PAIRS = [
  * @param {string[]} roundTrips
  */
 function answer(words, roundTrips, isCustom = false) {
-  const links = roundTrips.map((roundTrip, index) => ({ ends: PAIRS[index], roundTrip }));
+  const own = words.split("rtt=")[1]?.split(",") ?? [];
+  const links = roundTrips.map((roundTrip, index) => ({
+    ends: PAIRS[index],
+    roundTrip,
+    isOwn: own[index] === roundTrip,
+  }));
   return /** @type {Answer} */ (/** @type {unknown} */ ({ words, links, places: [{ isCustom }] }));
 }
 
@@ -39,18 +44,28 @@ test("servers can be added and removed, and a region is removed with its last se
 test("custom round trips stay with their regions", () => {
   const three = answer("etcd/a=1,b=1,c=1/rtt=10,20,30", ["10", "20", "30"]);
   expect(withServers(three, "a", -1)).toBe("etcd/b=1,c=1/rtt=30");
-  expect(withServers(three, "d", 1)).toBe("etcd/a=1,b=1,c=1,d=1/rtt=10,20,30,50,50,50");
+  expect(withServers(three, "d", 1)).toBe("etcd/a=1,b=1,c=1,d=1/rtt=10,20,30,auto,auto,auto");
 });
 
 test("a plan gets round trips of its own once it needs one for a custom region", () => {
   const known = answer("etcd/virginia=2,ireland=1", ["74"]);
   expect(withServers(known, customRegion(["my-region"]), 1)).toBe(
-    "etcd/virginia=2,ireland=1,my-region-2=1/rtt=74,50,50",
+    "etcd/virginia=2,ireland=1,my-region-2=1/rtt=auto,auto,auto",
   );
-  expect(withServers(answer("etcd/dc=3", [], true), "paris", 1)).toBe("etcd/dc=3,paris=1/rtt=50");
+  expect(withServers(answer("etcd/dc=3", [], true), "paris", 1)).toBe("etcd/dc=3,paris=1/rtt=auto");
 });
 
-test("a round trip may have a decimal comma", () => {
-  const three = answer("etcd/a=1,b=1,c=1/rtt=10,20,30", ["10", "20", "30"]);
-  expect(withRoundTrip(three, 1, " 23,5 ")).toBe("etcd/a=1,b=1,c=1/rtt=10,23.5,30");
+test.each([
+  [" 23,5 ", "23.5"],
+  ["23,456", "23.456"],
+  ["0,400", "0.400"],
+  [",5", ".5"],
+  ["1,200", "1200"],
+  ["1 200 ms", "1200 ms"],
+  ["1,200.5", "1200.5"],
+  ["1,100/1,200/1,300/0,100", "1.100/1.200/1.300/0.100"],
+  ["", "auto"],
+])("a round trip typed as “%s” is %s, and the built-in ones stay built in", (typed, expected) => {
+  const three = answer("etcd/paris=1,london=1,oslo=1/rtt=10,20,auto", ["10", "20", "30"]);
+  expect(withRoundTrip(three, 1, typed)).toBe(`etcd/paris=1,london=1,oslo=1/rtt=10,${expected},auto`);
 });

@@ -14,7 +14,7 @@ import { html, nothing, svg } from "../../ui/element.js";
  */
 
 /**
- * The centre of each region, indexed by the number of regions.
+ * The centre of each region, indexed by the number of regions. A plan with more is shown as a list.
  * @type {Point[][]}
  */
 // biome-ignore format: one layout per line
@@ -23,20 +23,18 @@ const LAYOUTS = [
   [[50, 30]],
   [[24, 30], [76, 30]],
   [[50, 13], [18, 64], [82, 64]],
-  [[30, 13], [70, 13], [14, 62], [86, 62]],
-  [[50, 10], [15, 24], [85, 24], [28, 66], [72, 66]],
 ];
 
 const MAX_SERVERS = 9;
-/** The longest region name that fits on the map on a phone, in characters. */
-const MAX_NAME_ON_PHONE = 16;
+/** The longest region name that fits on a narrow map, in characters. */
+const MAX_NAME_IF_NARROW = 9;
 
 /**
  * Returns the style for a position. It's set as a property because the Content Security Policy forbids style
  * attributes.
- * @param {number[]} point
+ * @param {number[]} [point] a list needs none
  */
-const positioned = ([x, y]) => `left:${x}%;top:${y}%`;
+const positioned = (point) => (point ? `left:${point[0]}%;top:${point[1]}%` : "");
 
 /** @param {Region[]} regions */
 const countServers = (regions) => regions.reduce((sum, { servers }) => sum + servers, 0);
@@ -46,60 +44,52 @@ const countServers = (regions) => regions.reduce((sum, { servers }) => sum + ser
  * @param {Edits} edits
  */
 export function renderMap({ places, links }, edits) {
-  const points = LAYOUTS[places.length] ?? [];
-  const leader = places.findIndex(({ leads }) => leads);
-  const isMany = places.length > 3;
+  const layout = layoutOf(places);
+  const points = layout === "listed" ? null : LAYOUTS[places.length];
 
-  // On a phone, a crowded map becomes a list.
-  const isWide = (/** @type {Region} */ { servers, name }) =>
-    places.length > 1 ? servers > 2 || name.length > MAX_NAME_ON_PHONE : servers > 5;
-  const isCrowded = isMany || places.some(isWide);
-
-  // With many regions, only the leader's links are drawn. The others matter less and would hide the names.
-  const lines = links
-    .map(({ ends, roundTrip }, index) => {
-      const [one, other] = ends;
-      const [from, to] = (other === leader ? [other, one] : ends).map((end) => points[end]);
-      return { ends, roundTrip, index, from, to };
-    })
-    .filter(({ ends }) => !isMany || ends.includes(leader));
-
-  const strokes = lines.map(
-    ({ from: [x1, y1], to: [x2, y2] }) => svg`<line x1=${x1} y1=${y1} x2=${x2} y2=${y2} />`,
-  );
-  const roundTrips = lines.map(({ ends, roundTrip, index, from, to }) => {
-    const names = ends.map((end) => places[end].name).join(" and ");
-    const point = labelPoint(from, to, isMany);
+  const strokes = links.map(({ ends }) => {
+    if (!points) return nothing;
+    const [[x1, y1], [x2, y2]] = ends.map((end) => points[end]);
+    return svg`<line x1=${x1} y1=${y1} x2=${x2} y2=${y2} />`;
+  });
+  const roundTrips = links.map(({ ends: [one, other], roundTrip }, index) => {
+    const names = `${places[one].name} and ${places[other].name}`;
+    const point = points ? labelPoint(points[one], points[other]) : undefined;
     return renderRoundTrip(names, roundTrip, point, (input) => edits.setRoundTrip(index, input));
   });
 
-  const layout = `${isMany ? "many" : ""} ${places.length === 2 ? "two" : ""} ${isCrowded ? "crowded" : ""}`;
   return html`<div class="map ${layout}">
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">${strokes}</svg>
+    ${places.map((_, index) => renderRegion(places, index, points?.[index], edits))}
     ${roundTrips}
-    ${points.map((point, index) => renderRegion(places, index, point, edits))}
   </div>`;
 }
 
 /**
- * Returns the position of a line's label. It's off centre on sloping lines, to keep clear of the regions'
- * text.
+ * Returns `listed` if the regions would cover the round trips on any screen, and `crowded` if they would on a narrow one.
+ * @param {Region[]} regions
+ */
+function layoutOf(regions) {
+  const largest = Math.max(...regions.map(({ servers }) => servers));
+  if (regions.length === 1) return largest > 5 ? "crowded" : "";
+  if (regions.length >= LAYOUTS.length || largest > 3) return "listed";
+  return largest > 2 || regions.some(({ name }) => name.length > MAX_NAME_IF_NARROW) ? "crowded" : "";
+}
+
+/**
+ * Returns the position of a line's label. It's off centre on sloping lines, to keep clear of the upper region's text.
  * @param {Point} from
  * @param {Point} to
- * @param {boolean} isMany
  */
-function labelPoint(from, to, isMany) {
-  const [, fromY] = from;
-  const [, toY] = to;
-  const offCentre = fromY > toY ? 0.38 : 0.64;
-  const fraction = !isMany && fromY === toY ? 0.5 : offCentre;
+function labelPoint(from, to) {
+  const fraction = from[1] === to[1] ? 0.5 : 0.64;
   return from.map((start, axis) => start + (to[axis] - start) * fraction);
 }
 
 /**
  * @param {string} names of the two regions
- * @param {string} roundTrip in milliseconds
- * @param {number[]} point
+ * @param {string} roundTrip in milliseconds, or empty if the user has to supply it
+ * @param {number[] | undefined} point
  * @param {(input: string) => void} set
  */
 function renderRoundTrip(names, roundTrip, point, set) {
@@ -110,10 +100,11 @@ function renderRoundTrip(names, roundTrip, point, set) {
   };
 
   return html`
-    <label class="trip" .style=${positioned(point)} data-ends=${names}
+    <label class="trip ${roundTrip ? "" : "missing"}" .style=${positioned(point)} data-ends=${names}
       title="Round trip between ${names}. You can paste a ping summary.">
       <span class="sr">Round trip between ${names}, in ms</span>
-      <input inputmode="decimal" .value=${roundTrip} size=${Math.max(2, roundTrip.length)} @change=${change}>
+      <input inputmode="decimal" .value=${roundTrip} size=${Math.max(2, roundTrip.length)}
+        placeholder="?" ?required=${!roundTrip} @change=${change}>
       ms
     </label>`;
 }
@@ -121,7 +112,7 @@ function renderRoundTrip(names, roundTrip, point, set) {
 /**
  * @param {Region[]} regions
  * @param {number} index of the one to render
- * @param {Point} point
+ * @param {Point | undefined} point
  * @param {Edits} edits
  */
 function renderRegion(regions, index, point, edits) {
@@ -140,17 +131,16 @@ function renderRegion(regions, index, point, edits) {
 
   const loss = isVital ? "Losing it stops the cluster" : "Losing it leaves a quorum";
   const description = `${name}, ${servers === 1 ? "1 server" : `${servers} servers`}. ${fate}`;
+  // The buttons are beside the name, which stays where it is when a server is added.
   return html`<section class="place" .style=${positioned(point)} aria-label=${description}>
-    <div class="patch">
-      ${Array.from({ length: servers }, (_, offset) => renderServer(first + offset))}
-      <p class="count">
-        <button aria-label="Remove a server from ${name}" ?disabled=${total === 1}
-          @click=${() => edits.changeServers(key, -1)}>−</button>
-        <button aria-label="Add a server to ${name}" ?disabled=${total >= MAX_SERVERS}
-          @click=${() => edits.changeServers(key, 1)}>+</button>
-      </p>
+    <div class="patch">${Array.from({ length: servers }, (_, offset) => renderServer(first + offset))}</div>
+    <div class="count">
+      <button aria-label="Remove a server from ${name}" ?disabled=${total === 1}
+        @click=${() => edits.changeServers(key, -1)}>−</button>
+      <h3>${name}</h3>
+      <button aria-label="Add a server to ${name}" ?disabled=${total >= MAX_SERVERS}
+        @click=${() => edits.changeServers(key, 1)}>+</button>
     </div>
-    <h3>${name}</h3>
     ${write ? html`<p class="write"><span>write latency</span> <b>${write}</b></p>` : nothing}
     ${total > 1 ? html`<p class="fate ${isVital ? "red" : "dim"}" title=${fate}>${loss}</p>` : nothing}
   </section>`;

@@ -17,6 +17,8 @@ import { barStyles } from "./styles.js";
 /** @import { PlanSession, Progress } from "./session.js" */
 
 const LINK_PREFIX = "plan";
+const MISSING_ROUND_TRIP =
+  "The recommendation depends on figures that the planner doesn't have. Run ping between your servers, and paste its last line or type the average.";
 
 /** Simulates on the main thread, for pages that can't start a worker. */
 const openLocalSession = async () => (await track(import("./session.js"))).openSession();
@@ -48,6 +50,11 @@ export class PlanMode {
   isDone = false;
   /** Identifies the latest request, so that results of earlier ones are ignored. */
   requestId = 0;
+  /**
+   * Resolves when the answer includes every edit so far.
+   * @type {Promise<unknown>}
+   */
+  edited = Promise.resolve();
   handlers = {
     worst: () =>
       this.page.navigate(async (to) => to.open({ text: await this.session?.call("worst") }, { plays: true })),
@@ -99,38 +106,45 @@ export class PlanMode {
   }
 
   /**
-   * Shows an edited plan. If it's invalid, the error appears above the current one.
-   * @param {string} text
+   * Shows an edited plan. If it's invalid, the error appears above the current one. An edit waits for the previous one
+   * to be answered, so that it can't undo it.
+   * @param {(answer: Answer) => string} change returns the text of the edited plan
    */
-  edit(text) {
-    return this.simulate("edit", text);
+  edit(change) {
+    this.edited = this.edited.then(() => this.answer && this.simulate("edit", change(this.answer)));
   }
 
   /**
-   * Sends a plan to the session and shows its results as they come in.
+   * Sends a plan to the session. Resolves with its first results, and goes on to show the rest as they come in.
    * @param {"load" | "edit"} method
    * @param {string} text
    */
-  async simulate(method, text) {
+  simulate(method, text) {
     this.requestId += 1;
-    const { requestId, session, page } = this;
     this.copied = "";
     this.rejection = "";
-    page.notify("");
-    page.redraw();
+    this.page.notify("");
+    this.page.redraw();
+    return this.show(this.session?.call(method, text));
+  }
 
+  /**
+   * Shows one slice of results, and asks for the next.
+   * @param {Promise<Progress | null> | undefined} slice
+   */
+  async show(slice) {
+    const { requestId, session, page } = this;
     try {
-      /** @type {Progress | null} */
-      let progress = await session?.call(method, text);
-      while (progress && requestId === this.requestId) {
-        this.answer = progress.answer;
-        this.isDone = progress.isDone;
-        this.rejection ||= progress.rejection ?? "";
-        // A link with mistakes stays as it is, so that reloading doesn't turn a guess into the plan.
-        if (!progress.answer.errors) page.address.write(`${LINK_PREFIX}/${progress.answer.words}`);
-        page.redraw();
-        progress = progress.isDone ? null : await session?.call("advance");
-      }
+      const progress = await slice;
+      if (!progress || requestId !== this.requestId) return;
+
+      this.answer = progress.answer;
+      this.isDone = progress.isDone;
+      this.rejection ||= progress.rejection ?? "";
+      // A link with mistakes stays as it is, so that reloading doesn't turn a guess into the plan.
+      if (!progress.answer.errors) page.address.write(`${LINK_PREFIX}/${progress.answer.words}`);
+      page.redraw();
+      if (!progress.isDone) this.show(session?.call("advance"));
     } catch (error) {
       if (requestId === this.requestId) page.fail("", error);
     }
@@ -151,7 +165,10 @@ export class PlanMode {
     const { answer } = this;
     if (!answer) return { ...base, headline: "How long do writes stop when the leader crashes?" };
 
-    const choose = (/** @type {Event} */ event) => this.edit(withSystem(answer.words, readSelection(event)));
+    const choose = (/** @type {Event} */ event) => {
+      const system = readSelection(event);
+      this.edit(({ words }) => withSystem(words, system));
+    };
     const [knownSystems] = this.choices;
     const systems = knownSystems.map(
       ([key, name]) => html`<option value=${key} .selected=${key === answer.system}>${name}</option>`,
@@ -177,12 +194,14 @@ export class PlanMode {
   }
 
   /** @param {Answer} answer */
-  renderVerdict({ words, verdict, offer, errors }) {
-    const pending = errors ? "Correct the plan to get a recommendation." : "Comparing timeouts…";
+  renderVerdict({ verdict, offer, errors, links }) {
+    const isComplete = links.every(({ roundTrip }) => roundTrip);
+    const waiting = isComplete ? "Comparing timeouts…" : MISSING_ROUND_TRIP;
+    const pending = errors ? "Correct the plan to get a recommendation." : waiting;
     const button =
       offer &&
       html`<button class="plain"
-        @click=${() => this.edit(withSetting(words, offer.setting))}>${offer.label}</button>`;
+        @click=${() => this.edit(({ words }) => withSetting(words, offer.setting))}>${offer.label}</button>`;
     return html`<p class="recommendation">${verdict || pending} ${button ?? nothing}</p>`;
   }
 
@@ -232,5 +251,6 @@ export class PlanMode {
     this.session?.close();
     this.session = null;
     this.answer = null;
+    this.edited = Promise.resolve();
   }
 }

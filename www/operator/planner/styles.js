@@ -42,46 +42,53 @@ export const barStyles = css`
   }
 `;
 
-/** Lays the map out as a list of regions followed by the round trips, for screens too narrow for it. */
+/** Lays the map out as a list of regions followed by the round trips, where there's no room to draw it. */
 const mapAsList = css`
   & {
+    position: static;
     display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 4px;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 17em), 1fr));
+    gap: 4px 8px;
     height: auto;
     padding-top: 34px;
   }
-  & svg {
+  & svg,
+  & .server small {
     display: none;
   }
   & .place {
-    order: -1;
     position: static;
     translate: none;
-    grid-template-columns: auto 1fr;
-    gap: 0 8px;
-    justify-items: start;
-    align-items: baseline;
+    grid-column: 1 / -1;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 12px;
+    align-items: center;
     text-align: left;
   }
+  & .count {
+    order: -1;
+    justify-content: space-between;
+    min-width: 15em;
+  }
   & .patch {
-    order: 1;
-    grid-column: 1 / -1;
     flex-wrap: wrap;
-    align-items: center;
     gap: 4px 0;
-    padding: 4px;
+    padding: 3px 1px;
     border-radius: 24px;
   }
-  & .count {
-    position: static;
-    display: flex;
-    gap: 6px;
-    margin: 0 6px;
+  & .server {
+    width: 38px;
+    height: 38px;
+    font-size: var(--s1);
+  }
+  & .write {
+    margin-left: auto;
   }
   & .fate {
-    grid-column: 1 / -1;
+    min-width: 12.5em;
     max-width: none;
+    text-align: inherit;
   }
   & .trip {
     position: static;
@@ -98,7 +105,7 @@ const mapAsList = css`
 const anySize = css`
   :host {
     display: grid;
-    grid-template: "problems" auto "ground" minmax(330px, 1fr) "rows" auto "notes" auto / minmax(0, 1fr);
+    grid-template: "problems" auto "ground" minmax(min-content, 1fr) "rows" auto "notes" auto / minmax(0, 1fr);
     padding: 0 34px 18px 8px;
     min-width: 0;
     min-height: 0;
@@ -150,6 +157,7 @@ const anySize = css`
     grid-area: ground;
     position: relative;
     min-width: 0;
+    min-height: 330px;
   }
   .more {
     position: absolute;
@@ -186,9 +194,14 @@ const anySize = css`
     font-weight: 600;
     white-space: nowrap;
   }
+  .trip.missing {
+    border-color: var(--red);
+    box-shadow: 0 0 0 1px var(--red);
+  }
   .trip input {
     width: auto;
-    min-width: 0;
+    min-width: 2ch;
+    max-width: 8ch;
     min-height: 0;
     margin-right: 3px;
     padding: 1px 0;
@@ -238,15 +251,13 @@ const anySize = css`
     color: var(--ground);
   }
   .place h3 {
-    margin-top: 4px;
     font-size: var(--s2);
   }
   .count {
-    position: absolute;
-    top: 9px;
-    left: calc(100% + 5px);
-    display: grid;
-    gap: 2px;
+    display: flex;
+    gap: 6px;
+    align-items: center;
+    margin-top: 2px;
   }
   .count button {
     width: 28px;
@@ -256,20 +267,6 @@ const anySize = css`
     background: var(--ground);
     line-height: 1;
   }
-  .many .server {
-    width: 46px;
-    height: 46px;
-    font-size: var(--s1);
-  }
-  .many .place {
-    translate: -50% -30px;
-  }
-  .many small {
-    display: none;
-  }
-  .many .count {
-    top: 1px;
-  }
 
   .rows {
     grid-area: rows;
@@ -277,6 +274,10 @@ const anySize = css`
     padding: 0;
     border: 0;
     min-width: 0;
+  }
+  /* Keeps the map in place while there are no results. */
+  .rows:empty {
+    height: 294px;
   }
   .row,
   .heads {
@@ -410,10 +411,16 @@ const portrait = css`
     grid-template-rows: repeat(4, max-content);
     padding: 0 16px;
   }
+  .ground {
+    min-height: 0;
+  }
+  .rows:empty {
+    height: 0;
+  }
   .map {
     position: relative;
     top: 0;
-    height: 228px;
+    height: 240px;
     margin-top: 8px;
   }
   .more {
@@ -441,14 +448,7 @@ const portrait = css`
     translate: -50% -26px;
   }
   .count {
-    top: -2px;
-    left: calc(100% + 2px);
-    gap: 0;
-  }
-  /* Leaves room for the round trip between the regions. */
-  .two .place:first-of-type .count {
-    left: auto;
-    right: calc(100% + 2px);
+    gap: 3px;
   }
   .count button {
     width: 26px;
@@ -484,6 +484,10 @@ const portrait = css`
 export const viewStyles = [
   anySize,
   media(PORTRAIT, portrait),
-  media(PORTRAIT, css`.map.crowded { ${mapAsList} }`),
-  media("(width < 390px)", css`.ground .map { ${mapAsList} }`),
+  css`.map.listed { ${mapAsList} }`,
+  media("(width < 1100px)", css`.map.crowded { ${mapAsList} }`),
+  media(
+    "(width < 390px), (520px <= width < 900px) and (orientation: landscape)",
+    css`.ground .map { ${mapAsList} }`,
+  ),
 ];

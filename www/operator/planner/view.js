@@ -33,9 +33,14 @@ export class PlanView extends BaseElement {
     this.rejection = "";
   }
 
-  /** @param {string} text */
-  edit(text) {
-    this.mode?.edit(text);
+  /** @param {(answer: Answer) => string} change */
+  edit(change) {
+    this.mode?.edit(change);
+  }
+
+  /** @param {string} setting such as `pause=1s` */
+  set(setting) {
+    this.edit(({ words }) => withSetting(words, setting));
   }
 
   render() {
@@ -51,9 +56,9 @@ export class PlanView extends BaseElement {
       </div>
       <div class="ground">
         ${renderMap(answer, {
-          changeServers: (key, change) => this.edit(withServers(answer, key, change)),
-          moveLeader: (key) => this.edit(withSetting(answer.words, `leads=${key}`)),
-          setRoundTrip: (index, input) => this.edit(withRoundTrip(answer, index, input)),
+          changeServers: (key, change) => this.edit((latest) => withServers(latest, key, change)),
+          moveLeader: (key) => this.set(`leads=${key}`),
+          setRoundTrip: (index, input) => this.edit((latest) => withRoundTrip(latest, index, input)),
         })}
         ${answer.places.length < MAX_REGIONS ? this.renderRegionPicker(answer) : nothing}
       </div>
@@ -82,7 +87,8 @@ export class PlanView extends BaseElement {
   renderRegionPicker(answer) {
     const used = answer.places.map(({ key }) => key);
     const add = (/** @type {Event} */ event) => {
-      this.edit(withServers(answer, readSelection(event), 1));
+      const key = readSelection(event);
+      this.edit((latest) => withServers(latest, key, 1));
       /** @type {HTMLSelectElement} */ (event.target).value = "";
     };
 
@@ -104,21 +110,20 @@ export class PlanView extends BaseElement {
   }
 
   /** @param {Answer} answer */
-  renderRows({ words, rows, heads }) {
+  renderRows({ rows, heads }) {
     if (!rows.some(({ median }) => median)) return html`<div class="rows"></div>`;
     const longest = Math.max(...rows.map(({ bar: [, p95] }) => p95), 1);
     return html`<fieldset class="rows">
       <legend class="sr">${heads}</legend>
       <p class="heads dim" aria-hidden="true"><span>${heads}</span><span>median failover</span></p>
-      ${rows.map((row) => renderRow(row, longest, () => this.edit(withSetting(words, row.setting))))}
+      ${rows.map((row) => renderRow(row, longest, () => this.set(row.setting)))}
     </fieldset>`;
   }
 
   /** @param {Answer} answer */
   renderNotes(answer) {
-    const { words, detail, hint, pause, note, places, validation } = answer;
-    const setStall = (/** @type {Event} */ event) =>
-      this.edit(withSetting(words, `pause=${readSelection(event)}`));
+    const { detail, hint, pause, note, places, rows, validation } = answer;
+    const setStall = (/** @type {Event} */ event) => this.set(`pause=${readSelection(event)}`);
     const stalls = STALLS.includes(pause) ? STALLS : [pause, ...STALLS];
 
     return html`<div class="notes">
@@ -130,8 +135,8 @@ export class PlanView extends BaseElement {
         </select>, but not load, full disks or slow clients. ${validation.text} ${note}</p>
       <details>
         <summary>All numbers and sources</summary>
-        ${places.length > 1 ? renderWrites(answer) : nothing}
-        ${renderTrials(answer)}
+        ${rows.length > 0 && places.length > 1 ? renderWrites(answer) : nothing}
+        ${rows.length > 0 ? renderTrials(answer) : nothing}
         ${renderSources(answer)}
       </details>
     </div>`;
@@ -202,15 +207,15 @@ function renderTrials({ heads, rows }) {
 }
 
 /** @param {Answer} answer */
-function renderSources({ sources }) {
+function renderSources({ sources, links }) {
   const items = sources.map(
     ({ fact, address, version }) =>
       html`<li>${fact}: <a href=${address}>${new URL(address).host}</a> (${version})</li>`,
   );
-  return html`<ul>
-    ${items}
-    <li>Round trips: <a href=${LATENCY_SOURCE}>medians between Azure regions</a> (July 2026)</li>
-  </ul>`;
+  const builtIn = html`<li>Built-in round trips:
+    <a href=${LATENCY_SOURCE}>medians between Azure regions</a> (July 2026)</li>`;
+  const usesBuiltIn = links.some(({ roundTrip, isOwn }) => roundTrip && !isOwn);
+  return html`<ul>${items}${usesBuiltIn ? builtIn : nothing}</ul>`;
 }
 
 define("playground-plan", PlanView);

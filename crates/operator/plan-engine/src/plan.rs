@@ -23,7 +23,7 @@ impl Planner {
     /// case the current one stays.
     #[wasm_bindgen(js_name = turnTo)]
     pub fn set_plan(&mut self, words: &str) -> Fallible<()> {
-        self.study.set_plan(Plan::read(words).map_err(js_error)?);
+        self.study.set_plan(Plan::read_incomplete(words).map_err(js_error)?);
         Ok(())
     }
 

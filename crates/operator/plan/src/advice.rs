@@ -38,7 +38,7 @@ pub(crate) enum Shortfall {
 /// What to do about the setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Advice {
-    /// The trials aren't finished, or the plan has mistakes.
+    /// The trials aren't finished, or the plan has mistakes or lacks a round trip.
     Undecided,
     /// No value helps, because the cluster has fewer than three servers.
     AddServers,
@@ -120,7 +120,7 @@ impl Study {
         let chosen = self.chosen();
         let is_enough = |row: &Row| self.shortfall(row).is_none();
 
-        if !plan.errors.is_empty() {
+        if !plan.errors.is_empty() || !plan.is_complete() {
             return Advice::Undecided;
         }
         if !plan.survives_losing(1) {

@@ -131,7 +131,14 @@ impl PlanFile {
             return Err(errors);
         };
 
+        let is_about_distance = |(_, entry): &&Located<Entry>| {
+            matches!(entry, Entry::Site(..) | Entry::Setting(Key::RoundTrips, _))
+        };
+        let distance_line = lines.entries.iter().rfind(is_about_distance).map_or(0, |(line, _)| *line);
         let (plan, plan_errors) = input::build((system_line, &system), lines.entries, overrides);
+        if plan_errors.is_empty() {
+            errors.extend(input::missing_round_trips(&plan).map(|error| (distance_line, error)));
+        }
         errors.extend(plan_errors);
         let mut expectations = Vec::new();
         for (line, text) in lines.expectations {

@@ -32,6 +32,7 @@ mod input;
 mod numbers;
 mod plan;
 mod regions;
+mod round_trips;
 mod scenario;
 mod study;
 mod systems;

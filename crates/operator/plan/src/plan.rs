@@ -2,6 +2,7 @@
 
 use crate::numbers::{compact, milliseconds};
 use crate::regions::{BETWEEN_ZONES, Location, NameKind};
+use crate::round_trips::BUILT_IN;
 use crate::systems::{SYSTEMS, System, Timers};
 use protocol::{Span, majority};
 
@@ -56,8 +57,9 @@ pub struct Plan {
     pub(crate) stall: Span,
     /// The index of the leader's site.
     pub(crate) leader_site: usize,
-    /// The user's own round trips in the order of [`Plan::pairs`], or empty to use the built-in ones.
-    pub(crate) round_trips: Vec<Span>,
+    /// The user's own round trips in the order of [`Plan::pairs`], with `None` for a built-in one. Empty if the
+    /// plan has no `rtt`.
+    pub(crate) round_trips: Vec<Option<Span>>,
     /// Interpretations of the input that may not be what the user meant.
     pub(crate) warnings: Vec<String>,
     /// Mistakes in the input. Only [`Plan::read_leniently`] returns a plan that has any.
@@ -102,8 +104,10 @@ impl Plan {
         if self.leader_site > 0 {
             parts.push(format!("leads={}", self.sites[self.leader_site].key));
         }
-        if !self.round_trips.is_empty() {
-            let round_trips: Vec<String> = self.round_trips.iter().copied().map(milliseconds).collect();
+        // Without `rtt`, a region of the user's own would be read as a misspelling.
+        if self.round_trips.iter().any(Option::is_some) || !self.is_complete() {
+            let spelt = |pair| self.own_round_trip(pair).map_or(BUILT_IN.to_owned(), milliseconds);
+            let round_trips: Vec<String> = self.pairs().map(spelt).collect();
             parts.push(format!("rtt={}", round_trips.join(",")));
         }
 
@@ -137,25 +141,6 @@ impl Plan {
     /// Returns the number of a site's first server, counting from 1.
     pub(crate) fn first_server(&self, site: usize) -> u8 {
         self.sites[..site].iter().map(|site| site.servers).sum::<u8>() + 1
-    }
-
-    /// Returns every pair of site indices: (0, 1), (0, 2), (1, 2), (0, 3) and so on.
-    pub(crate) fn pairs(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
-        (0..self.sites.len()).flat_map(|high| (0..high).map(move |low| (low, high)))
-    }
-
-    /// Returns the round trip between servers at two sites, or between two servers at one site.
-    pub(crate) fn round_trip(&self, one: usize, other: usize) -> Span {
-        if one == other {
-            return BETWEEN_ZONES;
-        }
-        let given = self.round_trips.get(pair_count(one.max(other)) + one.min(other)).copied();
-        given.or_else(|| self.known_round_trip(one, other)).unwrap_or(BETWEEN_ZONES)
-    }
-
-    /// Returns the built-in round trip between two sites, or `None` if either has an unknown name.
-    pub(crate) fn known_round_trip(&self, one: usize, other: usize) -> Option<Span> {
-        Some(self.sites[one].location?.round_trip(self.sites[other].location?))
     }
 
     pub(crate) fn longest_round_trip(&self) -> Span {

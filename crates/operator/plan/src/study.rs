@@ -134,6 +134,10 @@ impl Study {
 
     /// Runs the next trial. Returns false if there are none left.
     fn step(&mut self) -> bool {
+        if !self.plan.is_complete() {
+            return false;
+        }
+
         // With fewer than three servers there's no failover, so only writes are simulated.
         let can_fail_over = self.plan.survives_losing(1);
         let chosen = Some(self.plan.value);

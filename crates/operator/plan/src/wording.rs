@@ -4,6 +4,7 @@ use crate::advice::{Advice, Obstacle, Shortfall};
 use crate::numbers::{exact, failover, grouped, milliseconds};
 use crate::plan::{Plan, Site};
 use crate::regions::PLACES;
+use crate::round_trips::Pair;
 use crate::study::{Row, Study};
 use crate::systems::{DistanceLimit, Guidance, IDLE_FETCH, Setting, System};
 use crate::trial::election_deadline;
@@ -21,9 +22,20 @@ fn setting(system: &System) -> String {
     format!("{article}{}", system.setting_name)
 }
 
+/// Names the ends of a round trip: "between Virginia and Ireland".
+pub(crate) fn between(plan: &Plan, (one, other): Pair) -> String {
+    format!("between {} and {}", plan.sites[one].name(), plan.sites[other].name())
+}
+
 /// Returns the headline, which is about the plan's own value. It's empty until the first trial has run.
 pub(crate) fn heading(study: &Study) -> String {
     let plan = &study.plan;
+    match plan.missing_round_trips()[..] {
+        [] => {}
+        [pair] => return format!("Enter the round trip {}.", between(plan, pair)),
+        ref pairs => return format!("Enter the {} missing round trips.", pairs.len()),
+    }
+
     let row = study.chosen();
     match (plan.servers(), row.obstacle, row.percentile(50)) {
         (1, ..) => "If the only server fails, everything stops until it's back.".to_owned(),
@@ -276,29 +288,32 @@ pub(crate) fn hint(plan: &Plan) -> String {
 
 /// Returns warnings about the built-in round trips that are only estimates for this plan's regions.
 pub(crate) fn estimates(plan: &Plan) -> Vec<String> {
-    if !plan.round_trips.is_empty() {
-        return Vec::new();
-    }
-
-    let located: Vec<_> = plan.sites.iter().filter_map(|site| Some((site.name(), site.location?))).collect();
     let mut assumed = Vec::new();
     let mut borrowed = Vec::new();
-    for (index, (name, location)) in located.iter().enumerate() {
-        let neighbours = located[..index].iter().filter(|(_, other)| other.place == location.place);
-        for (other_name, other) in neighbours.filter(|(_, other)| other.region != location.region) {
-            let round_trip = milliseconds(location.round_trip(*other));
-            assumed.push(format!("{round_trip} ms between {other_name} and {name}"));
+    for pair in plan.pairs().filter(|pair| plan.own_round_trip(*pair).is_none()) {
+        let (Some((one, other)), Some(round_trip)) = (plan.locations(pair), plan.known_round_trip(pair))
+        else {
+            continue;
+        };
+        if one.is_neighbour_of(other) {
+            assumed.push(format!("{} ms {}", milliseconds(round_trip), between(plan, pair)));
         }
-        let place = PLACES[location.place].name;
-        if location.city != place && located.iter().any(|(_, other)| other.place != location.place) {
-            borrowed.push(format!("{place} for {name}"));
+
+        for (site, location) in [(pair.0, one), (pair.1, other)] {
+            let place = PLACES[location.place].name;
+            let source = format!("{place} for {}", plan.sites[site].name());
+            if one.place != other.place && location.city != place && !borrowed.contains(&source) {
+                borrowed.push(source);
+            }
         }
     }
 
     let mut warnings = Vec::new();
     if !assumed.is_empty() {
         let assumed = listed(&assumed);
-        warnings.push(format!("The plan assumes {assumed}. Measure the round trips and enter them as rtt."));
+        warnings.push(format!(
+            "The plan assumes {assumed}. Enter your own round trips for exact write latencies."
+        ));
     }
     if !borrowed.is_empty() {
         let borrowed = listed(&borrowed);

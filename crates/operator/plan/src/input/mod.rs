@@ -9,8 +9,11 @@ mod spelling;
 mod tokens;
 mod values;
 
+use crate::numbers::milliseconds;
 use crate::plan::Plan;
+use crate::round_trips::BUILT_IN;
 use crate::systems::{SYSTEMS, Setting, System};
+use crate::wording;
 use protocol::Span;
 use sites::SiteInput;
 use std::ops::RangeInclusive;
@@ -39,8 +42,16 @@ impl Plan {
     /// # Errors
     /// Describes the first mistake and how to correct it.
     pub fn read_with(text: &str, overrides: &str) -> Result<Plan, String> {
-        let (plan, errors) = parse(text, overrides);
-        errors.into_iter().next().map_or(Ok(plan), |(_, error)| Err(error))
+        let plan = without_errors(parse(text, overrides))?;
+        missing_round_trips(&plan).map_or(Ok(plan), Err)
+    }
+
+    /// Parses a plan that may still lack round trips. Its answer then asks for them.
+    ///
+    /// # Errors
+    /// Describes the first mistake and how to correct it.
+    pub fn read_incomplete(text: &str) -> Result<Plan, String> {
+        without_errors(parse(text, ""))
     }
 
     /// Parses as much of a plan as possible. Its answer lists any mistakes and makes no recommendation then.
@@ -48,6 +59,30 @@ impl Plan {
         let (plan, errors) = parse(text, "");
         Plan { errors: errors.into_iter().map(|(_, error)| error).collect(), ..plan }
     }
+}
+
+fn without_errors((plan, errors): (Plan, Vec<Located<String>>)) -> Result<Plan, String> {
+    errors.into_iter().next().map_or(Ok(plan), |(_, error)| Err(error))
+}
+
+/// Returns the error for a plan that lacks round trips. It shows where in `rtt` they go.
+pub(crate) fn missing_round_trips(plan: &Plan) -> Option<String> {
+    let missing = plan.missing_round_trips();
+    if missing.is_empty() {
+        return None;
+    }
+
+    let spelt = |pair| match plan.own_round_trip(pair) {
+        Some(own) => milliseconds(own),
+        None if missing.contains(&pair) => "MS".to_owned(),
+        None => BUILT_IN.to_owned(),
+    };
+    let between: Vec<String> = missing.iter().map(|pair| wording::between(plan, *pair)).collect();
+    Some(format!(
+        "there's no measured round trip {}; add rtt={} with your own milliseconds in place of MS",
+        between.join(", or "),
+        plan.pairs().map(spelt).collect::<Vec<_>>().join(",")
+    ))
 }
 
 fn parse(text: &str, overrides: &str) -> (Plan, Vec<Located<String>>) {

@@ -8,12 +8,9 @@ use super::tokens::is_number;
 use super::{Builder, SETTINGS};
 use crate::plan::{DEFAULT_REGION, MAX_SERVERS, MAX_SITES, Plan, Site, pair_count};
 use crate::regions::{Location, NameKind, known_names};
-use protocol::Span;
 use protocol::phrase::{counted, listed};
 
 const MAX_NAME_LENGTH: usize = 24;
-/// The round trip shown for an unknown region until the user corrects it.
-const PLACEHOLDER_ROUND_TRIP: Span = Span::ms(50);
 
 /// A region as the user wrote it.
 #[derive(Clone)]
@@ -161,7 +158,8 @@ impl Builder {
         } else {
             let sites = self.plan.sites.len();
             let error = format!(
-                "rtt gives {}, but a plan with {} needs {}: one for each pair (write decimals with a point)",
+                "rtt gives {}, but a plan with {} needs {}: one for each pair, or “auto” for a built-in one \
+                 (commas only separate round trips, so write 1.5 and 1200)",
                 counted(given, "round trip"),
                 counted(sites, "region"),
                 pair_count(sites)
@@ -193,11 +191,6 @@ impl Builder {
             } else if let Some(guess) = guess.filter(|_| !has_round_trips) {
                 plan.warnings.push(format!("“{name}” isn't a known region. Did you mean {guess}?"));
             }
-        }
-
-        if !has_round_trips && plan.sites.iter().any(|site| site.location.is_none()) {
-            let estimate = |(one, other)| plan.known_round_trip(one, other).unwrap_or(PLACEHOLDER_ROUND_TRIP);
-            plan.round_trips = plan.pairs().map(estimate).collect();
         }
     }
 }

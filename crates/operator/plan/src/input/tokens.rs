@@ -5,6 +5,7 @@
 
 use super::values;
 use crate::regions::Location;
+use crate::round_trips::BUILT_IN;
 
 /// A setting of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -180,7 +181,11 @@ fn site(item: &str) -> Entry {
 /// Returns true if a word belongs to the value of the preceding setting, as in `1.5 s` or `rtt=23 80 75`.
 fn continues(key: Key, value: &str, word: &str) -> bool {
     match key {
-        Key::RoundTrips => word.replace("ms", "").chars().all(|c| c.is_ascii_digit() || ".,".contains(c)),
+        Key::RoundTrips => word
+            .replace("ms", "")
+            .replace(BUILT_IN, "")
+            .chars()
+            .all(|c| c.is_ascii_digit() || ".,".contains(c)),
         Key::Timeout | Key::Stall | Key::Heartbeat => {
             let is_thousands = word.bytes().take_while(u8::is_ascii_digit).count() == 3;
             value.ends_with(|c: char| c.is_ascii_digit()) && (values::unit(word).is_some() || is_thousands)

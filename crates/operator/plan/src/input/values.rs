@@ -1,6 +1,7 @@
 //! Parses durations and round trips in the forms people write them.
 
 use crate::numbers::compact;
+use crate::round_trips::BUILT_IN;
 use protocol::Span;
 use std::ops::RangeInclusive;
 
@@ -71,8 +72,8 @@ pub(super) fn setting(key: &str, text: &str, range: &RangeInclusive<Span>) -> Re
     Err(format!("{key}={text} is out of range: it must be between {min} and {max}"))
 }
 
-/// Parses round trips in milliseconds, separated by commas or by spaces.
-pub(super) fn round_trips(text: &str) -> Result<Vec<Span>, String> {
+/// Parses round trips in milliseconds, separated by commas or by spaces. `None` stands for a built-in one.
+pub(super) fn round_trips(text: &str) -> Result<Vec<Option<Span>>, String> {
     let list = text.replace("ms", " ");
     let groups: Vec<&str> = list.split(',').map(str::trim).filter(|group| !group.is_empty()).collect();
     if groups.len() > 1 && groups.iter().any(|group| group.contains(' ')) {
@@ -82,8 +83,11 @@ pub(super) fn round_trips(text: &str) -> Result<Vec<Span>, String> {
     }
 
     let parse = |number: &str| {
+        if number == BUILT_IN {
+            return Ok(None);
+        }
         let span = decimal(number, MILLISECOND).filter(|span| ROUND_TRIPS.contains(span));
-        span.ok_or_else(|| format!("“{number}” isn't a round-trip time between 0.01 and 5000 ms"))
+        span.map(Some).ok_or_else(|| format!("“{number}” isn't a round-trip time between 0.01 and 5000 ms"))
     };
     if groups.is_empty() {
         return Err("rtt needs a round-trip time in milliseconds, as in rtt=23".to_owned());

@@ -101,6 +101,11 @@ impl Location {
         matches!(self.kind, NameKind::Place | NameKind::Synonym).then_some(PLACES[self.place].key)
     }
 
+    /// Returns true for two regions that share a [`Place`], so that the round trip between them isn't measured.
+    pub(crate) fn is_neighbour_of(self, other: Location) -> bool {
+        self.place == other.place && self.region != other.region
+    }
+
     /// Returns the measured round trip to another location, or an assumed one if both share a [`Place`].
     pub(crate) fn round_trip(self, other: Location) -> Span {
         let low = self.place.min(other.place);

@@ -21,6 +21,7 @@ fn the_canonical_form_omits_defaults_and_has_a_fixed_order() {
         ("", "etcd/virginia=3"),
         ("plan/etcd/virginia=1,virginia=2/timeout=1s", "etcd/virginia=3"),
         ("etcd/leader=2,backup=1/leader=backup/rtt=5", "etcd/leader=2,backup=1/leads=backup/rtt=5"),
+        ("etcd/paris=2,london=1/rtt=auto", "etcd/paris=2,london=1"),
         ("consul/multiplier=1", "consul/virginia=3/multiplier=1"),
         ("raft/rtt=23.5/dc1=2/dc2=1", "raft/dc1=2,dc2=1/rtt=23.5"),
         ("etcd/leads=eu-west-1/pause=1s/paris=2/ireland", "etcd/paris=2,ireland=1/pause=1s/leads=ireland"),
@@ -77,6 +78,8 @@ fn a_ping_summary_gives_its_average() {
     }
     assert_reads_as(&[
         ("etcd/a,b,c/rtt=10,22.9/23.4/24.1/0.4 ms,30/pause=1s", "etcd/a=1,b=1,c=1/pause=1s/rtt=10,23.4,30"),
+        ("etcd/paris,oslo,c/rtt=auto,22.9/23.4/24.1/0.4 ms,3", "etcd/paris=1,oslo=1,c=1/rtt=auto,23.4,3"),
+        ("etcd/c,paris,oslo/rtt=3,22.9/23.4/24.1/0.4 ms,auto", "etcd/c=1,paris=1,oslo=1/rtt=3,23.4,auto"),
         ("etcd a b c rtt=23 80 75", "etcd/a=1,b=1,c=1/rtt=23,80,75"),
     ]);
 }
@@ -137,6 +140,9 @@ fn a_mistake_is_named_and_leaves_a_valid_plan_to_edit() {
         ("etcd/dc1=2,dc2=1", "as in rtt=23"),
         ("etcd/a,b,c/rtt=5", "a plan with 3 regions needs 3"),
         ("etcd a b rtt=23 80", "rtt gives 2 round trips, but a plan with 2 regions needs 1"),
+        ("etcd a b rtt=1,200", "write 1.5 and 1200"),
+        ("etcd paris london dc rtt=auto,9,auto", "between London and dc; add rtt=auto,9,MS"),
+        ("vault us-west-2=2 westus2", "no measured round trip between us-west-2 and westus2"),
         ("etcd a b c rtt=23,5 80", "ambiguous"),
         ("etcd/multiplier=1", "etcd doesn't use a multiplier"),
         ("consul/multiplier=11", "from 1 to 10"),
@@ -152,7 +158,7 @@ fn a_mistake_is_named_and_leaves_a_valid_plan_to_edit() {
         ("etcd/Virginia!=3", "isn't a valid region name"),
     ] {
         assert_contains(&Plan::read(text).map(|plan| plan.canonical_text()).expect_err(text), expected);
-        read(&Plan::read_leniently(text).canonical_text());
+        Plan::read_incomplete(&Plan::read_leniently(text).canonical_text()).expect(text);
     }
 }
 
@@ -161,7 +167,7 @@ fn every_prefix_of_a_link_leaves_a_valid_plan() {
     let link = "plan/etcd/São%20Paulo=2,us-east-1a=2,dc=1/timeout=1,5s/leads=dc/rtt=1,22.9/23.4/24.1/0.4,3";
     for (end, _) in link.char_indices() {
         let words = Plan::read_leniently(&link[..end]).canonical_text();
-        assert_eq!(read(&words).canonical_text(), words);
+        assert_eq!(Plan::read_incomplete(&words).map(|plan| plan.canonical_text()), Ok(words));
     }
 }
 
@@ -191,6 +197,7 @@ fn a_file_reports_all_mistakes_with_their_lines() {
         ("system etcd\ntimeout 1ms\nplace paris 3\nplace london 0\nleads rome\n", &[2, 4, 5]),
         ("plan 1\nsystem etc\nplace paris 3\n", &[2]),
         ("system etcd\nplace dc1 2\nplace dc2\nrtt 23 80\n", &[4]),
+        ("system etcd\nplace dc1 2\nplace dc2\nrtt auto\npause 1s\n", &[4]),
         ("system etcd\nplace paris 3\ntimeout 1 5s\n", &[3]),
         ("system etcd\rplace paris 3\rspeed 9\r", &[3]),
         ("", &[1]),

@@ -3,6 +3,7 @@
 mod advice;
 mod input;
 mod replay;
+mod round_trips;
 mod validation;
 
 use plan::{Answer, Plan, RowView, Study};
