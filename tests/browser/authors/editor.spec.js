@@ -1,13 +1,33 @@
 // Tests the scenario editor: actions on the stage appear as lines, and typed text is checked and run.
 
+import { readFile } from "node:fs/promises";
 import { halt, menuItem, open, openEditor, server, servers, stepUntilLeader } from "../support/cluster.js";
-import { settled } from "../support/playback.js";
+import { playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 const field = (page) => page.getByRole("textbox", { name: "Scenario text" });
 const status = (page) => page.locator("playground-text .said");
 const suggestions = (page) => page.locator(".cm-tooltip-autocomplete li");
 const run = (page) => page.getByRole("button", { name: "Run", exact: true });
+const showRunText = (page) => page.getByRole("button", { name: "Show that run's text" });
+const bringBack = (page) => page.getByRole("button", { name: "Bring it back" });
+
+const LESSON = `consensus 1
+title "My lesson"
+protocol raft
+servers 4
+
+# The election
+until leader within 2s
+caption "{leader} leads."
+stop
+
+
+# The end
+run 1s
+caption "Nothing has changed."
+stop
+`;
 
 /** Returns the editor's full text, including lines that are scrolled out of view. */
 const editorText = (page) =>
@@ -36,12 +56,38 @@ async function fill(page, text) {
   await page.keyboard.insertText(text);
 }
 
+/** Types the lesson, and plays it up to its first stop. */
+async function playLesson(page) {
+  await openInEditor(page);
+  await fill(page, LESSON);
+  await run(page).click();
+  await expect(servers(page)).toHaveCount(4);
+  await playToStop(page);
+}
+
+const asksToLeave = (page) =>
+  page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+
+async function crash(page, name) {
+  await server(page, name).click();
+  await menuItem(page, /^Crash/).click();
+}
+
+const drop = (page, text) =>
+  page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], "b.scenario"));
+    const event = new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true });
+    document.querySelector("consensus-app").dispatchEvent(event);
+  }, text);
+
 test("a click on the stage adds a readable line to the scenario", async ({ page }) => {
   await openInEditor(page);
   const leader = await stepUntilLeader(page);
   await server(page, leader).click();
   await menuItem(page, /^Crash/).click();
   await expect.poll(() => editorText(page)).toMatch(/\nuntil leader within 2s\ncrash leader\n$/);
+  expect(await asksToLeave(page)).toBe(false); // nothing was typed
 });
 
 test("a syntax error is reported while typing, and the text is kept", { tag: "@everyday" }, async ({
@@ -101,9 +147,8 @@ test("an expectation that couldn't be checked is reported, ahead of any hint", a
 test("a draft survives a change to the run and a reload", async ({ page }) => {
   await openInEditor(page);
   await fill(page, "consensus 1\nprotocol raft\nservers 4\n# not yet");
-  await server(page, "n1").click();
-  await menuItem(page, /^Crash/).click();
-  const show = page.getByRole("button", { name: "Show that run's text" });
+  await crash(page, "n1");
+  const show = showRunText(page);
   await expect(show).toBeVisible();
   expect(await editorText(page)).toContain("# not yet");
   await settled(page);
@@ -117,29 +162,68 @@ test("a draft survives a change to the run and a reload", async ({ page }) => {
   expect(await editorText(page)).toContain("# not yet");
 });
 
-test("the page warns before unloading if the draft can't be stored", async ({ page }) => {
-  await openInEditor(page);
-  const asked = [];
-  page.on("dialog", (dialog) => {
-    asked.push(dialog.type());
-    dialog.accept();
-  });
-  await page.evaluate(() => {
-    Storage.prototype.setItem = () => {
-      throw new DOMException("no room", "QuotaExceededError");
-    };
-  });
-  await fill(page, "consensus 1\nprotocol raft\n# not yet");
-  const warnsOnUnload = () => !dispatchEvent(new Event("beforeunload", { cancelable: true }));
-  await expect.poll(() => page.evaluate(warnsOnUnload)).toBe(true);
+test("acting in the middle of a lesson leaves it whole, also after a reload and Back", async ({ page }) => {
+  await playLesson(page);
+  await crash(page, "n1");
+  await expect(showRunText(page)).toBeVisible();
+  expect(await editorText(page)).toBe(LESSON);
+
+  await settled(page);
   await page.reload();
-  expect(asked).toEqual(["beforeunload"]);
-  await expect(field(page)).toBeVisible();
-  // Otherwise the run's text could overwrite what we type next.
-  await expect.poll(() => editorText(page)).toContain("protocol raft");
-  await fill(page, "consensus 1\nprotocol raft\n# still not");
-  await page.waitForFunction(() => sessionStorage["consensus-playground.draft"]?.endsWith("# still not"));
-  expect(await page.evaluate(warnsOnUnload)).toBe(false);
+  await expect(showRunText(page)).toBeVisible();
+  expect(await editorText(page)).toBe(LESSON);
+
+  await page.goBack();
+  await expect(bringBack(page)).toBeVisible();
+  await page.goForward();
+  await expect.poll(() => editorText(page)).toBe(LESSON);
+
+  await showRunText(page).click();
+  await expect.poll(() => editorText(page)).toMatch(/# The election\n.*\ncrash \w+\n$/s);
+  await bringBack(page).click();
+  expect(await editorText(page)).toBe(LESSON);
+});
+
+test("opening a file sets a draft aside, and the editor keeps edits when its tab is reopened", async ({
+  page,
+}) => {
+  await openInEditor(page);
+  await fill(page, "# unfinished");
+  await drop(page, LESSON);
+  await expect.poll(() => editorText(page)).toBe(LESSON);
+
+  await field(page).click();
+  await page.keyboard.press("ControlOrMeta+End");
+  await page.keyboard.insertText("# more");
+  await page.getByRole("tab", { name: "Events" }).click();
+  await openEditor(page);
+  await expect(showRunText(page)).toBeVisible();
+  expect(await editorText(page)).toBe(`${LESSON}# more`);
+
+  await bringBack(page).click();
+  expect(await editorText(page)).toBe("# unfinished");
+  await bringBack(page).click();
+  expect(await editorText(page)).toBe(`${LESSON}# more`);
+});
+
+test("the page asks before unloading until the author's text is saved as a file", async ({ page }) => {
+  const saved = async (press) => {
+    const [file] = await Promise.all([page.waitForEvent("download"), press()]);
+    return [file.suggestedFilename(), await readFile(await file.path(), "utf8")];
+  };
+
+  await playLesson(page);
+  await crash(page, "n1");
+  await expect(showRunText(page)).toBeVisible();
+  expect(await asksToLeave(page)).toBe(true);
+  expect(await saved(() => page.keyboard.press("ControlOrMeta+s"))).toEqual(["my-lesson.scenario", LESSON]);
+  expect(await asksToLeave(page)).toBe(false);
+
+  await fill(page, "not a scenario");
+  expect(await asksToLeave(page)).toBe(true);
+  const button = page.getByRole("button", { name: "Save as a file" });
+  expect(await saved(() => button.click())).toEqual(["consensus.scenario", "not a scenario"]);
+  expect(await asksToLeave(page)).toBe(false);
 });
 
 test("a file can be opened with the button or dropped anywhere", async ({ page }) => {
@@ -149,12 +233,7 @@ test("a file can be opened with the button or dropped anywhere", async ({ page }
   await page.locator("playground-text input").setInputFiles({ name: "a.scenario", mimeType: "", buffer });
   await expect(servers(page)).toHaveCount(5);
   await page.getByRole("tab", { name: "Events" }).click();
-  await page.evaluate((text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], "b.scenario"));
-    const event = new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true });
-    document.querySelector("consensus-app").dispatchEvent(event);
-  }, file(4));
+  await drop(page, file(4));
   await expect(servers(page)).toHaveCount(4);
   await expect(field(page)).toBeVisible();
 });

@@ -61,7 +61,8 @@ test("the text survives a reload that happens before the URL is updated", async 
     const push = history.pushState.bind(history);
     history.pushState = (...entry) => {
       push(...entry);
-      history.replaceState = () => {}; // the run's link never arrives
+      const replace = history.replaceState.bind(history);
+      history.replaceState = (state) => replace(state, ""); // the run's link never arrives
       window.hasStepped = true;
     };
   });

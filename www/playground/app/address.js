@@ -132,8 +132,7 @@ export class Address {
   }
 
   /**
-   * Gives a new screen its entry. A new entry keeps the old link until another is written, because the scenario editor
-   * discards its draft when the link changes.
+   * Gives a new screen its entry. A new entry keeps the old link until another is written.
    * @param {import("./router.js").Entry} entry
    * @param {Address["notes"]} notes
    */

@@ -1,11 +1,19 @@
-// Connects the scenario editor to the page. It holds the text that was opened or dropped, and plays what the
-// user writes.
+// Connects the scenario editor to the page. It holds the text that was opened or dropped, and plays and saves
+// what the user writes.
 
 import { track } from "../../ui/pending.js";
+import { guardUnsavedText, noteFile } from "../../views/panel/editor/draft.js";
 import { openLink } from "./open-link.js";
 import { figureIn } from "./pasted-snippet.js";
 
 /** @import { Page } from "../modes/types" */
+
+/**
+ * Returns the notes for a run that is played from an author's own text. A link has no comments and only one branch, so
+ * the text stays with the history entry. Its line breaks are the editor's.
+ * @param {string} text
+ */
+export const ownTextNotes = (text) => ({ ownText: { text: text.replace(/\r\n?/g, "\n"), isHeld: true } });
 
 export class ScenarioText {
   /** @param {Page} page */
@@ -18,10 +26,26 @@ export class ScenarioText {
     this.dropped = null;
   }
 
-  /** The text that was opened. Empty if the run came from a link. */
+  /** The text that was opened. Empty if the run came from somebody's link. */
   get openedText() {
-    const { source } = this.page.run;
-    return "text" in source ? source.text : "";
+    const { source, notes } = this.page.run;
+    return notes.ownText?.text ?? ("text" in source ? source.text : "");
+  }
+
+  /** True if that text is the author's own, and they haven't asked for the run's instead. */
+  get holdsText() {
+    return this.page.run.notes.ownText?.isHeld === true;
+  }
+
+  releaseText() {
+    this.page.address.note({ ownText: { text: this.openedText, isHeld: false } });
+  }
+
+  /** @param {{ text: string, title: string }} file */
+  async save({ text, title }) {
+    const { download } = await track(import("../share/download.js"));
+    download(new Blob([text], { type: "application/octet-stream" }), title, "scenario");
+    noteFile(text);
   }
 
   /**
@@ -30,19 +54,20 @@ export class ScenarioText {
    */
   play(checked) {
     const { navigate, player, run } = this.page;
-    const notes = { earlierDraft: run.notes.edits?.draft ?? run.notes.earlierDraft };
+    const earlierDraft = run.notes.edits?.draft ?? run.notes.earlierDraft;
     return navigate(async (to) => {
       const written = await checked;
       if (!written) return;
 
       const { text, line } = written;
-      await to.open({ text }, { plays: line === null, notes });
+      await to.open({ text }, { plays: line === null, notes: { earlierDraft, ...ownTextNotes(text) } });
       if (line !== null) await player.playFrom((cursor) => cursor.seekLine(line));
     });
   }
 
-  /** Lets the user drop files and paste embed code anywhere on the page. */
+  /** Lets the user drop files and paste embed code anywhere on the page, and guards any text from before a reload. */
   listen() {
+    guardUnsavedText();
     addEventListener("dragover", allowFileDrop, { capture: true });
     addEventListener("drop", this.onDrop, { capture: true });
     addEventListener("paste", this.onPaste, { capture: true });
@@ -59,7 +84,9 @@ export class ScenarioText {
     const { run, attributes } = figure;
     this.page.navigate((to) => {
       to.notes.edits = { pasted: attributes };
-      return "link" in run ? openLink(this.page, run.link, to) : to.open(run);
+      return "link" in run
+        ? openLink(this.page, run.link, to)
+        : to.open(run, { notes: ownTextNotes(run.text) });
     });
   };
 

@@ -33,8 +33,7 @@ import { renderSwitchMarks } from "./switch-marks.js";
  * @property {boolean} hasRules false for a user's program
  * @property {{ client: string } | null} focusRequest the client whose command field should get the focus
  * @property {string} text the whole run as scenario text
- * @property {string} openedText the text that was opened, as its author wrote it; empty if the run came from a link
- * @property {{ text: string } | null} dropped a scenario that was dropped on the page
+ * @property {import("./editor/editor.js").TextOrigin} [origin] the text that the run came from, for the editor
  * @property {import("../player/story/story.js").Story} story
  */
 

@@ -3,7 +3,7 @@
 import { autocompletion, completionKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, isolateHistory } from "@codemirror/commands";
 import { lintKeymap, setDiagnostics } from "@codemirror/lint";
-import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
+import { Annotation, EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, MatchDecorator, ViewPlugin } from "@codemirror/view";
 import { IN_WORD } from "../../../ui/letters.js";
 import { difference, rangeOf } from "./positions.js";
@@ -56,17 +56,21 @@ const here = StateField.define({
  */
 const SEVERITY = { error: "error", failure: "warning", unknown: "warning", hint: "info" };
 
+/** Marks the changes that the page makes, as opposed to the user's edits. */
+const BY_PAGE = Annotation.define();
+
 /**
  * Creates the editor.
  * @param {object} options
  * @param {ShadowRoot} options.root
  * @param {Element} options.parent
  * @param {() => void} options.onchange
+ * @param {(before: string) => void} options.onedit called when the user has changed the text
  * @param {() => void} options.onrun called when the user presses Ctrl+Enter
  * @param {(text: string) => Promise<Offer[]>} options.offers returns the words that could follow the given
  *   text
  */
-export function codeView({ root, parent, onchange, onrun, offers }) {
+export function codeView({ root, parent, onchange, onedit, onrun, offers }) {
   const run = () => {
     onrun();
     return true;
@@ -85,6 +89,8 @@ export function codeView({ root, parent, onchange, onrun, offers }) {
         EditorView.contentAttributes.of({ "aria-label": "Scenario text", spellcheck: "false" }),
         EditorState.languageData.of(() => [{ commentTokens: { line: "#" } }]),
         EditorView.updateListener.of((update) => {
+          const isByPage = update.transactions.some((transaction) => transaction.annotation(BY_PAGE));
+          if (update.docChanged && !isByPage) onedit(update.startState.doc.toString());
           if (update.docChanged || update.selectionSet) onchange();
         }),
         autocompletion({ override: [(context) => complete(context, offers)], icons: false }),
@@ -159,6 +165,6 @@ export function replace(view, text) {
     changes,
     selection: { anchor },
     scrollIntoView: true,
-    annotations: isolateHistory.of("full"),
+    annotations: [isolateHistory.of("full"), BY_PAGE.of(true)],
   });
 }

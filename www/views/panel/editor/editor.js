@@ -1,19 +1,33 @@
 // The scenario editor. Actions on the stage appear in it as new lines. The text is checked as the user types,
 // and played on request.
+//
+// The page never deletes the author's text. It stays in view while the run on screen lacks part of it, and when another
+// text takes its place, it's listed below the editor.
 
 import { BaseElement, css, define, html, nothing, stopKeysExceptEscape } from "../../../ui/element.js";
 import { errorMessage } from "../../../ui/failure.js";
 import { delay } from "../../../ui/pending.js";
 import { base, controls } from "../../../ui/styles.js";
+import { keyOf } from "../../player/keys.js";
 import { Author } from "./author.js";
 import { codeStyles } from "./code-styles.js";
 import { codeView, mark, markHere, replace } from "./code-view.js";
-import { saveDraft, savedDraft } from "./draft.js";
+import * as drafts from "./draft.js";
 import { rangeOf } from "./positions.js";
 import { readScenario } from "./read-file.js";
+import { renderSetAside, titleIn } from "./set-aside.js";
 
 /** @import { Remark } from "../../../engine/types" */
 /** @import { EditorView } from "@codemirror/view" */
+
+/**
+ * What the page knows about the text that the run on screen came from.
+ * @typedef {object} TextOrigin
+ * @property {string} openedText that text as its author wrote it, or an empty string if there's only a link
+ * @property {boolean} holdsText true if the editor mustn't show the run's text while that lacks part of `openedText`
+ * @property {() => void} releaseText called when the author asks for the run's text anyway
+ * @property {{ text: string } | null} dropped a file that was dropped on the page, until the editor takes it
+ */
 
 /** How long to wait after the last keystroke before checking the text, in milliseconds. */
 const DEBOUNCE_MS = 150;
@@ -36,8 +50,8 @@ const styles = css`
     min-height: 32px;
     padding: 2px 10px;
   }
-  .row .open {
-    margin-left: auto;
+  .row.buttons {
+    justify-content: space-between;
   }
   .behind {
     padding: 7px 10px;
@@ -53,6 +67,17 @@ const styles = css`
     color: var(--ink);
     text-decoration: underline;
     text-underline-offset: 2px;
+  }
+  .aside {
+    flex: none;
+    max-height: 7.5em;
+    margin: 0;
+    overflow-y: auto;
+    overflow-wrap: anywhere;
+    list-style: none;
+  }
+  .aside span {
+    white-space: nowrap;
   }
   .code {
     flex: 1;
@@ -109,6 +134,7 @@ class TextEditor extends BaseElement {
     line: { attribute: false },
     newest: { attribute: false },
     statusMessage: { attribute: false },
+    setAside: { attribute: false },
   };
 
   static styles = [base, controls, codeStyles, styles];
@@ -132,6 +158,8 @@ class TextEditor extends BaseElement {
   author = new Author();
   /** @type {EditorView | null} */
   view = null;
+  /** @type {TextOrigin | null} */
+  origin = null;
 
   constructor() {
     super();
@@ -161,10 +189,21 @@ class TextEditor extends BaseElement {
      * @type {string | import("lit").TemplateResult}
      */
     this.statusMessage = "";
+    /**
+     * The author's texts that aren't in the editor.
+     * @type {string[]}
+     */
+    this.setAside = [];
+  }
+
+  connectedCallback() {
+    super.connectedCallback();
+    addEventListener("keydown", this.onKey, { capture: true });
   }
 
   disconnectedCallback() {
     super.disconnectedCallback();
+    removeEventListener("keydown", this.onKey, { capture: true });
     this.timer?.cancel();
     this.author.leave();
   }
@@ -180,28 +219,29 @@ class TextEditor extends BaseElement {
       root: this.renderRoot,
       parent,
       onchange: () => this.onChange(),
+      onedit: (before) => drafts.noteEdit(before, this.text),
       onrun: () => this.run(),
       offers: (text) => this.author.do("offers", text),
     });
 
-    const draft = savedDraft();
+    const draft = drafts.draftText();
     if (draft) this.setText(draft);
   }
 
   /** @param {Map<string, unknown>} changed */
   updated(changed) {
-    if (changed.has("dropped") && this.dropped) this.receive(this.dropped.text);
+    if (changed.has("dropped") && this.origin?.dropped) this.receiveDropped(this.origin);
     else if (changed.has("openedText") || changed.has("currentText")) this.follow();
     if (changed.has("at")) this.markCurrentLine();
   }
 
   /** Highlights the run's current line, if the editor is showing the run's text. */
   markCurrentLine() {
-    const isRun = this.text === this.taken && this.text === this.checked;
+    const isRun = this.newest === null && this.text === this.taken && this.text === this.checked;
     if (this.view) markHere(this.view, isRun ? (this.lines[this.at] ?? 0) : 0);
   }
 
-  /** Copies the run's latest text into the editor, unless the user has unplayed edits. */
+  /** Copies the run's latest text into the editor, unless that would replace the author's. */
   async follow() {
     const { openedText, currentText, played } = this;
     if (!currentText) return;
@@ -210,9 +250,55 @@ class TextEditor extends BaseElement {
     // Don't overwrite text that was played in the meantime with the previous run.
     if (openedText !== this.openedText || currentText !== this.currentText || played !== this.played) return;
 
-    const hasEdits = this.text !== this.taken && this.text !== text;
-    if (hasEdits) this.newest = text;
-    else this.adoptRunText(text);
+    if (drafts.draftText() === text) drafts.keepDraft();
+    const hasDraft = drafts.draftText() !== "";
+    if (!hasDraft && !this.wouldCutOwnText(text)) return this.adoptRunText(text);
+
+    if (!hasDraft && !drafts.includesAll(this.text, openedText)) this.setText(openedText);
+    this.newest = text;
+    this.markCurrentLine();
+  }
+
+  /**
+   * True if the run was played from the author's text, and has since lost part of it.
+   * @param {string} runText
+   */
+  wouldCutOwnText(runText) {
+    return Boolean(this.origin?.holdsText) && !drafts.includesAll(runText, this.openedText);
+  }
+
+  /** Shows the run's text at the author's request, and sets their own aside. */
+  showRunText() {
+    const runText = this.newest ?? "";
+    if (this.wouldCutOwnText(runText)) {
+      drafts.keep(this.openedText);
+      this.origin?.releaseText();
+    }
+
+    drafts.keepDraft();
+    this.adoptRunText(runText);
+  }
+
+  /**
+   * Puts a text that was set aside back into the editor.
+   * @param {string} text
+   */
+  bringBack(text) {
+    drafts.startDraft(text);
+    this.setText(text);
+    this.view?.focus();
+    this.follow();
+  }
+
+  /** @param {string} text */
+  discard(text) {
+    drafts.discard(text);
+    this.listSetAside();
+    this.view?.focus();
+  }
+
+  listSetAside() {
+    this.setAside = drafts.textsSetAside(this.text);
   }
 
   /**
@@ -229,6 +315,7 @@ class TextEditor extends BaseElement {
   /** @param {string} text */
   setText(text) {
     if (this.view) replace(this.view, text);
+    this.listSetAside();
   }
 
   onChange() {
@@ -246,8 +333,7 @@ class TextEditor extends BaseElement {
    */
   async check() {
     const { text } = this;
-    const isPlayed = text === this.played;
-    saveDraft(text === this.taken && !isPlayed ? "" : text, isPlayed);
+    this.listSetAside();
 
     const { remarks, lines } = await this.author.do("check", text);
     if (text !== this.text) return false;
@@ -293,7 +379,8 @@ class TextEditor extends BaseElement {
     const scriptLine = from === undefined ? -1 : this.lines.findIndex((line) => line >= from);
     this.taken = text;
     this.played = text;
-    saveDraft(text, true);
+    this.newest = null;
+    drafts.keepDraft();
     this.verify(text);
     return { text, line: scriptLine < 0 ? null : scriptLine };
   }
@@ -314,21 +401,52 @@ class TextEditor extends BaseElement {
   }
 
   /**
-   * Loads text supplied from outside and plays it, unless the page has already done so.
+   * Takes a dropped file only once, or it would replace the author's edits whenever this tab is reopened.
+   * @param {TextOrigin} origin
+   */
+  receiveDropped(origin) {
+    const text = origin.dropped?.text ?? "";
+    origin.dropped = null;
+    this.receive(text);
+    if (this.text === this.openedText) this.accept();
+    else this.run();
+  }
+
+  /**
+   * Loads a file's text.
    * @param {string} text
    */
   receive(text) {
+    drafts.keepDraft();
     this.setText(text);
-    if (text === this.openedText) this.accept();
-    else this.run();
+    drafts.noteFile(this.text);
+    drafts.startDraft(this.text);
+    this.listSetAside();
   }
+
+  /** Saves the text in the editor as it is, even if it has errors. */
+  save() {
+    const { text } = this;
+    this.bubble("savetext", { text, title: titleIn(text) });
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey = (event) => {
+    const { ctrlKey, metaKey, altKey, shiftKey, repeat } = event;
+    if (!(ctrlKey || metaKey) || altKey || shiftKey || keyOf(event).toLowerCase() !== "s") return;
+
+    event.preventDefault();
+    if (!repeat) this.save();
+  };
 
   /** @param {Event} event */
   async onFile({ target }) {
     const field = /** @type {HTMLInputElement} */ (target);
     const [file] = field.files ?? [];
     try {
-      if (file) this.receive(await readScenario(file));
+      if (!file) return;
+      this.receive(await readScenario(file));
+      this.run();
     } catch (error) {
       this.show([], errorMessage(error));
     }
@@ -339,17 +457,24 @@ class TextEditor extends BaseElement {
     const choose = () => /** @type {HTMLElement} */ (this.renderRoot.querySelector("input")).click();
     // A hint mustn't hide the reason why the scenario doesn't pass.
     const remark = this.remarks.find(({ kind }) => kind !== "hint") ?? this.remarks[0];
+    const actions = { bringBack: this.bringBack.bind(this), discard: this.discard.bind(this) };
 
     return html`
-      <div class="row">
-        <button class="first" title="Ctrl+Enter" @click=${() => this.run()}>Run</button>
-        <button @click=${() => this.run(this.line)}>Run from line ${this.line}</button>
-        <button class="open" @click=${choose}>Open a file…</button>
+      <div class="row buttons">
+        <div class="row">
+          <button class="first" title="Ctrl+Enter" @click=${() => this.run()}>Run</button>
+          <button @click=${() => this.run(this.line)}>Run from line ${this.line}</button>
+        </div>
+        <div class="row">
+          <button @click=${choose}>Open a file…</button>
+          <button title="Ctrl+S" @click=${() => this.save()}>Save as a file</button>
+        </div>
         <input type="file" hidden accept=".scenario,.txt,text/plain" aria-label="Scenario file"
           @change=${this.onFile}>
       </div>
       ${this.newest === null ? nothing : this.renderMismatch()}
       <div class="code" translate="no" @keydown=${stopKeysExceptEscape}></div>
+      ${this.setAside.length === 0 ? nothing : renderSetAside(this.setAside, actions)}
       <div class="said" role="status">${remark ? this.renderRemark(remark) : this.statusMessage}</div>`;
   }
 
@@ -357,7 +482,7 @@ class TextEditor extends BaseElement {
     return html`
       <p class="behind">
         This text doesn't match the run on screen.
-        <button @click=${() => this.adoptRunText(this.newest ?? "")}>Show that run's text</button>
+        <button @click=${() => this.showRunText()}>Show that run's text</button>
       </p>`;
   }
 

@@ -5,7 +5,8 @@ import { html } from "../../../ui/element.js";
 import "./editor.js";
 
 /** @param {import("../panel.js").PanelView} view */
-export function textTab({ text, openedText, dropped, frame }) {
+export function textTab({ text, origin, frame }) {
   return html`
-    <playground-text .openedText=${openedText} .currentText=${text} .at=${frame.line} .dropped=${dropped}></playground-text>`;
+    <playground-text .origin=${origin} .openedText=${origin?.openedText} .dropped=${origin?.dropped}
+      .currentText=${text} .at=${frame.line}></playground-text>`;
 }
