@@ -2,7 +2,7 @@
 // and played on request.
 //
 // The page never deletes the author's text. It stays in view while the run on screen lacks part of it, and when another
-// text takes its place, it's listed below the editor.
+// text takes its place, it's listed above the editor.
 
 import { BaseElement, css, define, html, nothing, stopKeysExceptEscape } from "../../../ui/element.js";
 import { errorMessage } from "../../../ui/failure.js";
@@ -53,6 +53,10 @@ const styles = css`
   .row.buttons {
     justify-content: space-between;
   }
+  /* The row mustn't wrap when the cursor moves to a line with a longer number. */
+  .row .from {
+    min-width: 10em;
+  }
   .behind {
     padding: 7px 10px;
     border: 1px solid var(--line);
@@ -80,8 +84,8 @@ const styles = css`
     white-space: nowrap;
   }
   .code {
-    flex: 1;
-    min-height: 0;
+    flex: 1 1 0;
+    min-height: 7em;
     border: 1px solid var(--line);
     border-radius: 8px;
     overflow: clip;
@@ -463,7 +467,7 @@ class TextEditor extends BaseElement {
       <div class="row buttons">
         <div class="row">
           <button class="first" title="Ctrl+Enter" @click=${() => this.run()}>Run</button>
-          <button @click=${() => this.run(this.line)}>Run from line ${this.line}</button>
+          <button class="from" @click=${() => this.run(this.line)}>Run from line ${this.line}</button>
         </div>
         <div class="row">
           <button @click=${choose}>Open a file…</button>
@@ -473,8 +477,8 @@ class TextEditor extends BaseElement {
           @change=${this.onFile}>
       </div>
       ${this.newest === null ? nothing : this.renderMismatch()}
-      <div class="code" translate="no" @keydown=${stopKeysExceptEscape}></div>
       ${this.setAside.length === 0 ? nothing : renderSetAside(this.setAside, actions)}
+      <div class="code" translate="no" @keydown=${stopKeysExceptEscape}></div>
       <div class="said" role="status">${remark ? this.renderRemark(remark) : this.statusMessage}</div>`;
   }
 
