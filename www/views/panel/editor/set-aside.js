@@ -28,5 +28,5 @@ export function renderSetAside(texts, { bringBack, discard }) {
       </li>`;
   };
 
-  return html`<ul class="behind aside" aria-label="Texts set aside">${texts.map(item)}</ul>`;
+  return html`<ul class="behind aside" aria-label="Set aside">${texts.map(item)}</ul>`;
 }
