@@ -11,7 +11,7 @@ use std::process::ExitCode;
 /// Check whether a client history is linearizable
 #[derive(clap::Args)]
 #[command(after_help = examples!(
-    ["Exits with 1 if it isn't linearizable. Exits with 3 if the result is unknown because the search gave up or part of the file couldn't be parsed."]
+    ["Exits with 1 if it isn't linearizable. Exits with 3 if the result is unknown because the search gave up or part of the file wasn't understood."]
     "consensus history history.edn"
     "consensus history --initial 0 history.edn"
     "consensus run crash.scenario --history | consensus history -"
@@ -75,7 +75,7 @@ pub(crate) fn history(arguments: &Arguments) -> Result<ExitCode, String> {
 }
 
 fn read(file: &str) -> Result<History, String> {
-    if size_of(file).is_some_and(|size| size > MAX_BYTES) {
+    if std::fs::metadata(file).is_ok_and(|metadata| metadata.len() > MAX_BYTES) {
         return Err(format!("{file}: {}", too_large()));
     }
 
@@ -96,10 +96,4 @@ fn read(file: &str) -> Result<History, String> {
             wrong_kind_error(file, &beginning, Kind::History).unwrap_or(why)
         }
     })
-}
-
-/// Returns a file's uncompressed size if it's known without reading the file. It isn't for a pipe.
-fn size_of(file: &str) -> Option<u64> {
-    std::fs::metadata(file).ok().filter(std::fs::Metadata::is_file)?;
-    files::uncompressed_size(&mut std::fs::File::open(file).ok()?).ok()
 }

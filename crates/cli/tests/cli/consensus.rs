@@ -356,17 +356,10 @@ fn history_accepts_an_initial_value_and_rejects_huge_files() {
     assert_eq!((code, err.as_str()), (1, "if so, use --initial 0\n"));
     assert_eq!(run_on(&["history", "--initial", "0", "-"], read).0, 0);
     let path = std::env::temp_dir().join(format!("consensus-history-{}", std::process::id()));
-    let refused = || {
-        let (code, _, err) = run(&["history", path.to_str().expect("the path is UTF-8")]);
-        assert!(code == 2 && err.contains(": more than 2000 MB of text, which is too much"), "{err}");
-    };
     let file = std::fs::File::create(&path).expect("the file can be created");
     file.set_len(3_000_000_000).expect("a sparse file needs no disk space");
-    refused();
-    // A gzip file ends with its uncompressed size. This one has only a header and that trailer.
-    let packed = [b"\x1f\x8b\x08\0".as_slice(), &[0; 20], &2_100_000_000_u32.to_le_bytes()].concat();
-    std::fs::write(&path, packed).expect("it can be written");
-    refused();
+    let (code, _, err) = run(&["history", path.to_str().expect("the path is UTF-8")]);
+    assert!(code == 2 && err.contains(": more than 2000 MB of text, which is too much"), "{err}");
     std::fs::remove_file(&path).expect("the path exists");
 }
 

@@ -1,7 +1,8 @@
-//! Converts bytes to text, decompressing gzip and detecting UTF-8 or UTF-16 (common on Windows). Input
-//! arrives in chunks of any size, and only one chunk is held in memory at a time.
+//! Converts bytes to text, decompressing gzip if necessary. The text is UTF-8, or UTF-16 with a byte order mark.
+//! Input arrives in chunks of any size, and only one chunk is held in memory at a time.
 
 use crate::Refused;
+use encoding_rs::{DecoderResult, Encoding, UTF_8};
 use flate2::write::MultiGzDecoder;
 use std::io::Write;
 
@@ -20,30 +21,25 @@ const BINARY_FORMATS: [(&[u8], &str); 11] = [
     (b"SQLite format 3\0", "a database; use its log instead"),
 ];
 /// The signature of a gzip file.
-pub(crate) const GZIP_MAGIC: [u8; 2] = *b"\x1f\x8b";
+const GZIP_MAGIC: [u8; 2] = *b"\x1f\x8b";
 /// The offset and signature that identify a tar archive.
 const TAR: (usize, &[u8]) = (257, b"ustar");
-/// The number of bytes used to detect the encoding.
+/// The number of bytes used to tell text from a binary format.
 const SAMPLE_SIZE: usize = 4096;
 
 /// No encoding starts with three zero bytes, so they indicate a log that was truncated while in use.
 const LEADING_ZEROS: [u8; 3] = [0; 3];
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Encoding {
-    Utf8,
-    Utf16LittleEndian,
-    Utf16BigEndian,
-}
-
 /// Converts the chunks of a file to text.
 #[derive(Debug, Default)]
 pub(crate) struct Decoder {
-    /// Bytes that haven't been examined yet, or an incomplete character from the previous chunk.
+    /// The first bytes, until there are enough to examine.
     buffer: Vec<u8>,
     decompressor: Option<MultiGzDecoder<Vec<u8>>>,
-    /// The encoding, once enough bytes have arrived to detect it.
-    pub(crate) encoding: Option<Encoding>,
+    /// Set once the first bytes have shown that the file is text.
+    unicode: Option<encoding_rs::Decoder>,
+    /// Where the first invalid bytes were replaced with `\u{fffd}`, as an offset in the text they were appended to.
+    pub(crate) damage: Option<usize>,
     /// True once the first bytes have shown whether the file is compressed.
     is_begun: bool,
     pub(crate) was_compressed: bool,
@@ -73,14 +69,15 @@ impl Decoder {
             self.decode(&last, text)?;
         }
 
-        if self.encoding.is_none() {
-            self.detect_encoding(text)?;
+        if self.unicode.is_none() {
+            self.begin_text(text)?;
         }
-        if !self.buffer.is_empty() {
-            text.push(char::REPLACEMENT_CHARACTER); // the file ends mid-character
-        }
-
+        self.append(&[], text, true);
         Ok(())
+    }
+
+    pub(crate) fn is_utf16(&self) -> bool {
+        self.unicode.as_ref().is_some_and(|unicode| unicode.encoding() != UTF_8)
     }
 
     fn begin(&mut self, text: &mut String) -> Result<(), Refused> {
@@ -109,95 +106,68 @@ impl Decoder {
     }
 
     fn decode(&mut self, bytes: &[u8], text: &mut String) -> Result<(), Refused> {
-        match self.encoding {
-            None => {
-                self.buffer.extend_from_slice(bytes);
-                // A log that was truncated while its writer kept going starts with a long run of zeros. Keep
-                // just enough of them to recognize that.
-                let zeros = self.buffer.iter().take_while(|byte| **byte == 0).count();
-                self.buffer.drain(..zeros.saturating_sub(LEADING_ZEROS.len()));
-                if self.buffer.len() >= SAMPLE_SIZE { self.detect_encoding(text) } else { Ok(()) }
-            }
-            Some(encoding) => {
-                self.buffer = read(encoding, &[&self.buffer, bytes].concat(), text);
-                Ok(())
-            }
+        if self.unicode.is_some() {
+            self.append(bytes, text, false);
+            return Ok(());
         }
+
+        self.buffer.extend_from_slice(bytes);
+        // A log that was truncated while its writer kept going starts with a long run of zeros. Keep just
+        // enough of them to recognize that.
+        let zeros = self.buffer.iter().take_while(|byte| **byte == 0).count();
+        self.buffer.drain(..zeros.saturating_sub(LEADING_ZEROS.len()));
+        if self.buffer.len() >= SAMPLE_SIZE { self.begin_text(text) } else { Ok(()) }
     }
 
-    /// Detects the encoding from the byte order mark or, without one, from the zero bytes typical of UTF-16.
-    fn detect_encoding(&mut self, text: &mut String) -> Result<(), Refused> {
-        let mut bytes = std::mem::take(&mut self.buffer);
-        if bytes.starts_with(&LEADING_ZEROS) {
-            bytes.drain(..LEADING_ZEROS.len());
-        }
+    /// Decodes the first bytes, unless they show that the file isn't text.
+    fn begin_text(&mut self, text: &mut String) -> Result<(), Refused> {
+        let buffer = std::mem::take(&mut self.buffer);
+        let bytes = buffer.strip_prefix(&LEADING_ZEROS).unwrap_or(&buffer);
+        refuse_binary(bytes)?;
 
-        let (tar_offset, tar_signature) = TAR;
-        let is_tar = bytes.get(tar_offset..).is_some_and(|rest| rest.starts_with(tar_signature));
-        let known =
-            BINARY_FORMATS.iter().find(|(signature, _)| bytes.starts_with(signature)).map(|(_, why)| *why);
-        let archive = "a tar archive; extract it with “tar -xf FILE” and use the files inside";
-        if let Some(why) = known.or(is_tar.then_some(archive)) {
-            return Err(Refused(format!("this is {why}")));
-        }
-
-        let zeros = |from: usize| bytes.iter().skip(from).step_by(2).filter(|byte| **byte == 0).count();
-        let even = zeros(0);
-        let odd = zeros(1);
-        let half = bytes.len() / 2;
-
-        let (encoding, mark_length) = match bytes.as_slice() {
-            [0xff, 0xfe, ..] => (Encoding::Utf16LittleEndian, 2),
-            [0xfe, 0xff, ..] => (Encoding::Utf16BigEndian, 2),
-            [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8, 3),
-            // Logs and scenarios are almost entirely ASCII, so every other byte of UTF-16 is zero.
-            _ if half > 1 && odd * 10 > half * 9 && even == 0 => (Encoding::Utf16LittleEndian, 0),
-            _ if half > 1 && even * 10 > half * 9 && odd == 0 => (Encoding::Utf16BigEndian, 0),
-            _ if (even + odd) * 50 > bytes.len() => {
-                return Err(Refused("this isn't a text file (it contains many zero bytes)".to_owned()));
-            }
-            _ => (Encoding::Utf8, 0),
-        };
-
-        self.encoding = Some(encoding);
-        self.buffer = read(encoding, &bytes[mark_length..], text);
+        // A byte order mark overrides the encoding, and is removed.
+        self.unicode = Some(UTF_8.new_decoder());
+        self.append(bytes, text, false);
         Ok(())
     }
+
+    /// Appends the decoded bytes to `text`. Invalid ones become `\u{fffd}`.
+    fn append(&mut self, mut bytes: &[u8], text: &mut String, is_last: bool) {
+        let Some(unicode) = &mut self.unicode else { return };
+        // The decoder only writes to spare capacity. This much is enough even if every byte is replaced.
+        text.reserve(unicode.max_utf8_buffer_length(bytes.len()).unwrap_or(usize::MAX));
+
+        if self.damage.is_none() {
+            let (result, read) = unicode.decode_to_string_without_replacement(bytes, text, is_last);
+            if result == DecoderResult::InputEmpty {
+                return;
+            }
+            self.damage = Some(text.len());
+            text.push(char::REPLACEMENT_CHARACTER);
+            bytes = &bytes[read..];
+        }
+        let _ = unicode.decode_to_string(bytes, text, is_last);
+    }
 }
 
-/// Appends the decoded bytes to `text` and returns any incomplete character at the end.
-fn read(encoding: Encoding, bytes: &[u8], text: &mut String) -> Vec<u8> {
-    let word: fn([u8; 2]) -> u16 = match encoding {
-        Encoding::Utf8 => return read_utf8(bytes, text),
-        Encoding::Utf16LittleEndian => u16::from_le_bytes,
-        Encoding::Utf16BigEndian => u16::from_be_bytes,
-    };
+/// Fails if the first bytes of a file aren't text in a supported encoding.
+fn refuse_binary(bytes: &[u8]) -> Result<(), Refused> {
+    let (tar_offset, tar_signature) = TAR;
+    let is_tar = bytes.get(tar_offset..).is_some_and(|rest| rest.starts_with(tar_signature));
+    let known =
+        BINARY_FORMATS.iter().find(|(signature, _)| bytes.starts_with(signature)).map(|(_, why)| *why);
+    let archive = "a tar archive; extract it with “tar -xf FILE” and use the files inside";
+    if let Some(why) = known.or(is_tar.then_some(archive)) {
+        return Err(Refused(format!("this is {why}")));
+    }
 
-    let (pairs, odd) = bytes.as_chunks::<2>();
-    let is_high_surrogate = |pair: &[u8; 2]| (0xd800..0xdc00).contains(&word(*pair));
-    // A surrogate pair can be split between chunks, so hold back a trailing first half.
-    let (pairs, unpaired) = match pairs.split_last() {
-        Some((last, before)) if is_high_surrogate(last) => (before, &last[..]),
-        _ => (pairs, &[][..]),
-    };
-
-    let chars = char::decode_utf16(pairs.iter().map(|pair| word(*pair)));
-    text.extend(chars.map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER)));
-    [unpaired, odd].concat()
-}
-
-fn read_utf8(bytes: &[u8], text: &mut String) -> Vec<u8> {
-    // A character is at most four bytes long, so an incomplete one starts within the last three.
-    let is_incomplete = |at: &usize| {
-        std::str::from_utf8(&bytes[*at..])
-            .is_err_and(|error| error.valid_up_to() == 0 && error.error_len().is_none())
-    };
-
-    let (whole, incomplete) = bytes
-        .split_at((bytes.len().saturating_sub(3)..bytes.len()).find(is_incomplete).unwrap_or(bytes.len()));
-    // Try strict decoding first, as it's several times faster.
-    text.push_str(&str::from_utf8(whole).map_or_else(|_| String::from_utf8_lossy(whole), Into::into));
-    incomplete.to_vec()
+    let zeros = bytes.iter().filter(|byte| **byte == 0).count();
+    if Encoding::for_bom(bytes).is_none() && zeros * 50 > bytes.len() {
+        let why = "this file contains many zero bytes, so it's either binary or UTF-16 without a byte order mark; \
+                   if it's text, save it as UTF-8";
+        return Err(Refused(why.to_owned()));
+    }
+    Ok(())
 }
 
 #[cfg(test)]
@@ -237,8 +207,6 @@ mod tests {
                 );
             }
         }
-        let plain: Vec<u8> = "term 1\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
-        assert_eq!(text(&plain, 3), Ok("term 1\n".to_owned()), "without a byte order mark");
         assert_eq!(text(b"a\xffb\xc3", 1), Ok("a\u{fffd}b\u{fffd}".to_owned()));
         assert_eq!(text(b"", 1), Ok(String::new()));
         let emptied = [&[0; 9000][..], b"term 1"].concat();
@@ -254,6 +222,10 @@ mod tests {
         assert!(why(b"PK\x03\x04\x14\0\0").contains("zip archive"));
         assert!(why(b"\x28\xb5\x2f\xfd\x04").contains("zstd -d"));
         assert!(why(&[&[b'a'; 257][..], b"ustar\0"].concat()).contains("tar -xf"));
-        assert!(why(&[0, 1, 2, 0, 0, 3, 9, 9]).contains("isn't a text file"));
+        assert!(why(&[0, 1, 2, 0, 0, 3, 9, 9]).contains("either binary"));
+        for word in [u16::to_le_bytes, u16::to_be_bytes] {
+            let unmarked: Vec<u8> = "term 1\n".encode_utf16().flat_map(word).collect();
+            assert!(why(&unmarked).contains("UTF-16 without a byte order mark"));
+        }
     }
 }

@@ -12,7 +12,7 @@
 //!
 //! A file passes through the modules in this order:
 //!
-//! * `decode` decompresses it and detects its encoding.
+//! * `decode` decompresses it and decodes it.
 //! * `split` splits it into lines, putting each JSON object on one line.
 //! * `wrapping` strips prefixes, quoting, colour codes and log collectors' envelopes, and [`time`] parses
 //!   timestamps.
@@ -22,8 +22,8 @@
 //! [`original_name`] tells which files may be rotated parts of one log.
 //!
 //! This crate doesn't interpret the lines. Legacy code pages aren't supported, because they can't be detected
-//! reliably: invalid bytes become `\u{fffd}`, and [`Opened::damage`] gives the position. Multi-file archives
-//! are rejected with advice on how to extract them.
+//! reliably: invalid bytes become `\u{fffd}`, and [`Opened::damage`] or [`Notes::flaws`] gives the position.
+//! Multi-file archives are rejected with advice on how to extract them.
 
 mod decode;
 mod kind;
@@ -34,7 +34,7 @@ pub mod time;
 mod wrapping;
 
 pub use kind::Kind;
-pub use notes::Notes;
+pub use notes::{Flaw, Notes};
 pub use rotation::original_name;
 pub use split::OnLine;
 pub use wrapping::{Fields, Unwrapped, Wrapping, clean, unwrap};
@@ -42,7 +42,6 @@ pub use wrapping::{Fields, Unwrapped, Wrapping, clean, unwrap};
 use decode::Decoder;
 use split::Splitter;
 use std::fmt;
-use std::io::{self, Read, Seek, SeekFrom};
 
 /// The reason a file can't be read and what to do about it. The message doesn't include the file name.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,6 +65,8 @@ pub struct Opened {
     pub notes: Option<String>,
     /// The line and column (both from 1) of the first character that couldn't be decoded.
     pub damage: Option<(usize, usize)>,
+    /// True if the file is compressed, and ends early or is corrupt.
+    pub is_truncated: bool,
 }
 
 /// The number of bytes of text used to classify a file.
@@ -92,7 +93,8 @@ pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refuse
     decoder.end(&mut text)?;
 
     let mut notes = Notes { whole: conversions(&decoder), ..Notes::default() };
-    let damage = text.split_once(char::REPLACEMENT_CHARACTER).map(|(before, _)| {
+    let damage = decoder.damage.map(|offset| {
+        let before = &text[..offset];
         let line = before.rsplit('\n').next().unwrap_or_default();
         (before.split('\n').count(), line.chars().count() + 1)
     });
@@ -105,29 +107,7 @@ pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refuse
         notes.count(Wrapping::Quote);
     }
 
-    Ok(Opened { kind, text, notes: notes.summary(), damage })
-}
-
-/// Returns a file's uncompressed size without reading all of it. A gzip file stores that size, modulo 4 GiB,
-/// in its last four bytes.
-///
-/// # Errors
-/// Fails on an I/O error.
-pub fn uncompressed_size(file: &mut (impl Read + Seek)) -> io::Result<u64> {
-    let length = file.seek(SeekFrom::End(0))?;
-    let mut beginning = [0; 2];
-    let mut end = [0; 4];
-    if length < 18 {
-        return Ok(length); // too short to be a gzip file
-    }
-
-    file.rewind()?;
-    file.read_exact(&mut beginning)?;
-    file.seek(SeekFrom::End(-4))?;
-    file.read_exact(&mut end)?;
-
-    let decompressed = if beginning == decode::GZIP_MAGIC { u32::from_le_bytes(end).into() } else { 0 };
-    Ok(length.max(decompressed))
+    Ok(Opened { kind, text, notes: notes.summary(), damage, is_truncated: decoder.is_truncated })
 }
 
 /// Describes the conversions applied while decoding.
@@ -135,7 +115,7 @@ fn conversions(decoder: &Decoder) -> Vec<&'static str> {
     let all = [
         (decoder.was_compressed, "decompressed"),
         (decoder.is_truncated, "the compressed file is truncated, so only the first part was read"),
-        (decoder.encoding != Some(decode::Encoding::Utf8), "read as UTF-16"),
+        (decoder.is_utf16(), "read as UTF-16"),
     ];
     all.into_iter().filter(|(applies, _)| *applies).map(|(_, description)| description).collect()
 }
@@ -232,6 +212,8 @@ pub struct Reader {
     decoder: Decoder,
     splitter: Splitter,
     text: String,
+    /// The first line with bytes that couldn't be decoded.
+    damaged_line: Option<usize>,
 }
 
 impl Default for Reader {
@@ -246,7 +228,8 @@ const CHUNK_SIZE: usize = 16 * 1024;
 impl Reader {
     /// Creates a reader that truncates lines longer than `max_bytes`.
     pub fn with_max_line_length(max_bytes: usize) -> Reader {
-        Reader { decoder: Decoder::default(), splitter: Splitter::new(max_bytes), text: String::new() }
+        let splitter = Splitter::new(max_bytes);
+        Reader { decoder: Decoder::default(), splitter, text: String::new(), damaged_line: None }
     }
 
     /// Processes the next chunk and passes each completed line to `take`.
@@ -257,23 +240,41 @@ impl Reader {
         for chunk in bytes.chunks(CHUNK_SIZE) {
             self.text.clear();
             self.decoder.push(chunk, &mut self.text)?;
-            self.splitter.push(&self.text, take);
+            self.split(take);
         }
         Ok(())
     }
 
-    /// Passes any remaining lines to `take`, and returns the conversions applied to the file as a whole.
+    /// Passes any remaining lines to `take`, and returns the notes on the file as a whole.
     ///
     /// # Errors
     /// Fails if the file isn't text.
     pub fn end(mut self, take: &mut OnLine) -> Result<Notes, Refused> {
         self.text.clear();
         self.decoder.end(&mut self.text)?;
-        self.splitter.push(&self.text, take);
-        self.splitter.end(take);
+        self.split(take);
+        let is_array_open = self.splitter.end(take);
+
+        let last_line = self.splitter.lines.max(1);
+        let flaws = [
+            self.damaged_line.map(|line| (line, Flaw::InvalidBytes)),
+            self.decoder.is_truncated.then_some((last_line, Flaw::TruncatedGzip)),
+            is_array_open.then_some((last_line, Flaw::UnclosedList)),
+        ];
 
         let mut whole = conversions(&self.decoder);
         whole.extend(self.splitter.conversions());
-        Ok(Notes { whole, ..Notes::default() })
+        Ok(Notes { whole, flaws: flaws.into_iter().flatten().collect(), ..Notes::default() })
+    }
+
+    /// Splits the text of the latest chunk into lines.
+    fn split(&mut self, take: &mut OnLine) {
+        let first_line = self.splitter.lines + 1;
+        self.splitter.push(&self.text, take);
+
+        if let (None, Some(offset)) = (self.damaged_line, self.decoder.damage) {
+            let line_ends = self.text[..offset].matches(self.splitter.line_end()).count();
+            self.damaged_line = Some(first_line + line_ends);
+        }
     }
 }

@@ -14,7 +14,7 @@ pub(crate) struct Splitter {
     /// True while skipping the rest of an overlong line.
     is_skipping: bool,
     /// The number of completed lines.
-    lines: usize,
+    pub(crate) lines: usize,
     /// True if lines end with a bare carriage return, as on classic Mac OS.
     ends_in_return: Option<bool>,
     objects: Option<Objects>,
@@ -46,7 +46,7 @@ impl Splitter {
             self.ends_in_return = Some(returns());
         }
 
-        let end = if self.ends_in_return == Some(true) { '\r' } else { '\n' };
+        let end = self.line_end();
         let mut rest = text;
         while let Some((line, after)) = rest.split_once(end) {
             self.chunk(line, take);
@@ -56,12 +56,20 @@ impl Splitter {
         self.chunk(rest, take);
     }
 
-    /// Flushes whatever is left after the last chunk.
-    pub(crate) fn end(&mut self, take: &mut OnLine) {
+    /// Returns the character that ends this file's lines.
+    pub(crate) fn line_end(&self) -> char {
+        if self.ends_in_return == Some(true) { '\r' } else { '\n' }
+    }
+
+    /// Flushes whatever is left after the last chunk. Returns true if the text ended inside a JSON array.
+    pub(crate) fn end(&mut self, take: &mut OnLine) -> bool {
         if !self.buffer.is_empty() {
             self.end_line(take);
         }
+
+        let is_array_open = self.objects.as_ref().is_some_and(|objects| objects.is_array);
         self.flush_unparsed(take);
+        is_array_open
     }
 
     /// Describes the conversions applied while splitting.
@@ -106,7 +114,15 @@ impl Splitter {
         self.buffer.clear();
     }
 
-    fn line(&mut self, text: &str, take: &mut OnLine) {
+    fn line(&mut self, mut text: &str, take: &mut OnLine) {
+        // Joining files that lack a final line break puts the start of one right after the end of another.
+        while let Some(rest) = self.part_of_line(text, take) {
+            text = rest;
+        }
+    }
+
+    /// Processes a line up to the end of the array or multi-line object that it closes, and returns any remaining text.
+    fn part_of_line<'a>(&mut self, text: &'a str, take: &mut OnLine) -> Option<&'a str> {
         if self.objects.is_some() && !continues_json(text) {
             self.flush_unparsed(take);
         }
@@ -116,17 +132,17 @@ impl Splitter {
                 // This may be an object copied out of an array, with its trailing comma.
                 let is_item = text.trim_end().ends_with("},") && text.trim_start().starts_with('{');
                 let line = if is_item { text.trim_end().trim_end_matches(',') } else { text };
-                return take(self.lines + 1, line);
+                take(self.lines + 1, line);
+                return None;
             };
             self.had_array |= is_array;
             self.had_layout |= !is_array;
             self.objects = Some(Objects { is_array, ..Objects::default() });
         }
 
-        let line = self.lines + 1;
-        if self.objects.as_mut().is_some_and(|objects| objects.read(text, line, take)) {
-            self.objects = None;
-        }
+        let rest = self.objects.as_mut()?.read(text, self.lines + 1, take)?;
+        self.objects = None;
+        Some(rest.trim_start_matches([',', ' ', '\t'])).filter(|rest| !rest.is_empty())
     }
 
     /// Emits the buffered lines unchanged when they turn out not to be a JSON object.
@@ -168,8 +184,8 @@ fn continues_json(line: &str) -> bool {
 }
 
 impl Objects {
-    /// Scans more text and emits each completed object. Returns true once the array or object has ended.
-    fn read(&mut self, text: &str, line: usize, take: &mut OnLine) -> bool {
+    /// Scans more text and emits each completed object. Once the array or object has ended, returns the text after it.
+    fn read<'a>(&mut self, text: &'a str, line: usize, take: &mut OnLine) -> Option<&'a str> {
         let mut start = 0;
         for (at, byte) in text.bytes().enumerate() {
             match byte {
@@ -191,11 +207,11 @@ impl Objects {
                         take(self.from, &self.text.replace('\n', " "));
                         self.text.clear();
                         if !self.is_array {
-                            return true;
+                            return Some(&text[at + 1..]);
                         }
                     }
                 }
-                b']' => return true,
+                b']' => return Some(&text[at + 1..]),
                 _ => {}
             }
         }
@@ -203,7 +219,7 @@ impl Objects {
         if self.depth > 0 {
             self.text.push_str(&text[start..]);
         }
-        false
+        None
     }
 }
 
@@ -248,6 +264,7 @@ mod tests {
         let one = r#"{"a":"]}\"","b":[{}]}"#;
         assert_eq!(parts_of(&format!("[{one},\n {one}]\nend")), format!("1: {one}\n2: {one}\n3: end\n"));
         assert_eq!(parts_of(&format!("[{one}, {one}]")), format!("1: {one}\n1: {one}\n"));
+        assert_eq!(parts_of(&format!("[{one}][{one}]")), format!("1: {one}\n1: {one}\n"), "two joined files");
         assert_eq!(
             lines(&format!("[{one}, {one}]"), 10).len(),
             2,

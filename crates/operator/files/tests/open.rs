@@ -1,6 +1,6 @@
 //! Tests for opening files in the forms that people actually save and send.
 
-use files::{Kind, Notes, Reader, open, unwrap};
+use files::{Flaw, Kind, Notes, Reader, open, unwrap};
 
 const OPERATION: &str = r#"{"type":"invoke","process":0,"f":"read","key":"x"}"#;
 
@@ -62,6 +62,8 @@ fn a_scenario_only_loses_its_quote_markers() {
 fn invalid_bytes_and_oversized_files_are_reported() {
     let opened = open("x", b"consensus 1\ncaption \"\xe9\"\n", 100).expect("most of it is text");
     assert_eq!(opened.damage, Some((2, 10)));
+    let valid = open("x", "caption \"\u{fffd}\"".as_bytes(), 100).expect("it is text");
+    assert_eq!(valid.damage, None, "a file may contain the replacement character itself");
     let refused = open("x", &[b'a'; 2_000_001], 2_000_000).expect_err("it is too large");
     assert_eq!(refused.0, "more than 2 MB of text, which is too much to open here");
 }
@@ -118,6 +120,21 @@ fn a_plain_line_is_unchanged() {
         let (text, _, source, layers) = inside(line);
         assert_eq!((text.as_str(), source, layers), (line, None, 0));
     }
+}
+
+#[test]
+fn a_reader_gives_the_line_of_each_flaw() {
+    let flaws = |bytes: &[u8]| {
+        let mut reader = Reader::default();
+        bytes.chunks(999).for_each(|chunk| reader.push(chunk, &mut |_, _| {}).expect("it is text"));
+        reader.end(&mut |_, _| {}).expect("it is text").flaws
+    };
+
+    let valid = "é \u{fffd}\n".repeat(5000).into_bytes();
+    assert_eq!(flaws(&valid), []);
+    assert_eq!(flaws(&[&valid[..], b"\xe9\n", &valid, b"\xe9"].concat()), [(5001, Flaw::InvalidBytes)]);
+    assert_eq!(flaws(b"a\rb\r\xe9\r"), [(3, Flaw::InvalidBytes)]);
+    assert_eq!(flaws(format!("[{OPERATION},\n{OPERATION},\n").as_bytes()), [(2, Flaw::UnclosedList)]);
 }
 
 #[test]
