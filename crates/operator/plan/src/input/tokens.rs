@@ -54,23 +54,10 @@ pub(crate) enum Entry {
 
 /// Extracts the plan from a link, undoing percent-encoding and dropping the surrounding punctuation.
 pub(super) fn from_link(link: &str) -> String {
-    let decoded = percent_decoded(link);
+    let decoded = percent_encoding::percent_decode_str(link).decode_utf8_lossy();
     let fragment = decoded.split_once('#').map_or(&*decoded, |(_, fragment)| fragment);
     let is_punctuation = |c: char| c.is_whitespace() || ".,;:!?()[]<>\"'`*“”‘’…".contains(c);
     fragment.trim_matches(is_punctuation).to_owned()
-}
-
-fn percent_decoded(text: &str) -> String {
-    let mut pieces = text.split('%');
-    let mut bytes = pieces.next().unwrap_or_default().as_bytes().to_vec();
-    for piece in pieces {
-        let escaped = piece.split_at_checked(2);
-        let decoded = escaped.and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest)));
-        let (byte, rest) = decoded.unwrap_or((b'%', piece));
-        bytes.push(byte);
-        bytes.extend_from_slice(rest.as_bytes());
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 /// Converts text to lower case, with single spaces between words and none around `=`.
