@@ -62,8 +62,7 @@ pub(crate) fn check_calls(first: Option<&Arc<str>>, calls: &[Call], steps: u64) 
     let mut bad = answers.len();
     while bad - good > 1 {
         let middle = good.midpoint(bad);
-        let (end, _) = answers[middle - 1];
-        match attempt(first, &history_until(calls, end), &mut steps_left) {
+        match attempt(first, &history_until(calls, answers[middle - 1]), &mut steps_left) {
             Attempt::Linearizable(found) => (good, order) = (middle, Some(found)),
             Attempt::Unknown => (good, order) = (middle, None),
             Attempt::Not(why, until) => (bad, conflict, partial) = (middle, why, until),
@@ -101,12 +100,13 @@ fn attempt(first: Option<&Arc<str>>, calls: &[Call], steps_left: &mut u64) -> At
     }
 }
 
-/// Returns the history as it was known at time `end`. Pending calls that were later rejected become reads,
-/// since they changed nothing.
-fn history_until(calls: &[Call], end: u64) -> Vec<Call> {
-    let begun = calls.iter().take_while(|call| call.from < end);
-    let known = |call: &Call| {
-        let response = call.response.clone().filter(|(until, _)| *until <= end);
+/// Returns the history as it was known after the response to the call `last`, at time `end`. Responses with the same
+/// time count one by one, in the order of their calls, so that the bad one can be told from the others. Pending calls
+/// that were later rejected become reads, since they changed nothing.
+fn history_until(calls: &[Call], (end, last): (u64, usize)) -> Vec<Call> {
+    let begun = calls.iter().enumerate().take_while(|(_, call)| call.from < end);
+    let known = |(number, call): (usize, &Call)| {
+        let response = call.response.clone().filter(|(until, _)| (*until, number) <= (end, last));
         let op = if response.is_none() && is_refused(call) {
             Op::Get { key: call.op.key().clone() }
         } else {

@@ -136,7 +136,7 @@ fn the_first_bad_response_is_found_with_a_linearization_of_the_earlier_ones() {
         let (until, _) = calls[bad_response.call].response.as_ref().expect("the call has a response");
         assert!(is_explanation(None, &calls, &bad_response.order), "{}", facts());
         assert!(has_all_answers(&calls, &bad_response.order, *until), "{}", facts());
-        let known: Vec<Call> = super::history_until(&calls, *until);
+        let known: Vec<Call> = super::history_until(&calls, (*until, bad_response.call));
         assert!(matches!(search(None, &known, STEPS), Verdict::Not(_)), "{}", facts());
         if let Some(Conflict::Stale(late, known)) = bad_response.conflict {
             let ended = calls[known].response.as_ref().expect("the call has a response").0;

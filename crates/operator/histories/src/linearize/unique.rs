@@ -253,7 +253,8 @@ impl Blocks<'_> {
         }
 
         // Blame the call that completed last, since its response exposed the problem.
-        let is_one = self.until(one.began.call) > self.until(other.began.call);
+        let completion = |call: usize| Some((self.calls.get(call)?.response.as_ref()?.0, call));
+        let is_one = completion(one.began.call) > completion(other.began.call);
         let (late, known) = if is_one { (one, other) } else { (other, one) };
 
         // The clearest evidence is the last write that ran entirely between the old value appearing and the
