@@ -38,6 +38,16 @@ test("the user can set the initial value, and each key is shown with its order",
   await expect(history.locator(".value text")).toHaveText(["5", "6"]);
 });
 
+test("a history that is only partly understood is inconclusive, and has no order to show", async ({
+  page,
+}) => {
+  await open(page);
+  await drop(page, [{ name: "history.jsonl", text: `${lines("Ann", "write", 7)}\n{"type":"inv` }]);
+  await expect(caption(page)).toContainText("Inconclusive. Line 3 couldn't be checked");
+  await expect(bar(page).getByRole("button", { name: "Show the order" })).toHaveCount(0);
+  await expect(bar(page).getByRole("button", { name: "Check another history" })).toHaveCount(1);
+});
+
 test("an unsupported history is rejected with a line number", async ({ page }) => {
   await open(page);
   const text = [lines(0, "add", 5), lines(1, "read", null, 5)].join("\n");

@@ -23,9 +23,23 @@ import example from "./a-stale-read.jsonl?raw";
 const VERDICTS = {
   linearizable: ["Linearizable.", "A single order of the operations explains every result."],
   "not linearizable": ["Not linearizable.", ""],
-  unknown: ["Inconclusive.", "The search for an order gave up, but no key shows a contradiction."],
+  unknown: ["Inconclusive.", "The search for an order gave up."],
 };
 const BACK = { kind: "return", words: "Back to your run" };
+
+/**
+ * Returns the headline, the sentence that justifies it, and what else the user should know.
+ * @param {Pick<HistoryView, "verdict" | "odd">} history
+ * @param {string | null} why the contradiction on the selected key
+ * @returns {[string, string, string]}
+ */
+function describeVerdict({ verdict, odd }, why) {
+  const [headline, explanation] = VERDICTS[verdict];
+  const doubt = odd ? `${odd.replace(/^l/, "L")}.` : "";
+  if (doubt && verdict === "unknown") return [headline, doubt, why ? `In the rest of the file, ${why}.` : ""];
+
+  return [headline, why ? `${why.replace(/^p(?=rocess \d)/, "P")}.` : explanation, doubt];
+}
 
 /** Runs the checker on the main thread, for pages that can't start a worker. */
 const checkOnMainThread = async () => (await track(import("./session.js"))).openSession();
@@ -163,22 +177,22 @@ export class HistoryMode {
         links: [{ kind: "back", words: "Back" }, ...links],
       };
 
-    const [verdict, explanation] = VERDICTS[history.odd ? "unknown" : history.verdict];
-    const contradiction = shown?.why ? `${shown.why.replace(/^p(?=rocess \d)/, "P")}.` : null;
-    const why = history.odd ?? contradiction ?? explanation;
     const { first } = history;
     const initialValueLinks = first === null ? [] : [{ kind: "first", words: `Yes, start with ${first}` }];
+    const question = first === null ? "" : `${first} was read but never written. Was it the initial value?`;
+    const [headline, text, caveat] = describeVerdict(history, shown?.why ?? null);
+    const hasOrder = shown && countSteps(shown) > 0;
 
     return {
       ...ALONE,
       heading: `${name}: ${history.size}`,
-      headline: verdict,
-      text: why,
+      headline,
+      text,
       // shows the verdict above its explanation
       tone: history.verdict === "not linearizable" ? "failure" : "standalone",
-      detail: first === null ? "" : `${first} was read but never written. Was it the initial value?`,
-      offer: shown && countSteps(shown) ? offer : { ...links[0], lit: true },
-      links: [...initialValueLinks, ...links],
+      detail: [caveat, question].filter(Boolean).join(" "),
+      offer: hasOrder ? offer : { ...links[0], lit: true },
+      links: [...initialValueLinks, ...links.slice(hasOrder ? 0 : 1)],
     };
   }
 

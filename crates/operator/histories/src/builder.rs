@@ -2,27 +2,40 @@
 
 use crate::datum::Datum;
 use crate::entry::{self, Entry, EntryError, Ignored, Kind};
-use crate::operation::{key_and_value, matches_invocation, operation, response};
-use crate::{End, KeyHistory, REGISTER, Request};
+use crate::operation::{key_and_value, matches_invocation, misplaced_result, operation, response};
+use crate::order::Stamps;
+use crate::report::clipped;
+use crate::{Doubt, End, KeyHistory, REGISTER, Request};
+use check::history::Response;
+use protocol::Reply;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// If this many entries are invalid before the first valid one, give up without reading the rest of the file.
 const MAX_UNPARSED: usize = 1_000;
 
-/// The entries that couldn't be parsed.
+/// The parts of a file that couldn't be parsed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Unparsed {
+    /// The number of entries that were left out.
     pub(crate) count: usize,
-    /// The line number and error message of the first one.
-    pub(crate) first: Option<(usize, String)>,
+    pub(crate) first: Option<Doubt>,
+    /// The first line from which an operation may be missing or misread. An invalid response doesn't count, because its
+    /// operation stays open, which allows for any outcome.
+    pub(crate) first_gap: Option<usize>,
 }
 
 impl Unparsed {
-    /// Merges in errors from earlier in the file.
-    pub(crate) fn add(&mut self, before: Unparsed) {
-        self.count += before.count;
-        self.first = before.first.or(self.first.take());
+    /// Records a line that may hide an operation.
+    pub(crate) fn add_gap(&mut self, line: usize, why: String) {
+        self.add(Unparsed { count: 0, first: Some(Doubt { line, why }), first_gap: Some(line) });
+    }
+
+    /// Merges in other errors. On the same line, those take precedence.
+    pub(crate) fn add(&mut self, other: Unparsed) {
+        self.count += other.count;
+        self.first = other.first.into_iter().chain(self.first.take()).min_by_key(|doubt| doubt.line);
+        self.first_gap = other.first_gap.into_iter().chain(self.first_gap).min();
     }
 }
 
@@ -44,19 +57,20 @@ pub(crate) struct Builder {
     pub(crate) processes: Vec<Arc<str>>,
     by_process: BTreeMap<Arc<str>, usize>,
     in_flight: Vec<InFlight>,
+    /// The unknown fields in each process's latest invocation.
+    invoked_with: Vec<Vec<(String, Datum)>>,
     /// Operations that may be retried, keyed by process and sequence number.
     by_sequence: BTreeMap<(usize, u64), (usize, usize)>,
     /// Whether operations have keys, and the line that established this.
     keyed: Option<(bool, usize)>,
-    /// The line number of each entry. `indexes` and `times` are only kept if every entry has that field.
+    /// The line number of each entry.
     pub(crate) line_numbers: Vec<u32>,
-    indexes: Option<Vec<i128>>,
-    times: Option<Vec<i128>>,
+    pub(crate) stamps: Stamps,
     pub(crate) operations: usize,
     pub(crate) ignored: Ignored,
     pub(crate) unparsed: Unparsed,
-    /// The line number and error message of the first entry of an unsupported data type.
-    pub(crate) unsupported: Option<(usize, String)>,
+    /// The first entry of an unsupported data type.
+    pub(crate) unsupported: Option<Doubt>,
 }
 
 impl Builder {
@@ -66,7 +80,7 @@ impl Builder {
             datum.map_err(|why| (why.into(), None)).and_then(|datum| entry::read(datum, &mut self.ignored));
         let (error, process) = match read {
             Ok(None) => return,
-            Ok(Some(entry)) => match self.join(number, &entry) {
+            Ok(Some(mut entry)) => match self.join(number, &mut entry) {
                 Ok(()) => return,
                 Err(error) => (error, Some((entry.process, entry.kind == Kind::Invoke))),
             },
@@ -79,10 +93,15 @@ impl Builder {
             self.in_flight[process] = InFlight::Unknown;
         }
 
+        self.unparsed.first_gap.get_or_insert(number);
+        self.leave_out(number, error);
+    }
+
+    fn leave_out(&mut self, line: usize, error: EntryError) {
         self.unparsed.count += 1;
         match error {
-            EntryError::Invalid(why) => self.unparsed.first.get_or_insert((number, why)),
-            EntryError::Unsupported(why) => self.unsupported.get_or_insert((number, why)),
+            EntryError::Invalid(why) => self.unparsed.first.get_or_insert(Doubt { line, why }),
+            EntryError::Unsupported(why) => self.unsupported.get_or_insert(Doubt { line, why }),
         };
     }
 
@@ -100,6 +119,7 @@ impl Builder {
         let name: Arc<str> = name.into();
         self.processes.push(name.clone());
         self.in_flight.push(InFlight::Nothing);
+        self.invoked_with.push(Vec::new());
         self.by_process.insert(name, self.in_flight.len() - 1);
         self.in_flight.len() - 1
     }
@@ -107,21 +127,17 @@ impl Builder {
     /// Records an entry's line number, `index` and `time`, and returns the entry's own index.
     fn position(&mut self, number: usize, entry: &Entry) -> u32 {
         let position = self.line_numbers.len();
-        for (all, one) in [(&mut self.indexes, entry.index), (&mut self.times, entry.time)] {
-            match (all.as_mut(), one) {
-                (Some(all), Some(one)) => all.push(one),
-                (None, Some(one)) if position == 0 => *all = Some(vec![one]),
-                _ => *all = None,
-            }
-        }
+        self.stamps.add(number, entry);
         self.line_numbers.push(u32::try_from(number).unwrap_or(u32::MAX));
         u32::try_from(position).unwrap_or(u32::MAX)
     }
 
-    fn join(&mut self, number: usize, entry: &Entry) -> Result<(), EntryError> {
+    fn join(&mut self, number: usize, entry: &mut Entry) -> Result<(), EntryError> {
         let process = self.process(&entry.process);
         if entry.kind == Kind::Invoke {
-            return Ok(self.invoke(number, entry, process)?);
+            self.invoke(number, entry, process)?;
+            self.invoked_with[process] = std::mem::take(&mut entry.others);
+            return Ok(());
         }
 
         let (key, position) = match std::mem::replace(&mut self.in_flight[process], InFlight::Nothing) {
@@ -144,10 +160,33 @@ impl Builder {
             return Err(format!("expected the response to `{op}`, which {who} invoked on line {from}").into());
         }
 
+        if let Err(error) = self.complete(number, entry, process, (key, position)) {
+            self.leave_out(number, error);
+        }
+        Ok(())
+    }
+
+    /// Records how an operation ended. If that fails, the operation stays open.
+    fn complete(
+        &mut self,
+        number: usize,
+        entry: &Entry,
+        process: usize,
+        (key, position): (usize, usize),
+    ) -> Result<(), EntryError> {
         let response = match entry.kind {
-            Kind::Ok => Some(response(request, entry, &mut self.ignored)?),
+            Kind::Ok => Some(response(&self.keys[key].operations[position], entry, &mut self.ignored)?),
             _ => None,
         };
+        if response == Some(Response::Reply(Reply::Value(None)))
+            && let Some(name) = misplaced_result(entry, &self.invoked_with[process]).map(clipped)
+        {
+            return Err(format!(
+                "expected the read's result in value, or null there if the key was unset; found `{name}`"
+            )
+            .into());
+        }
+
         let at = self.position(number, entry);
         self.keys[key].operations[position].end = match (response, entry.kind) {
             (Some(response), _) => End::Ok(at, response),
@@ -220,7 +259,7 @@ impl Builder {
             return Err("`invalid` is only allowed in an ok entry".into());
         }
 
-        let (key, value, is_key_in_value) = key_and_value(entry, f);
+        let (key, value, is_key_in_value) = key_and_value(entry, f, &mut self.ignored);
         let (keyed, first) = *self.keyed.get_or_insert((key.is_some(), number));
         match (keyed, &key) {
             (true, None) => {
@@ -233,34 +272,13 @@ impl Builder {
         let name = key.as_deref().unwrap_or(REGISTER);
         let known = self.by_name.get_key_value(name).map(|(name, position)| (name.clone(), *position));
         let (name, position) = known.unwrap_or_else(|| (name.into(), self.keys.len()));
-        let op = operation(f, name.clone(), value.as_ref(), &mut self.ignored)?;
+        let op = operation(f, name.clone(), value.as_ref())?;
 
         if position == self.keys.len() {
             self.keys.push(KeyHistory { name: name.clone(), operations: Vec::new() });
             self.by_name.insert(name, position);
         }
         Ok((position, op, is_key_in_value))
-    }
-
-    /// If the entries' `index` or `time` fields are out of order, returns that field's name and each entry's
-    /// rank when sorted by it. Entries with equal values get the same rank.
-    pub(crate) fn order(&mut self) -> Option<(&'static str, Vec<u32>)> {
-        let times = self.times.take();
-        let indexes = self.indexes.take();
-        let (name, stamps) = indexes.map(|all| ("index", all)).or(times.map(|all| ("time", all)))?;
-        if stamps.len() != self.line_numbers.len() || stamps.is_sorted() {
-            return None;
-        }
-
-        let mut sorted: Vec<usize> = (0..stamps.len()).collect();
-        sorted.sort_by_key(|position| stamps[*position]);
-        let mut ranks = vec![0; sorted.len()];
-        let mut rank = 0;
-        for (before, position) in std::iter::once(&sorted[0]).chain(&sorted).zip(&sorted) {
-            rank += u32::from(stamps[*before] != stamps[*position]);
-            ranks[*position] = rank;
-        }
-        Some((name, ranks))
     }
 }
 
@@ -269,6 +287,6 @@ pub(crate) fn named(process: &str) -> String {
     if process.bytes().all(|byte| byte.is_ascii_digit()) {
         format!("process {process}")
     } else {
-        crate::report::clipped(process)
+        clipped(process)
     }
 }

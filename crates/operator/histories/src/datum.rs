@@ -36,6 +36,10 @@ impl Datum {
         }
     }
 
+    pub(crate) fn unless_null(self) -> Option<Datum> {
+        (self != Datum::Nothing).then_some(self)
+    }
+
     /// Returns true if this is a map with the given field.
     pub(crate) fn has(&self, name: &str) -> bool {
         matches!(self, Datum::Map(fields) if fields.iter().any(|(field, _)| field == name))

@@ -4,6 +4,7 @@
 use crate::datum::Datum;
 use crate::source::OnEntry;
 use clojure_reader::{edn, error::Code};
+use std::borrow::Cow;
 
 /// Returns true if a line starts an EDN form. EDN keys start with a colon or follow a tag, whereas JSON keys
 /// are quoted. JSON never spans lines here, because `files` has already joined them.
@@ -26,7 +27,7 @@ fn is_operation(line: &str) -> bool {
 /// Collects EDN forms that may span several lines.
 #[derive(Debug, Default)]
 pub(crate) struct Forms {
-    is_in_list: bool,
+    pub(crate) is_in_list: bool,
     /// The text of the current form so far. It starts on line `from`.
     text: String,
     from: usize,
@@ -104,10 +105,54 @@ impl Forms {
 
 /// Parses the first EDN form in a string.
 pub(crate) fn read(text: &str) -> Result<Datum, String> {
-    match edn::read(text) {
+    match edn::read(&simplified(text)) {
         Ok((found, _)) => Ok(Datum::of_edn(&found, 0)),
         Err(error) => Err(format!("invalid EDN: {}", describe_error(&error.code))),
     }
+}
+
+/// Rewrites what Clojure prints but the EDN parser rejects: the escapes `\f` and `\b`, and the suffix of a number
+/// such as `3N` or `0.5M`.
+fn simplified(text: &str) -> Cow<'_, str> {
+    let has_suffix = |[digit, suffix]: &[u8; 2]| digit.is_ascii_digit() && matches!(suffix, b'N' | b'M');
+    if !text.contains('\\') && !text.as_bytes().array_windows().any(has_suffix) {
+        return text.into();
+    }
+
+    let mut simple = String::with_capacity(text.len());
+    let mut is_in_string = false;
+    let mut token_start = 0;
+    let mut chars = text.chars();
+    while let Some(c) = chars.next() {
+        match c {
+            '\\' => match chars.next() {
+                Some('f') if is_in_string => simple.push('\u{c}'),
+                Some('b') if is_in_string => simple.push('\u{8}'),
+                escaped => simple.extend(std::iter::once(c).chain(escaped)),
+            },
+            'N' | 'M' if !is_in_string && is_number(&simple[token_start..]) => {
+                // As in JSON, an integer that is too large is kept as a string of digits.
+                let token = &simple[token_start..];
+                if !token.contains(['.', 'e', 'E']) && token.parse::<i64>().is_err() {
+                    simple.insert(token_start, '"');
+                    simple.push('"');
+                }
+                simple.push(' ');
+                token_start = simple.len();
+            }
+            _ => simple.push(c),
+        }
+
+        is_in_string ^= c == '"';
+        if c.is_whitespace() || "[](){},\"".contains(c) {
+            token_start = simple.len();
+        }
+    }
+    simple.into()
+}
+
+fn is_number(token: &str) -> bool {
+    token.trim_start_matches(['-', '+']).starts_with(|c: char| c.is_ascii_digit())
 }
 
 fn describe_error(code: &Code) -> String {
@@ -116,7 +161,7 @@ fn describe_error(code: &Code) -> String {
         Code::UnmatchedDelimiter(c) => format!("unmatched `{c}`"),
         Code::HashMapDuplicateKey => "duplicate field".to_owned(),
         Code::InvalidNumber => "expected a number".to_owned(),
-        Code::InvalidEscape => "expected \\n, \\t, \\r, \\\\ or \\\" in a string".to_owned(),
+        Code::InvalidEscape => "expected \\n, \\t, \\r, \\f, \\b, \\\\ or \\\" in a string".to_owned(),
         _ => "syntax error".to_owned(),
     }
 }
@@ -125,8 +170,11 @@ fn describe_error(code: &Code) -> String {
 const KINDS: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
 
 /// Returns true if a line looks like a row, even if it can't be parsed.
-pub(crate) fn names_a_kind(line: &str) -> bool {
+pub(crate) fn resembles_row(line: &str) -> bool {
+    let is_truncated_row =
+        |(process, rest): (&str, &str)| process.parse::<u64>().is_ok() && rest.trim_start().starts_with(':');
     KINDS.iter().any(|kind| line.contains(kind))
+        || line.split_once(char::is_whitespace).is_some_and(is_truncated_row)
 }
 
 /// Parses a row of Jepsen's `history.txt`, with or without a log prefix:

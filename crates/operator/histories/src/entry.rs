@@ -1,7 +1,6 @@
 //! Parses one history entry, which either invokes an operation or reports how it completed.
 
 use crate::datum::Datum;
-use files::time;
 use std::collections::BTreeSet;
 
 /// The `type` of an entry.
@@ -88,8 +87,12 @@ pub(crate) struct Entry {
     pub(crate) seq: Option<u64>,
     /// The value that a failed `cas` found, if it was reported.
     pub(crate) found: Option<Datum>,
-    pub(crate) index: Option<i128>,
-    pub(crate) time: Option<i128>,
+    pub(crate) index: Option<Datum>,
+    pub(crate) time: Option<Datum>,
+    /// True if the entry has a `value` field, even if that is null.
+    pub(crate) has_value: bool,
+    /// The unknown fields that aren't empty.
+    pub(crate) others: Vec<(String, Datum)>,
 }
 
 /// The parts of a history that were ignored.
@@ -138,18 +141,24 @@ fn fields_of(fields: Vec<(String, Datum)>, ignored: &mut Ignored) -> Result<Entr
     for (name, value) in fields {
         match name.as_str() {
             "type" => kind = Some(value),
-            "f" => f = Some(value).filter(|f| *f != Datum::Nothing),
+            "f" => f = value.unless_null(),
             "key" if value == Datum::Nothing => entry.key = None,
             "key" => entry.key = Some(value.text().ok_or_else(|| format!("{KEY}; found {value}"))?),
-            // Treat null like a missing value.
-            "value" => entry.value = Some(value).filter(|value| *value != Datum::Nothing),
-            "invalid" => entry.invalid = value == Datum::Flag(true),
+            "value" => (entry.has_value, entry.value) = (true, value.unless_null()),
+            "invalid" => entry.invalid = flag("invalid", &value)?,
             "seq" => entry.seq = Some(whole("seq", &value)?),
             "found" => entry.found = Some(value),
-            "index" => entry.index = instant(&value),
-            "time" => entry.time = instant(&value),
+            "index" => entry.index = value.unless_null(),
+            "time" => entry.time = value.unless_null(),
             "error" => {}
-            _ => drop(ignored.fields.insert(name)),
+            _ => {
+                if !ignored.fields.contains(&name) {
+                    ignored.fields.insert(name.clone());
+                }
+                if value != Datum::Nothing && value != Datum::Text(String::new()) {
+                    entry.others.push((name, value));
+                }
+            }
         }
     }
 
@@ -195,19 +204,11 @@ fn is_transaction(value: &Datum) -> bool {
         || value.pair().is_some_and(|(_, inner)| is_transaction(inner))
 }
 
-/// Converts an `index` or `time` field to a sort key, in millionths.
-fn instant(value: &Datum) -> Option<i128> {
+fn flag(name: &str, value: &Datum) -> Result<bool, String> {
     match value {
-        Datum::Number(number) => Some(i128::from(*number) * 1_000_000),
-        Datum::Real(number) => {
-            let (whole, fraction) = number.split_once('.')?;
-            let digits: String = fraction.chars().chain("000000".chars()).take(6).collect();
-            let millionths: i128 = digits.parse().ok()?;
-            let whole: i128 = whole.parse().ok()?;
-            Some(whole * 1_000_000 + if number.starts_with('-') { -millionths } else { millionths })
-        }
-        Datum::Text(text) => time::whole(text).map(|time| time.micros.into()),
-        _ => None,
+        Datum::Flag(flag) => Ok(*flag),
+        Datum::Nothing => Ok(false),
+        _ => Err(format!("expected {name}: true or false; found {value}")),
     }
 }
 

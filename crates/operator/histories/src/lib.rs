@@ -11,13 +11,14 @@
 //!   the value type in `datum`.
 //! * `entry` interprets one entry as an invocation or a completion.
 //! * `builder` pairs invocations with completions and groups the resulting operations (`operation`) by key.
+//! * `order` works out when the entries happened, from the fields that `instant` parses.
 //!
 //! The [`History`] is then checked one key at a time (`linearize`). If every observed value was written only
 //! once, no search is needed; otherwise it uses the same search as simulated runs. `report` formats the
 //! verdict, `why` explains a bad response, and `picture` lays out a key's operations for the page.
 //!
-//! Entries that can't be parsed are counted. If there are any, the verdict is always unknown, because the
-//! missing entries could change it. A history of another data type, such as a counter, is refused.
+//! A history is only called linearizable if all of it was understood. Otherwise the verdict is unknown, unless there is a
+//! violation that the missing parts can't explain. A history of another data type, such as a counter, is refused.
 //!
 //! [`history_of`] exports a run's history for this crate or another checker.
 
@@ -25,8 +26,10 @@ mod builder;
 mod datum;
 mod edn;
 mod entry;
+mod instant;
 mod linearize;
 mod operation;
+mod order;
 mod picture;
 mod report;
 mod source;
@@ -41,6 +44,7 @@ pub use writer::history_of;
 use builder::Builder;
 use check::history::{Call, Response};
 use linearize::KeyVerdict;
+use order::{Order, Rival};
 use protocol::Op;
 use source::Source;
 use std::sync::Arc;
@@ -65,6 +69,13 @@ const STEPS_PER_OPERATION: u64 = 16;
 /// The key used for a single-register history, which has no key names.
 const REGISTER: &str = "register";
 
+/// A line that couldn't be used, and the reason.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Doubt {
+    line: usize,
+    why: String,
+}
+
 /// The operations on a key.
 #[derive(Clone, Debug)]
 struct KeyHistory {
@@ -87,6 +98,11 @@ struct Request {
 }
 
 impl Request {
+    /// Returns the completion entry, unless the outcome is unknown.
+    fn last_entry(&self) -> Option<u32> {
+        if let End::Ok(entry, _) | End::Failed(entry) = self.end { Some(entry) } else { None }
+    }
+
     /// Returns the completion entry and response of a successful operation.
     fn answer(&self) -> Option<(u32, &Response)> {
         if let End::Ok(entry, response) = &self.end { Some((*entry, response)) } else { None }
@@ -116,7 +132,7 @@ pub struct HistoryParser {
 
 impl Default for HistoryParser {
     fn default() -> HistoryParser {
-        let reader = files::Reader::with_max_line_length(usize::MAX);
+        let reader = files::Reader::with_max_line_length(usize::try_from(MAX_BYTES).unwrap_or(usize::MAX));
         HistoryParser { reader, source: Source::default(), builder: Builder::default(), size: 0 }
     }
 }
@@ -146,20 +162,34 @@ impl HistoryParser {
             .map_err(|files::Refused(why)| why)?;
 
         source.end(&mut |number, entry| builder.take(number, entry));
+        let last_line = builder.line_numbers.last().map_or(1, |line| *line as usize);
+        let open_list = source.is_in_list().then_some((last_line, files::Flaw::UnclosedList));
+        // Of several errors on one line, the flaw in the bytes is the cause.
+        for (line, flaw) in open_list.iter().chain(notes.flaws.iter().rev()) {
+            builder.unparsed.add_gap(*line, flaw.to_string());
+        }
+
+        if *size > MAX_BYTES {
+            return Err(too_large());
+        }
         if builder.operations == 0 || builder.should_give_up() {
             return Err(refusal(builder));
         }
 
-        let sorted = builder.order();
-        let Builder { mut keys, processes, line_numbers, operations, ignored, unparsed, .. } = self.builder;
-        let (sorted_by, ranks) = sorted.unzip();
+        let Builder { mut keys, processes, line_numbers, stamps, operations, ignored, unparsed, .. } =
+            self.builder;
         let notes = [notes.summary(), self.source.notes.summary()].into_iter().flatten().collect();
-        let facts = Facts { operations, ignored, unparsed, sorted_by, notes };
-
-        let mut history = History { processes, line_numbers, ranks, facts, ..History::default() };
-        keys.iter_mut().for_each(|key| key.operations.sort_by_key(|request| history.invoked_at(request)));
+        let facts = Facts { operations, ignored, unparsed, notes };
+        let order = stamps.order(&line_numbers);
         keys.sort_by(|one, other| one.name.cmp(&other.name));
-        history.keys = keys;
+
+        let mut history = History { keys, processes, line_numbers, facts, ..History::default() };
+        history.disorder = order
+            .and_then(|(order, rival)| {
+                history.rival = rival;
+                history.sort(order)
+            })
+            .err();
         Ok(history)
     }
 }
@@ -193,7 +223,7 @@ fn on_line<'a>(
 /// Returns the reason that a file can't be checked.
 fn refusal(builder: &Builder) -> String {
     match builder.unsupported.as_ref().or(builder.unparsed.first.as_ref()) {
-        Some((line, why)) => format!("line {line}: {why}"),
+        Some(Doubt { line, why }) => format!("line {line}: {why}"),
         None => "the file contains no client operations".to_owned(),
     }
 }
@@ -204,8 +234,6 @@ struct Facts {
     operations: usize,
     ignored: entry::Ignored,
     unparsed: builder::Unparsed,
-    /// The field that the entries were sorted by, if they were out of order.
-    sorted_by: Option<&'static str>,
     /// The conversions that were needed to read the file.
     notes: Vec<String>,
 }
@@ -217,8 +245,12 @@ pub struct History {
     processes: Vec<Arc<str>>,
     /// The line number of each entry.
     line_numbers: Vec<u32>,
-    /// Each entry's rank in time order, if that differs from file order.
-    ranks: Option<Vec<u32>>,
+    order: Order,
+    rival: Option<Rival>,
+    /// Why the order of the entries is unknown, if it is. Nothing can be checked then.
+    disorder: Option<Doubt>,
+    /// Set if the last check had a different result in the rival order.
+    dispute: Option<Doubt>,
     facts: Facts,
     /// True if each key may start with any value.
     is_in_use: bool,
@@ -243,9 +275,62 @@ impl History {
         self.check_all(None);
     }
 
+    /// Puts each key's operations in the given order.
+    ///
+    /// # Errors
+    /// Fails, and keeps the current order, if an operation would end before it began.
+    fn sort(&mut self, order: Order) -> Result<(), Doubt> {
+        let ends = self
+            .keys
+            .iter()
+            .flat_map(|key| &key.operations)
+            .filter_map(|it| Some((it.last_entry()?, it.from)));
+        let backwards = ends.filter(|(end, from)| order.time_of(*end) < order.time_of(*from)).min();
+        if let Some(((end, from), field)) = backwards.zip(order.field) {
+            let why = format!("its {field} is before that of its invoke on line {}", self.line_of(from));
+            return Err(Doubt { line: self.line_of(end), why });
+        }
+
+        for key in &mut self.keys {
+            key.operations.sort_by_key(|request| order.time_of(request.from));
+        }
+        self.order = order;
+        Ok(())
+    }
+
     fn check_all(&mut self, initial: Option<&Arc<str>>) {
-        self.verdicts.clear();
         self.initial_values = vec![initial.cloned(); self.keys.len()];
+        self.verdicts = vec![KeyVerdict::Unknown; self.keys.len()];
+        if self.disorder.is_some() {
+            return;
+        }
+
+        self.check_keys(initial);
+        self.dispute = self.check_rival(initial);
+
+        // An order of the entries that were understood says nothing about the others.
+        for verdict in &mut self.verdicts {
+            let is_partial = self.facts.unparsed.first.is_some() && verdict.bad_response().is_none();
+            if is_partial || self.dispute.is_some() {
+                *verdict = KeyVerdict::Unknown;
+            }
+        }
+    }
+
+    /// Checks the history again in order of `time`, if that contradicts `index`. Either field may be the wrong one, so a
+    /// verdict needs both.
+    fn check_rival(&self, initial: Option<&Arc<str>>) -> Option<Doubt> {
+        let Rival { order, line } = self.rival.clone()?;
+        let mut other = self.clone();
+        other.sort(order).ok()?;
+        other.check_keys(initial);
+
+        let why =
+            "its index and its time give different orders, with different verdicts; remove the wrong field";
+        (other.judgement_of_keys() != self.judgement_of_keys()).then(|| Doubt { line, why: why.to_owned() })
+    }
+
+    fn check_keys(&mut self, initial: Option<&Arc<str>>) {
         for key in 0..self.keys.len() {
             let Calls { calls, .. } = self.calls(key);
             let mut verdict = self.check_key(initial, &calls);
@@ -260,7 +345,7 @@ impl History {
                 self.initial_values[key] = Some(other);
             }
 
-            self.verdicts.push(verdict);
+            self.verdicts[key] = verdict;
         }
     }
 
@@ -301,9 +386,12 @@ impl History {
         self.time_of(request.from) * 2
     }
 
-    /// Returns an entry's logical time, starting at 1. Time 0 is reserved for the initial value.
     fn time_of(&self, entry: u32) -> u64 {
-        u64::from(self.ranks.as_ref().map_or(entry, |ranks| ranks[entry as usize])) + 1
+        self.order.time_of(entry)
+    }
+
+    fn line_of(&self, entry: u32) -> usize {
+        self.line_numbers[entry as usize] as usize
     }
 }
 

@@ -8,21 +8,29 @@ use check::history::Response;
 use protocol::{Op, Reply};
 use std::sync::Arc;
 
+/// Fields whose name says that they hold a read's result, even next to a null `value`.
+const RESULTS: [&str; 3] = ["result", "output", "response"];
+
 /// Returns an invocation's key and value, and whether they were given together. Jepsen's multi-register tests
 /// write both in the value, as `[key value]`.
-pub(crate) fn key_and_value(entry: &Entry, f: Function) -> (Option<String>, Option<Datum>, bool) {
+pub(crate) fn key_and_value(
+    entry: &Entry,
+    f: Function,
+    ignored: &mut Ignored,
+) -> (Option<String>, Option<Datum>, bool) {
     let pair = entry.value.as_ref().filter(|_| entry.key.is_none()).and_then(Datum::pair);
     let pair = pair.filter(|(key, _)| key.text().is_some());
     match pair {
         Some((key, value)) if f != Function::Cas || matches!(value, Datum::List(_)) => {
-            (key.text(), Some(value.clone()).filter(|value| *value != Datum::Nothing), true)
+            let value = without_version(value, f == Function::Cas, ignored);
+            (key.text(), value.clone().unless_null(), true)
         }
         _ => (entry.key.clone(), entry.value.clone(), false),
     }
 }
 
-/// Strips the version from `[version value]`, which Jepsen's etcd test writes. For a `cas`, the inner value
-/// is itself a pair.
+/// Strips the version from `[version value]`, which Jepsen's etcd test writes after the key. For a `cas`, the
+/// inner value is itself a pair.
 fn without_version<'a>(value: &'a Datum, is_cas: bool, ignored: &mut Ignored) -> &'a Datum {
     let versioned = value.pair().filter(|(version, value)| {
         matches!(version, Datum::Nothing | Datum::Number(_)) && (!is_cas || value.pair().is_some())
@@ -32,13 +40,7 @@ fn without_version<'a>(value: &'a Datum, is_cas: bool, ignored: &mut Ignored) ->
 }
 
 /// Parses the operation in an `invoke` entry.
-pub(crate) fn operation(
-    f: Function,
-    key: Arc<str>,
-    value: Option<&Datum>,
-    ignored: &mut Ignored,
-) -> Result<Op, String> {
-    let value = value.map(|value| without_version(value, f == Function::Cas, ignored));
+pub(crate) fn operation(f: Function, key: Arc<str>, value: Option<&Datum>) -> Result<Op, String> {
     let text = |what: &str| {
         let text = value.and_then(Datum::text).ok_or_else(|| format!("expected value: {what}"))?;
         Ok::<Arc<str>, String>(text.into())
@@ -74,6 +76,14 @@ pub(crate) fn matches_invocation(request: &Request, entry: &Entry) -> bool {
         && (entry.seq.is_none() || entry.seq == request.seq)
 }
 
+/// Returns the unknown field that may hold the result of a read whose `ok` entry has no value. A field that was
+/// already in the `invoke`, such as the name of a server, can't.
+pub(crate) fn misplaced_result<'a>(entry: &'a Entry, in_invocation: &[(String, Datum)]) -> Option<&'a str> {
+    let names = entry.others.iter().map(|(name, _)| name.as_str());
+    let mut added = names.filter(|name| in_invocation.iter().all(|(known, _)| known != name));
+    added.find(|name| !entry.has_value || RESULTS.contains(name))
+}
+
 /// Parses the response in an `ok` entry.
 pub(crate) fn response(
     request: &Request,
@@ -94,12 +104,10 @@ pub(crate) fn response(
     {
         let pair = both.pair().filter(|(key, _)| key.text().as_deref() == Some(&**op.key()));
         let (_, value) = pair.ok_or_else(|| format!("expected value: [{}, …], found {both}", op.key()))?;
-        result = Some(value);
+        result = Some(without_version(value, matches!(op, Op::Cas { .. }), ignored));
     }
 
-    let is_cas = matches!(op, Op::Cas { .. });
-    let result =
-        result.map(|value| without_version(value, is_cas, ignored)).filter(|value| **value != Datum::Nothing);
+    let result = result.filter(|value| **value != Datum::Nothing);
     match op {
         Op::Cas { old, new, .. } => Ok(cas_response([old, new], result, entry.found.as_ref())?),
         _ if entry.found.is_some() => Err("`found` is only allowed for a cas that didn't match".into()),

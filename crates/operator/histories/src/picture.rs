@@ -25,7 +25,7 @@ pub struct HistoryView {
     pub verdict: &'static str,
     /// The size of the history: `30 operations by 4 clients on 2 keys`.
     pub size: String,
-    /// A description of the entries that couldn't be parsed, if any.
+    /// A description of the first line that couldn't be checked, if there is one.
     pub odd: Option<String>,
     /// A value that was read but never written, if using it as the initial value makes its key linearizable.
     pub first: Option<String>,
@@ -108,15 +108,17 @@ impl History {
     /// Summarizes the history. It must have been checked first.
     pub fn view(&self) -> HistoryView {
         let report = self.report();
-        let judgement = |key: &usize| match self.verdicts[*key] {
-            KeyVerdict::Not(_) => Judgement::NotLinearizable,
-            KeyVerdict::Unknown => Judgement::Unknown,
+        let judge = |(key, verdict): (usize, &KeyVerdict)| match verdict {
+            KeyVerdict::Not(bad_response) if self.is_certain(key, bad_response) => Judgement::NotLinearizable,
+            KeyVerdict::Not(_) | KeyVerdict::Unknown => Judgement::Unknown,
             KeyVerdict::Linearizable(_) => Judgement::Linearizable,
         };
-        let rank = |key: &usize| match judgement(key) {
+        let judgements: Vec<Judgement> = self.verdicts.iter().enumerate().map(judge).collect();
+        let rank = |key: &usize| match judgements[*key] {
             Judgement::NotLinearizable => 0,
-            Judgement::Unknown => 1,
-            Judgement::Linearizable => 2,
+            Judgement::Unknown if self.verdicts[*key].bad_response().is_some() => 1,
+            Judgement::Unknown => 2,
+            Judgement::Linearizable => 3,
         };
 
         let mut keys: Vec<usize> = (0..self.keys.len()).collect();
@@ -126,7 +128,7 @@ impl History {
             number: *key,
             name: clipped(&self.keys[*key].name),
             operations: self.keys[*key].operations.len(),
-            verdict: verdict_name(judgement(key)),
+            verdict: verdict_name(judgements[*key]),
         });
 
         let [operations, clients, keys] =
@@ -135,7 +137,7 @@ impl History {
         HistoryView {
             verdict: verdict_name(report.judgement),
             size: format!("{operations} by {clients} on {keys}"),
-            odd: self.describe_unparsed(),
+            odd: self.describe_doubt(),
             first: report.first,
             notes: self.notes(),
             keys: listed.collect(),
@@ -243,10 +245,7 @@ impl Drawn {
         took_effect: &BTreeSet<usize>,
     ) -> Drawn {
         let begins = operations.get(range.start).map_or(0, |request| history.invoked_at(request));
-        let until = |request: &Request| match request.end {
-            End::Ok(entry, _) | End::Failed(entry) => Some(history.time_of(entry) * 2 + 1),
-            End::Open => None,
-        };
+        let until = |request: &Request| request.last_entry().map(|entry| history.time_of(entry) * 2 + 1);
         let lasts = |it: &usize| until(&operations[*it]).map_or(took_effect.contains(it), |at| at > begins);
         let is_drawn = |index: &usize| range.contains(index) || lasts(index);
         let indexes: Vec<usize> = (0..range.end).filter(is_drawn).collect();

@@ -2,7 +2,7 @@
 
 use crate::linearize::{BadResponse, KeyVerdict};
 use crate::why::{process_name, why};
-use crate::{End, History, Request};
+use crate::{Doubt, End, History, Request};
 use check::history::Response;
 use protocol::Reply;
 use protocol::phrase::counted;
@@ -14,7 +14,7 @@ pub enum Judgement {
     Linearizable,
     /// There is no such order.
     NotLinearizable,
-    /// The search ran out of budget, or some entries couldn't be parsed.
+    /// The search ran out of budget, or part of the file wasn't understood.
     Unknown,
 }
 
@@ -69,30 +69,61 @@ fn listed(mut names: impl Iterator<Item = String>) -> Option<String> {
 impl History {
     /// Returns the verdict. The history must have been checked first.
     pub fn report(&self) -> HistoryReport {
-        let keys = self.verdicts.iter().enumerate();
-        let bad_responses: Vec<(usize, &BadResponse)> =
-            keys.clone().filter_map(|(key, verdict)| Some((key, verdict.bad_response()?))).collect();
-        let given_up: Vec<usize> =
-            keys.filter(|(_, verdict)| matches!(verdict, KeyVerdict::Unknown)).map(|(key, _)| key).collect();
+        let verdicts = self.verdicts.iter().enumerate();
+        let mut bad_responses: Vec<(usize, &BadResponse)> =
+            verdicts.filter_map(|(key, verdict)| Some((key, verdict.bad_response()?))).collect();
+        let is_violated = bad_responses.iter().any(|(key, bad_response)| self.is_certain(*key, bad_response));
+        bad_responses.retain(|(key, bad_response)| !is_violated || self.is_certain(*key, bad_response));
 
         let mut first = None;
-        let (mut judgement, mut text) = match (bad_responses.is_empty(), given_up.is_empty()) {
-            (true, true) => (Judgement::Linearizable, self.linearizable()),
-            (true, false) => (Judgement::Unknown, self.inconclusive(&given_up)),
-            (false, _) => (Judgement::NotLinearizable, self.not_linearizable(&bad_responses, &mut first)),
+        let doubt = self.describe_doubt();
+        let (judgement, mut text) = match &doubt {
+            _ if is_violated => {
+                let violation = self.contradiction(&bad_responses, &mut first);
+                let doubt = doubt.as_ref().map_or(String::new(), |doubt| format!("\n{doubt}"));
+                (Judgement::NotLinearizable, format!("not linearizable: {violation}{doubt}"))
+            }
+            Some(doubt) if bad_responses.is_empty() => (Judgement::Unknown, format!("unknown: {doubt}")),
+            Some(doubt) => {
+                let rest = self.contradiction(&bad_responses, &mut first);
+                (Judgement::Unknown, format!("unknown: {doubt}\nin the rest of the file, {rest}"))
+            }
+            None if self.judgement_of_keys() == Judgement::Unknown => {
+                (Judgement::Unknown, self.inconclusive())
+            }
+            None => (Judgement::Linearizable, self.linearizable()),
         };
-        let was_given_up = judgement == Judgement::Unknown;
+        let was_given_up = judgement == Judgement::Unknown && doubt.is_none();
 
-        if let Some(unparsed) = self.describe_unparsed() {
-            text = format!("unknown: {unparsed}\nignoring those entries: {text}");
-            judgement = Judgement::Unknown;
-        }
         for note in self.notes() {
             text += &format!("\n{note}");
         }
 
         let in_use = first.is_some() && self.has_other_initial_values(&bad_responses, first.as_deref());
         HistoryReport { judgement, text, was_given_up, first, in_use }
+    }
+
+    /// Returns the verdict that the keys add up to, whatever wasn't understood.
+    pub(crate) fn judgement_of_keys(&self) -> Judgement {
+        if self.verdicts.iter().any(|verdict| verdict.bad_response().is_some()) {
+            Judgement::NotLinearizable
+        } else if self.verdicts.contains(&KeyVerdict::Unknown) {
+            Judgement::Unknown
+        } else {
+            Judgement::Linearizable
+        }
+    }
+
+    /// Returns true if nothing that is missing from the history could explain a bad response.
+    pub(crate) fn is_certain(&self, key: usize, bad_response: &BadResponse) -> bool {
+        let Some(gap) = self.facts.unparsed.first_gap else { return true };
+        let operations = &self.keys[key].operations;
+        let answer = operations[self.calls(key).indexes[bad_response.call]].last_entry();
+
+        // Where a field gives the order, an entry on any line may have happened at any time.
+        let mut earlier = operations.iter().filter(|request| Some(request.from) < answer);
+        self.order.field.is_none()
+            && earlier.all(|request| self.line_of(request.last_entry().unwrap_or(request.from)) < gap)
     }
 
     /// Returns true if some key would be linearizable with an initial value other than `first`.
@@ -114,21 +145,25 @@ impl History {
         text + &listed(held).map_or(String::new(), |held| format!("\ninitial values: {held}"))
     }
 
-    /// Describes the entries that couldn't be parsed, if any.
-    pub(crate) fn describe_unparsed(&self) -> Option<String> {
-        let (line, why) = self.facts.unparsed.first.as_ref()?;
-        let unparsed = self.facts.unparsed.count;
-        let all = self.facts.unparsed.count + self.line_numbers.len();
-        Some(format!(
-            "{unparsed} of the {all} entries couldn't be parsed, which may change the verdict\n  line {line}: {why}"
-        ))
+    /// Describes the first line that couldn't be used, if there is one.
+    pub(crate) fn describe_doubt(&self) -> Option<String> {
+        let unparsed = &self.facts.unparsed;
+        let doubts = [&unparsed.first, &self.disorder, &self.dispute];
+        let Doubt { line, why } = doubts.into_iter().flatten().min_by_key(|doubt| doubt.line)?;
+
+        let mut text = format!("line {line} couldn't be checked: {why}");
+        if unparsed.count > 1 {
+            let all = unparsed.count + self.line_numbers.len();
+            text += &format!(" ({} of the {all} entries were left out)", unparsed.count);
+        }
+        Some(text)
     }
 
     /// Returns notes on how the file was interpreted.
     pub(crate) fn notes(&self) -> Vec<String> {
         let facts = &self.facts;
         let mut notes = facts.notes.clone();
-        if let Some(field) = facts.sorted_by {
+        if let (Some(field), Some(_)) = (self.order.field, &self.order.ranks) {
             notes.push(format!("sorted by {field}, because the lines were out of order"));
         }
         if facts.ignored.others > 0 {
@@ -143,7 +178,9 @@ impl History {
         notes
     }
 
-    fn inconclusive(&self, given_up: &[usize]) -> String {
+    fn inconclusive(&self) -> String {
+        let given_up: Vec<usize> =
+            (0..self.keys.len()).filter(|key| self.verdicts[*key] == KeyVerdict::Unknown).collect();
         let keys = counted(self.keys.len(), "key");
         let mut text = format!("unknown: the search gave up on {} of {keys}", given_up.len());
 
@@ -156,8 +193,7 @@ impl History {
         if given_up.len() > MAX_NAMED {
             text += &format!("\n  … and {} more", given_up.len() - MAX_NAMED);
         }
-
-        text + "\nno violation was found on any key"
+        text
     }
 
     /// Returns the peak number of concurrent operations, and the line where that peak was reached.
@@ -181,11 +217,7 @@ impl History {
     }
 
     /// Describes the first bad response, its cause, and the end of a linearization of the earlier responses.
-    fn not_linearizable(
-        &self,
-        bad_responses: &[(usize, &BadResponse)],
-        first: &mut Option<String>,
-    ) -> String {
+    fn contradiction(&self, bad_responses: &[(usize, &BadResponse)], first: &mut Option<String>) -> String {
         let answered = |(key, bad_response): &&(usize, &BadResponse)| {
             let request = &self.keys[*key].operations[self.calls(*key).indexes[bad_response.call]];
             request.answer().map_or(u64::MAX, |(entry, _)| self.time_of(entry))
@@ -199,8 +231,7 @@ impl History {
         let name = clipped(&key.name);
         let request = |call: &usize| &key.operations[calls.indexes[*call]];
 
-        let mut text =
-            format!("not linearizable: no order of the operations on {name} explains all responses\n");
+        let mut text = format!("no order of the operations on {name} explains all responses\n");
         text += &format!("{}\n", why(self, key, &calls, bad_response));
         if let (count @ 1.., all) = (bad_response.order.len(), calls.indexes.len()) {
             text +=
@@ -231,7 +262,10 @@ impl History {
         }
 
         if bad_responses.len() > 1 {
-            text += &format!("\nalso not linearizable on {}", counted(bad_responses.len() - 1, "other key"));
+            text += &format!(
+                "\nthere is also a contradiction on {}",
+                counted(bad_responses.len() - 1, "other key")
+            );
         }
         text
     }

@@ -40,6 +40,11 @@ impl Source {
         }
     }
 
+    /// Returns true if the lines so far end inside an EDN list.
+    pub(crate) fn is_in_list(&self) -> bool {
+        self.forms.is_in_list
+    }
+
     /// Flushes an entry that the last line left incomplete.
     pub(crate) fn end(&mut self, take: &mut OnEntry) {
         self.forms.end(take);
@@ -50,14 +55,16 @@ impl Source {
         let text = line.trim();
         if text.starts_with('{') {
             let json = of_json(text);
-            if matches!(&json, Ok(entry) if entry.has("type") || entry.has("process")) {
+            // Unwrapping would drop a truncated entry that follows a whole one.
+            let ends_mid_entry = json.is_err() && text.rfind('{') > text.rfind('}');
+            if ends_mid_entry || matches!(&json, Ok(entry) if entry.has("type") || entry.has("process")) {
                 return Some(json);
             }
         } else if let Some(row) = edn::row(text) {
             self.begins |= !self.has_rows;
             self.has_rows = true;
             return Some(Ok(row));
-        } else if is_skippable(text) || (self.has_rows && !edn::names_a_kind(text)) {
+        } else if is_skippable(text) || (self.has_rows && !edn::resembles_row(text)) {
             return None;
         } else if let Some(header) = &self.header {
             return Some(header.row(line)); // the last cells may be empty

@@ -28,8 +28,10 @@ impl Header {
             return Err(format!("expected {expected} cells, as in the header; found {found}"));
         }
 
-        let fields = self.names.iter().cloned().zip(cells.iter().map(|cell| datum(cell)));
-        Ok(Datum::Map(fields.filter(|(name, _)| !name.is_empty()).collect()))
+        // An empty cell is a missing field, which doesn't always mean the same as null.
+        let fields = self.names.iter().zip(cells.iter().map(|cell| cell.trim()));
+        let fields = fields.filter(|(name, cell)| !name.is_empty() && !cell.is_empty());
+        Ok(Datum::Map(fields.map(|(name, cell)| (name.clone(), datum(name, cell))).collect()))
     }
 }
 
@@ -43,13 +45,11 @@ fn cells(line: &str, delimiter: u8) -> Option<Vec<String>> {
     Some(row.iter().map(ToOwned::to_owned).collect())
 }
 
-/// Parses a cell as JSON if possible, and as a string otherwise. An empty cell is null.
-fn datum(cell: &str) -> Datum {
-    match cell.trim() {
-        "" => Datum::Nothing,
-        text => match serde_json::from_str(text) {
-            Ok(json) => Datum::of_json(json, 0),
-            Err(_) => Datum::Text(text.to_owned()),
-        },
+/// Parses a cell as JSON if possible, and as a string otherwise.
+fn datum(name: &str, cell: &str) -> Datum {
+    // As JSON, `1.250` would lose what shows that the point may separate thousands.
+    if name == "time" && cell.starts_with(|c: char| c.is_ascii_digit()) {
+        return Datum::Text(cell.to_owned());
     }
+    serde_json::from_str(cell).map_or_else(|_| Datum::Text(cell.to_owned()), |json| Datum::of_json(json, 0))
 }

@@ -212,17 +212,24 @@ fn variants_from_real_stores_and_courses_are_accepted() {
 }
 
 #[test]
-fn a_partly_invalid_history_has_an_unknown_verdict() {
-    let plain = FORMS[0].1;
-    for read in ["1", "7"] {
-        let text = plain.replace("READ", read)
-            + "\n{\"type\":\"invoke\",\"process\":3,\"f\":\"delete\",\"key\":\"x\"}\n\
-                                                  {\"type\":\"ok\",\"process\":3}\n{\"type\":\"inv";
-        let report = checked(&text);
-        assert_eq!(report.judgement, Judgement::Unknown);
-        let begins = "unknown: 3 of the 7 entries couldn't be parsed, which may change the verdict\n  \
-                      line 6: expected f: ";
-        assert!(report.text.starts_with(begins), "{}", report.text);
+fn clojures_number_suffixes_and_escapes_are_read() {
+    for (written, read, wanted) in [
+        ("3N", "3", Judgement::Linearizable),
+        ("-3N", "3N", Judgement::NotLinearizable),
+        ("\"3N\"", "3N", Judgement::NotLinearizable),
+        ("99999999999999999998N", "99999999999999999999N", Judgement::NotLinearizable),
+        (r#""a\f\b""#, "\"a\u{c}\u{8}\"", Judgement::Linearizable),
+        (r#""a\\f""#, r#""a\f""#, Judgement::NotLinearizable),
+        (":n3N", "\"n3N\"", Judgement::Linearizable),
+    ] {
+        let text = format!(
+            "{{:type :info, :process :nemesis, :value [0.5M \\f \\\" 1E+3M], :time 0N}}
+             {{:type :invoke, :process 1N, :f :write, :value {written}, :time 0.5M}}
+             {{:type :ok, :process 1, :time 1N}}
+             {{:type :invoke, :process 2, :f :read, :time 2}}
+             {{:type :ok, :process 2, :value {read}, :time 2.5M}}"
+        );
+        assert_eq!(checked(&text).judgement, wanted, "{text}");
     }
 }
 

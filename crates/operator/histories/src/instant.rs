@@ -1,0 +1,85 @@
+//! Parses the value of a `time` or `index` field, in the notations that programs and spreadsheets write.
+
+use crate::datum::Datum;
+use files::time;
+
+/// Numbers are compared to this many decimal places, which is finer than a nanosecond in seconds.
+const DECIMALS: i32 = 12;
+
+/// A spreadsheet shows, and exports, a number of at least this size with only six significant digits.
+const MIN_ROUNDED: i128 = 10_i128.pow(11 + DECIMALS.unsigned_abs());
+const ROUNDED_DIGITS: u32 = 6;
+
+/// How an instant was written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Notation {
+    Number,
+    /// A number with this decimal separator, such as `3,5`.
+    Decimal(char),
+    /// A string such as `1,250` or `1.250`, whose separator could also mark thousands. It's read as a decimal.
+    Ambiguous(char),
+    /// A number such as `1.76723E+18`, which may have lost its other digits in a spreadsheet.
+    Rounded,
+    /// A date and time.
+    Date,
+    /// A time without a year.
+    Clock,
+}
+
+impl Notation {
+    /// Returns true if instants in the two notations are on the same scale.
+    pub(crate) fn is_comparable_to(self, other: Notation) -> bool {
+        let is_number = |notation| !matches!(notation, Notation::Date | Notation::Clock);
+        self == other || (is_number(self) && is_number(other))
+    }
+}
+
+/// A sort key, and how it was written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Instant {
+    pub(crate) key: i128,
+    pub(crate) notation: Notation,
+}
+
+impl Instant {
+    /// Returns `None` if the value is neither a number nor a time.
+    pub(crate) fn of(value: &Datum) -> Option<Instant> {
+        match value {
+            Datum::Number(number) => {
+                let key = i128::from(*number) * 10_i128.pow(DECIMALS.unsigned_abs());
+                Some(Instant { key, notation: Notation::Number })
+            }
+            Datum::Real(text) => number(text, false),
+            Datum::Text(text) => number(text.trim(), true).or_else(|| date(text.trim())),
+            _ => None,
+        }
+    }
+}
+
+fn date(text: &str) -> Option<Instant> {
+    let time = time::whole(text)?;
+    let notation = if time.is_dated { Notation::Date } else { Notation::Clock };
+    Some(Instant { key: time.micros.into(), notation })
+}
+
+/// Parses a decimal number exactly. An `f64` can't tell nanoseconds since 1970 apart.
+fn number(text: &str, may_have_groups: bool) -> Option<Instant> {
+    let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    let (whole, fraction) = mantissa.split_once(['.', ',']).unwrap_or((mantissa, ""));
+    let digits: i128 = [whole, fraction].concat().parse().ok()?;
+
+    let shift = i32::from(exponent.parse::<i16>().ok()?) + DECIMALS - i32::try_from(fraction.len()).ok()?;
+    let factor = 10_i128.checked_pow(shift.unsigned_abs())?;
+    let key = if shift < 0 { digits / factor } else { digits.checked_mul(factor)? };
+
+    let is_ambiguous =
+        may_have_groups && mantissa == text && whole.len() <= 3 && fraction.len() == 3 && whole != "0";
+    let is_round = key >= MIN_ROUNDED && key % 10_i128.pow(key.ilog10() + 1 - ROUNDED_DIGITS) == 0;
+    let notation = match mantissa[whole.len()..].chars().next() {
+        _ if is_round && whole != text => Notation::Rounded,
+        Some(separator) if is_ambiguous => Notation::Ambiguous(separator),
+        Some(separator) => Notation::Decimal(separator),
+        None => Notation::Number,
+    };
+    Some(Instant { key, notation })
+}
