@@ -15,10 +15,16 @@ use Meaning::{
     Started, SteppedDown, TransferFinished, TransferStarted, Unreachable, VoteDenied,
 };
 
-/// The message of etcd's fatal error when it can't start, whatever the reason.
+/// The message of etcd's fatal error when it accepts its settings but can't start.
 pub(in crate::parse) const FAILED_START: &str = "discovery failed";
 
 pub(super) const UNMARKED: Rows = &[
+    // etcd exits before it logs its start if it rejects its settings. Go's flag parser writes the last two.
+    ("failed to verify flags", Meaning::FailedToStart),
+    ("error verifying flags, ", Meaning::FailedToStart),
+    ("conflicting environment variable &ETCD_", Meaning::FailedToStart),
+    ("flag provided but not defined: -", Meaning::FailedToStart),
+    ("invalid value \"*\" for flag -", Meaning::FailedToStart),
     ("cluster ID mismatch: peer[$]", ClusterMismatch),
     ("cluster ID mismatch: remote[$]", ClusterMismatch),
     ("cluster ID mismatch&remote-peer-id=$", ClusterMismatch),
