@@ -12,7 +12,7 @@ use std::process::ExitCode;
 /// Find out from its logs why a real cluster has no leader, and check for safety violations
 #[derive(clap::Args)]
 #[command(after_help = examples!(
-    ["Exits with 1 if the logs show a safety violation, and with 3 if much of them wasn't recognised."]
+    ["Exits with 1 if the logs show a safety violation, and with 3 if part of them couldn't be checked."]
     "consensus trace server-1.log server-2.log server-3.log.gz"
     "consensus trace *.log* --group 7"
     "consensus trace *.log* --json"
@@ -21,7 +21,7 @@ pub(crate) struct Arguments {
     /// The servers' log files, rotated or not, or a combined log, in any common format
     #[arg(value_name = "FILE", required = true, value_hint = clap::ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
-    /// The Raft group to analyse, if the logs cover several
+    /// Analyse only this Raft group, if the logs cover several
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     group: Option<String>,
     /// Also list which of Raft's invariants could be checked, and which couldn't
@@ -82,7 +82,7 @@ pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
 
     Ok(if !observed.verdict.violations.is_empty() {
         ExitCode::from(1)
-    } else if observed.is_partly_understood() {
+    } else if !observed.is_fully_checked() {
         ExitCode::from(3)
     } else {
         ExitCode::SUCCESS

@@ -195,8 +195,8 @@ function renderLeaders(observed, seek, limit, showMore) {
     </section>`;
 }
 
-/** @param {Pick<ObservedView, "kept" | "untested" | "broken">} observed */
-function renderInvariants({ kept, untested, broken }) {
+/** @param {Pick<ObservedView, "kept" | "untested" | "clear">} observed */
+function renderInvariants({ kept, untested, clear }) {
   /** @param {ObservedRule} rule */
   const renderUnchecked = ({ name, needs }) => html`<dt>${name}</dt><dd>Needs ${needs}.</dd>`;
   const unchecked = html`
@@ -208,7 +208,7 @@ function renderInvariants({ kept, untested, broken }) {
   return html`
     <section class="kept">
       <h3>Invariants</h3>
-      ${broken.length ? nothing : html`<p>No safety violation was found in these logs.</p>`}
+      ${clear ? html`<p>${clear}</p>` : nothing}
       ${kept.length ? html`<p>These hold: ${kept.map(({ name }) => name).join(", ")}.</p>` : nothing}
       ${untested.length ? unchecked : nothing}
     </section>`;

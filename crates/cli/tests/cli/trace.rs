@@ -28,6 +28,14 @@ fn a_correct_log_exits_with_0_and_another_file_with_2() {
 }
 
 #[test]
+fn a_skipped_json_line_is_the_headline_and_exits_with_3() {
+    let log = "{\"server\":\"n1\",\"currentTerm\":1,\"role\":\"Leader\"}\n{\"server\":\"n2\",\"at\":0.5}";
+    let (code, out, _) = run_on(&["trace", "-"], log);
+    assert!(code == 3 && out.starts_with("Safety unknown: -, line 2 was skipped"), "{out}");
+    assert_eq!(run_on(&["trace", "--json", "-"], log).0, 3);
+}
+
+#[test]
 fn the_diagnosis_can_be_printed_as_json() {
     let files = [1, 2, 3].map(|number| format!("www/operator/logs/quorum-lost/etcd-{number}.log"));
     let (code, out, err) = run(&["trace", "--json", &files[0], &files[1], &files[2]]);

@@ -1,10 +1,12 @@
 //! Selects one Raft group. A file may cover several groups, and a set of files several clusters, but terms,
-//! votes and leaders only have meaning within one. The default is the group with the most activity.
+//! votes and leaders only have meaning within one. By default, every group is checked for safety. The
+//! answer is about the busiest one with a violation, or else about the busiest of all.
 //!
 //! Most programs name the group in each line. Where they don't, lines belong to different groups if two
 //! containers claim the same server ID, or if no line connects their servers.
 
 use crate::line::{Line, Members};
+use crate::merged::Merged;
 use crate::names::{MAX_SERVERS, Names, too_many};
 use crate::parse::{GroupLines, Logs, SkippedLine};
 use crate::program::Program;
@@ -19,6 +21,8 @@ pub struct Group {
     pub name: String,
     /// The other groups in the same logs, busiest first.
     pub others: Vec<String>,
+    /// True if the user chose this group, so the others weren't checked.
+    pub is_requested: bool,
 }
 
 /// The lines of the selected group.
@@ -32,7 +36,7 @@ pub(crate) struct Selection {
     pub(crate) skipped: Vec<SkippedLine>,
 }
 
-/// Selects the requested group, or else the busiest.
+/// Selects the requested group, or else the one that matters most.
 ///
 /// # Errors
 /// If the requested group doesn't exist.
@@ -42,35 +46,47 @@ pub(crate) fn select(logs: &mut Logs) -> Result<Selection, String> {
     let weight =
         |group: &GroupLines| group.weight.max(usize::from(group.files.iter().any(|lines| !lines.is_empty())));
 
-    // The lines that don't name a group are filed under an empty name.
+    // The lines that don't name a group are filed under an empty name. NATS doesn't name its metadata group. In other
+    // programs, those lines aren't a group at all, unless they outweigh every named one.
+    let has_metadata_group = logs.recogniser.program() == Some(Program::Nats);
     let name = match &wanted {
         Some(wanted) => groups.contains_key(wanted).then(|| wanted.clone()),
-        None => groups
-            .iter()
-            .max_by_key(|(name, group)| (weight(group), Reverse(*name)))
-            .map(|(name, _)| name.clone()),
+        None => {
+            let mut names: Vec<&String> = groups.keys().collect();
+            names.sort_by_key(|name| Reverse(weight(&groups[*name])));
+            let others = names.iter().skip(1).copied().filter(|name| has_metadata_group || !name.is_empty());
+            let has_violation = |name: &&String| {
+                let GroupLines { names, files, members, .. } = &groups[*name];
+                let copy = Selection {
+                    files: files.clone(),
+                    names: names.clone(),
+                    members: members.clone(),
+                    ..Selection::default()
+                };
+                copy.resolved(name, None, logs).is_ok_and(Selection::has_violation)
+            };
+            names.first().map(|busiest| most_urgent(*busiest, others, has_violation).clone())
+        }
     };
     let name = name.unwrap_or_default();
 
-    let GroupLines { mut names, mut files, members, .. } = groups.remove(&name).unwrap_or_default();
-    crate::resolve::resolve(&mut files, &mut names, logs);
-    let mut selection = Selection { files, names, members, ..Selection::default() };
+    let GroupLines { names, files, members, .. } = groups.remove(&name).unwrap_or_default();
+    let selection = Selection { files, names, members, ..Selection::default() };
+    let mut selection = selection.resolved(&name, wanted.as_deref(), logs)?;
 
-    if name.is_empty() {
-        let wanted = wanted.filter(|wanted| !wanted.is_empty());
-        selection.select_unnamed(wanted.as_deref(), &logs.sources)?;
-    } else {
-        // NATS doesn't name its metadata group. In other programs, unnamed lines aren't a group at all.
-        if let Some(metadata) = groups.remove("").filter(|_| logs.recogniser.program() == Some(Program::Nats))
-        {
+    if !name.is_empty() {
+        if let Some(metadata) = groups.remove("").filter(|_| has_metadata_group) {
             groups.insert("the metadata group".to_owned(), metadata);
         }
         let others = busiest_first(groups.iter().map(|(name, group)| (name.clone(), weight(group))));
-        selection.group = Some(Group { name, others });
+        selection.group = Some(Group { name, others, is_requested: wanted.is_some() });
     }
-
-    selection.limit_servers();
     Ok(selection)
+}
+
+/// Returns the default group, unless it has no violation and one of the others has.
+fn most_urgent<T>(default: T, mut others: impl Iterator<Item = T>, has_violation: impl Fn(&T) -> bool) -> T {
+    others.find(&has_violation).filter(|_| !has_violation(&default)).unwrap_or(default)
 }
 
 fn busiest_first(weights: impl Iterator<Item = (String, usize)>) -> Vec<String> {
@@ -83,6 +99,37 @@ fn busiest_first(weights: impl Iterator<Item = (String, usize)>) -> Vec<String> 
 type Partition = BTreeMap<String, BTreeSet<(usize, usize)>>;
 
 impl Selection {
+    /// Identifies the servers in the lines that were filed under `name`, and narrows those lines down to one group.
+    fn resolved(mut self, name: &str, wanted: Option<&str>, logs: &Logs) -> Result<Selection, String> {
+        crate::resolve::resolve(&mut self.files, &mut self.names, logs);
+        if name.is_empty() {
+            self.select_unnamed(wanted.filter(|wanted| !wanted.is_empty()), &logs.sources)?;
+        }
+        self.limit_servers();
+        Ok(self)
+    }
+
+    fn has_violation(self) -> bool {
+        self.files.iter().any(|lines| !lines.is_empty()) && Merged::of(self).has_violation()
+    }
+
+    /// Returns a copy of one inferred group.
+    fn copy_of(&self, group: &BTreeSet<(usize, usize)>) -> Selection {
+        let mut files = vec![Vec::new(); self.files.len()];
+        for &(file, index) in group {
+            files[file].push(self.files[file][index].clone());
+        }
+
+        let mut copy = Selection {
+            files,
+            names: self.names.clone(),
+            members: self.members.clone(),
+            ..Selection::default()
+        };
+        copy.limit_servers();
+        copy
+    }
+
     /// Selects one of the groups that can be inferred among lines that don't name theirs.
     fn select_unnamed(&mut self, wanted: Option<&str>, sources: &[String]) -> Result<(), String> {
         let partition = self
@@ -106,8 +153,12 @@ impl Selection {
                 has_mismatch
                     .then(|| (self.authors(lines).len(), lines.iter().any(|at| line(at).shows_leader())))
             };
-            partition.iter().max_by_key(|(name, lines)| {
+            let default = partition.iter().max_by_key(|(name, lines)| {
                 (is_current(lines), credibility(lines), lines.len(), Reverse(*name))
+            });
+            default.map(|default @ (default_name, _)| {
+                let others = partition.iter().filter(|(name, _)| *name != default_name);
+                most_urgent(default, others, |(_, lines)| self.copy_of(lines).has_violation())
             })
         };
 
@@ -118,7 +169,11 @@ impl Selection {
             .map(|(other, lines)| (other.clone(), lines.len()));
         let foreigner = self.foreign_member(&partition, selected);
         if foreigner.is_none() {
-            self.group = Some(Group { name: name.clone(), others: busiest_first(others) });
+            self.group = Some(Group {
+                name: name.clone(),
+                others: busiest_first(others),
+                is_requested: wanted.is_some(),
+            });
         }
 
         for (file, lines) in self.files.iter_mut().enumerate() {

@@ -6,10 +6,12 @@
 //! 1. `parse` streams the files and translates each relevant line, whichever program wrote it, into the terms
 //!    of the Raft paper: a [`line::Line`]. It reads a log's rotated files as one, and also keeps each log's most
 //!    recent warnings and errors.
-//! 2. `groups` selects one Raft group, and `names` and `resolve` work out which IDs are the same server.
+//! 2. `groups` selects one Raft group, preferring one with a violation, and `names` and `resolve` work out which IDs are
+//!    the same server.
 //! 3. `order` merges the files. Clocks differ, so terms and causality take precedence over timestamps. Then
 //!    `joins` takes back the ZooKeeper leaders that no quorum joined.
-//! 4. `check` tests each line against the [`rules`], using the per-server state that `cluster` tracks.
+//! 4. `check` tests each line against the [`rules`], using the per-server state that `cluster` tracks. `unchecked`
+//!    finds what the check couldn't cover.
 //! 5. `diagnosis` works out the cluster's state, the cause and the evidence, as typed data.
 //! 6. `render` puts that into words or a [`Summary`], and [`display`] presents the logs as a run that can be stepped through.
 //!
@@ -32,6 +34,7 @@ pub mod display;
 mod groups;
 mod joins;
 pub mod line;
+mod merged;
 mod names;
 mod order;
 mod parse;
@@ -39,6 +42,7 @@ mod program;
 mod render;
 mod resolve;
 pub mod rules;
+mod unchecked;
 
 pub use check::{Verdict, Violation};
 pub use groups::Group;
@@ -48,8 +52,8 @@ pub use program::Program;
 pub use render::{Advice, Answer, Remedy, Summary, summary};
 
 use diagnosis::Diagnosis;
-use groups::Selection;
 use line::Line;
+use merged::Merged;
 use order::Ordered;
 use protocol::NodeId;
 use render::ServerNames;
@@ -109,6 +113,9 @@ pub struct Observed {
     pub verdict: Verdict,
     /// The files as they were given, in the order in which they were read.
     parts: Vec<parse::Part>,
+    own_format: parse::OwnFormat,
+    /// True if there were too many lines to keep the other Raft groups.
+    has_dropped_groups: bool,
     file_ends: Vec<Option<parse::FileEnd>>,
     diagnosis: Diagnosis,
     names: ServerNames,
@@ -117,7 +124,7 @@ pub struct Observed {
 }
 
 impl Observed {
-    /// Analyses log files that are in memory. `group` selects a Raft group; the default is the busiest one.
+    /// Analyses log files that are in memory. `group` selects a Raft group; by default, all of them are checked.
     ///
     /// # Errors
     /// If no line is recognised, or more than [`MAX_LINES`] are.
@@ -141,36 +148,26 @@ impl Observed {
     /// If no line was recognised, or the requested group doesn't exist.
     pub fn of(mut logs: Logs) -> Result<Observed, String> {
         logs.close_log();
-        let Selection { mut files, mut names, mut members, group, skipped } = groups::select(&mut logs)?;
-        if files.iter().all(Vec::is_empty) {
+        let mut selection = groups::select(&mut logs)?;
+        if selection.files.iter().all(Vec::is_empty) {
             // A known program's errors are worth showing even if there is nothing else.
             let error = logs.critical_error().filter(|_| logs.recogniser.program().is_some());
             let error = error.ok_or_else(|| render::nothing_recognised(&logs))?;
-            files = vec![vec![error.to_line(names.anonymous(&logs.files[error.location.file])?)]];
+            let server = selection.names.anonymous(&logs.files[error.location.file])?;
+            selection.files = vec![vec![error.to_line(server)]];
         }
         if logs.is_other_protocol {
             return Err(render::nothing_recognised(&logs));
         }
 
-        logs.skipped_count += skipped.len();
-        logs.skipped.extend(skipped);
-        files.resize_with(logs.files.len(), Vec::new);
+        logs.skipped_count += selection.skipped.len();
+        logs.skipped.append(&mut selection.skipped);
+        selection.files.resize_with(logs.files.len(), Vec::new);
 
-        let first_line = |server| files.iter().flatten().position(|line| line.server == server);
-        let (identities, numbers) = names.into_numbered(first_line);
-        let mut mentioned = BTreeSet::new();
-        for server in files.iter_mut().flatten().flat_map(Line::servers) {
-            *server = numbers[server.slot()];
-            mentioned.insert(*server);
-        }
-        for server in members.iter_mut().flatten().flatten() {
-            *server = numbers[server.slot()];
-        }
+        let group = selection.group.take();
+        let Merged { ordered, identities, mentioned, members } = Merged::of(selection);
+        let Ordered { mut lines, times, start, clocks } = ordered;
         let servers: Vec<String> = identities.iter().map(|identity| identity.id.clone()).collect();
-
-        let Ordered { mut lines, times, start, clocks } = order::merge(files, servers.len());
-        joins::retract_failed(&mut lines, &times);
-        cluster::infer_candidates_logs(&mut lines);
         let input = diagnosis::Input {
             lines: &lines,
             times: &times,
@@ -195,6 +192,8 @@ impl Observed {
             program: logs.recogniser.program(),
             utc_offset: logs.utc_offset.unwrap_or(0),
             parts: logs.parts,
+            own_format: logs.own_format,
+            has_dropped_groups: logs.has_dropped_groups,
             file_ends: logs.file_ends,
             files: logs.files,
             skipped: logs.skipped,
@@ -211,10 +210,9 @@ impl Observed {
         })
     }
 
-    /// Returns true if over a third of the lines that mention a term weren't recognised. The absence of a
-    /// violation then means little.
-    pub fn is_partly_understood(&self) -> bool {
-        self.unrecognised.count > 2 && self.unrecognised.count * 2 > self.recognised
+    /// Returns the invariants that were checked and held. There are none if part of the logs wasn't checked.
+    fn held(&self) -> impl Iterator<Item = rules::Rule> {
+        self.is_fully_checked().then(|| self.verdict.held()).into_iter().flatten()
     }
 
     /// Returns the name by which the answer refers to a server.

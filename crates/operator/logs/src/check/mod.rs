@@ -38,6 +38,11 @@ impl Verdict {
         tested.filter(|rule| self.violations.iter().all(|violation| violation.rule.rule() != rule))
     }
 
+    /// Returns true if no line could have violated any invariant.
+    pub(crate) fn has_tested_nothing(&self) -> bool {
+        self.tested.iter().all(Option::is_none)
+    }
+
     /// Returns the invariants that no line could have violated.
     pub(crate) fn unchecked(&self) -> impl Iterator<Item = Rule> {
         RULES.iter().zip(&self.tested).filter(|(_, at)| at.is_none()).map(|(rule, _)| *rule)

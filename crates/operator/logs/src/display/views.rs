@@ -61,6 +61,8 @@ pub struct ObservedView {
     pub leaders: Vec<LeaderView>,
     /// The violated invariants, earliest first.
     pub broken: Vec<BrokenView>,
+    /// A sentence that says that nothing was violated, unless something was or couldn't be checked.
+    pub clear: Option<String>,
     /// The invariants that were checked and held.
     pub kept: Vec<Rule>,
     /// The invariants that these logs give no way to check.
@@ -210,7 +212,8 @@ pub(super) fn view(Recording { observed, arrows, moments, .. }: &Recording) -> O
             .iter()
             .map(|violation| violation_view(observed, violation))
             .collect(),
-        kept: observed.verdict.held().collect(),
+        clear: observed.all_clear(),
+        kept: observed.held().collect(),
         untested: observed.verdict.unchecked().collect(),
     }
 }

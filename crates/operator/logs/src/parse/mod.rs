@@ -17,6 +17,7 @@ mod hashicorp;
 mod json;
 mod link_errors;
 mod meaning;
+mod own_format;
 mod pattern;
 mod pause;
 mod phrases;
@@ -31,6 +32,7 @@ mod tables;
 pub(crate) use direction::MAX_HELD_BYTES;
 pub(crate) use error_log::ErrorLine;
 pub(crate) use finder::Finder;
+pub(crate) use own_format::OwnFormat;
 pub(crate) use retain::GroupLines;
 pub use rotation::PREVIEW_BYTES;
 pub(crate) use rotation::{Part, locate};
@@ -38,7 +40,7 @@ pub(crate) use scan::Severity;
 pub(crate) use survivors::MAX_SHUTDOWN;
 
 use crate::line::{Line, Location, Symptom};
-use crate::program::Recogniser;
+use crate::program::{Program, Recogniser};
 use direction::Backlog;
 use error_log::RecentErrors;
 use files::time::{DAY, Time};
@@ -118,6 +120,8 @@ type Parsed = Result<Vec<Line>, ParseError>;
 pub struct Logs {
     /// The Raft group that was requested.
     pub(crate) wanted: Option<String>,
+    /// True if the busiest group became the wanted one because there were too many lines to keep them all.
+    pub(crate) has_dropped_groups: bool,
     /// The name of each log. A rotated log is named after its newest file.
     pub(crate) files: Vec<String>,
     pub(crate) parts: Vec<Part>,
@@ -135,6 +139,7 @@ pub struct Logs {
     /// The number of recognised lines that mention a term.
     pub(crate) recognised: usize,
     pub(crate) unrecognised: Unrecognised,
+    pub(crate) own_format: OwnFormat,
     /// The first line's offset from UTC, in microseconds.
     pub(crate) utc_offset: Option<i64>,
     pub(crate) file_ends: Vec<Option<FileEnd>>,
@@ -188,7 +193,7 @@ struct Input<'a> {
 }
 
 impl Logs {
-    /// Creates a parser. `group` selects a Raft group; the default is the busiest one.
+    /// Creates a parser. `group` selects a Raft group; by default, all of them are checked.
     pub fn new(group: Option<&str>) -> Logs {
         Logs { wanted: group.map(str::to_owned), ..Logs::default() }
     }
@@ -285,6 +290,7 @@ impl Logs {
             for (_, group) in self.groups.iter_mut().filter(|(name, _)| *name != wanted) {
                 *group = GroupLines::default();
             }
+            self.has_dropped_groups = true;
             self.retained = self.groups.values().flat_map(|group| &group.files).map(Vec::len).sum();
         }
 
@@ -358,6 +364,10 @@ impl Logs {
 
         let is_recognised =
             (scan.is_relevant || simulator::is_event(message)) && self.route(start, text, message);
+        if !is_recognised {
+            self.own_format.add_unrecognised(location, &own, scan.is_relevant);
+        }
+
         let CurrentFile { errors, heading, at, .. } = &mut self.file;
         errors.add(&error_log::RawLine {
             location,
@@ -431,16 +441,9 @@ impl Logs {
             }
         };
 
-        if fields::mentions_term(&unwrapped.text) {
-            if !lines.is_empty() {
-                self.recognised += 1;
-            } else if unwrapped.object.is_none()
-                && vocabulary.is_none()
-                && !formats::is_ignorable(&unwrapped.text)
-            {
-                self.unrecognised.count += 1;
-                self.unrecognised.first.get_or_insert_with(|| (location, quote::verbatim(raw)));
-            }
+        self.count_terms(input, !lines.is_empty());
+        if let (Some(Program::JsonLines), Some(fields)) = (program, &unwrapped.object) {
+            self.own_format.add(location, fields);
         }
 
         if lines.is_empty() {
@@ -490,6 +493,27 @@ impl Logs {
             }
         }
         true
+    }
+
+    /// Counts a line as recognised or unrecognised, if it mentions a term.
+    fn count_terms(
+        &mut self,
+        Input { location, raw, unwrapped, vocabulary, .. }: &Input,
+        is_recognised: bool,
+    ) {
+        if !fields::mentions_term(&unwrapped.text) {
+            return;
+        }
+
+        if is_recognised {
+            self.recognised += 1;
+        } else if unwrapped.object.is_none()
+            && vocabulary.is_none()
+            && !formats::is_ignorable(&unwrapped.text)
+        {
+            self.unrecognised.count += 1;
+            self.unrecognised.first.get_or_insert_with(|| (*location, quote::verbatim(raw)));
+        }
     }
 
     /// Updates the file's current time. Returns false if the line has no timestamp of its own.

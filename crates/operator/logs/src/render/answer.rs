@@ -20,6 +20,7 @@ impl Writer<'_> {
         if let Some(violation) = self.logs.verdict.violations.first() {
             clauses.push(format!("safety violation: {}", self.violation(&violation.detail)));
         }
+        clauses.extend(self.unchecked());
 
         clauses.push(match &self.logs.group {
             Some(group) => format!("{}: {}", self.group_name(group), self.state(state)),
@@ -288,7 +289,8 @@ impl Writer<'_> {
             }
         });
 
-        let skipped = self.logs.skipped.first().map(|first| {
+        // In the JSON lines format, the headline already says so.
+        let skipped = self.logs.skipped.first().filter(|_| !self.logs.own_format.is_used).map(|first| {
             let count = counted(self.logs.skipped_count, "invalid line");
             format!("This answer leaves out {count}, starting with {}.", self.logs.location(first.location))
         });

@@ -10,6 +10,7 @@ mod cause;
 mod finding;
 mod names;
 mod report;
+mod safety;
 pub mod summary;
 mod timeline;
 mod violation;
@@ -27,7 +28,7 @@ use std::collections::BTreeSet;
 /// The diagnosis in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// One sentence: a safety violation if there is one, and otherwise whether there is a leader.
+    /// One sentence: a safety violation, or else what couldn't be checked, or else whether there is a leader.
     pub headline: String,
     /// The cause and the other findings, one sentence each.
     pub details: Vec<String>,

@@ -49,16 +49,14 @@ impl Observed {
             ),
         ]);
 
-        if self.verdict.violations.is_empty() {
-            sections.push("No safety violation was found in these logs.".to_owned());
-        }
+        sections.extend(self.all_clear());
         sections.retain(|section| !section.is_empty());
         sections.join("\n\n")
     }
 
     /// Lists the invariants that were checked and held, and those that the logs give no way to check.
     pub fn invariants_report(&self) -> String {
-        let held = self.verdict.held().map(|rule| rule.name.to_owned());
+        let held = self.held().map(|rule| rule.name.to_owned());
         let unchecked = self.verdict.unchecked().map(|rule| format!("{}: needs {}", rule.name, rule.needs));
         let mut sections = vec![
             section("Invariants that hold in these logs", held),
@@ -131,6 +129,9 @@ impl Observed {
                 Writer { logs: self }.when(position)));
         }
 
+        notes.extend(
+            Writer { logs: self }.ignored_fields().map(|fields| format!("Ignored fields: {fields}.")),
+        );
         if let Some((location, text)) = &self.unrecognised.first {
             let count = self.unrecognised.count;
             let total = self.unrecognised.count + self.recognised;

@@ -42,6 +42,8 @@ pub struct Summary {
     pub next_step: Option<NextStep>,
     /// The first violation of each invariant. Its kind is the invariant's key.
     pub violations: Vec<Statement>,
+    /// What kept the logs from being checked in full, as a sentence.
+    pub unchecked: Option<String>,
     /// Notes on how the files were read.
     pub notes: Vec<String>,
 }
@@ -177,6 +179,7 @@ impl Observed {
             findings: diagnosis.findings.iter().map(finding).collect(),
             next_step: writer.advice().map(|advice| NextStep { kind: advice.remedy, text: advice.text }),
             violations: self.verdict.violations.iter().map(violation).collect(),
+            unchecked: writer.unchecked().map(|clause| writer.sentence(&clause)),
             notes: self.notes(),
         }
     }

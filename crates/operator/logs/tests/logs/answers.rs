@@ -81,8 +81,8 @@ fn no_case_is_reported_as_a_violation_or_as_partly_understood() {
     for case in cases() {
         let observed = case.analyse();
         assert_eq!(
-            (observed.verdict.violations.len(), observed.is_partly_understood()),
-            (0, false),
+            (observed.verdict.violations.len(), observed.is_fully_checked()),
+            (0, true),
             "{}",
             case.name
         );

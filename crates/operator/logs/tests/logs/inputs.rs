@@ -275,18 +275,21 @@ fn text_lines_and_trace_events_refer_to_the_same_server() {
 fn unrecognised_lines_are_counted_and_reported() {
     let text = "a1 became leader at term 2\nnode a1 leads (term: 3)\nnode a1 leads (term: 4)\nnode a1 leads (term: 5)";
     let observed = one(text);
-    assert!(observed.is_partly_understood());
+    assert_eq!(
+        observed.answer().headline,
+        "Safety unknown: 3 lines with a Raft term weren't recognised, starting with log, line 2."
+    );
     let note =
         "Not recognised: 3 of 4 lines with a Raft term. The first is log, line 2: node a1 leads (term: 3)";
     assert!(observed.report().contains(note), "{}", observed.report());
-    assert!(!one("a1 became leader at term 2").is_partly_understood());
+    assert!(one("a1 became leader at term 2").is_fully_checked());
 }
 
 #[test]
 fn empty_logs_and_skipped_lines_are_pointed_out() {
     assert_eq!(read(&[("log", "\n")], None).expect_err("there is nothing"), "these logs are empty");
-    let observed =
-        one("{\"server\":\"n1\",\"role\":\"Candidate\"}\n{\"server\":\"n1\",\"role\":\"Leader\",}");
+    let observed = one("a1 became leader at term 2\na1 became leader at term 99999999999");
+    assert!(observed.is_fully_checked(), "another program's log may have such lines");
     assert_eq!(
         observed.answer().open_questions[0],
         "This answer leaves out 1 invalid line, starting with log, line 2."

@@ -11,6 +11,7 @@ mod incidents;
 mod inputs;
 mod invariants;
 mod properties;
+mod safety;
 mod skew;
 mod support;
 mod timeline;
