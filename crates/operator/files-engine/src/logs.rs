@@ -73,6 +73,7 @@ impl Observed {
     }
 
     /// Returns the diagnosis as JSON. A simulated run returns its scenario here.
+    #[wasm_bindgen(js_name = toText)]
     pub fn text(&self) -> Fallible<String> {
         self.run.summary().map_err(js_error)
     }
