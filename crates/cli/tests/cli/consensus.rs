@@ -286,6 +286,14 @@ fn all_unicode_encodings_give_the_same_result() {
 }
 
 #[test]
+fn a_truncated_gzip_file_is_not_run() {
+    // A gzip header, and an uncompressed block that promises 255 bytes.
+    let bytes = b"\x1f\x8b\x08\0\0\0\0\0\0\x03\x01\xff\0\0\xffconsensus 1\nprotocol raft\n";
+    let (code, _, err) = run_on(&["run", "-"], bytes);
+    assert!(code == 2 && err.contains("the compressed file is truncated"), "{err}");
+}
+
+#[test]
 fn verify_reports_every_error_in_every_file() {
     let folder = std::env::temp_dir().join(format!("consensus-verify-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("the folder can be created");
