@@ -168,7 +168,10 @@ impl History {
 
         let took_effect: BTreeSet<usize> = order.iter().map(|call| calls.indexes[*call]).collect();
         let mut drawn = Drawn::new(self, operations, from..until, &took_effect);
-        let values = drawn.effects(self.initial_values[key].as_deref(), &calls, order);
+        let values = match verdict {
+            KeyVerdict::Unknown => Vec::new(),
+            _ => drawn.effects(self.initial_values[key].as_deref(), &calls, order),
+        };
         drawn.bars.retain(|(index, bar)| *index >= from || bar.to.is_some() || bar.effect.is_some());
 
         let roles = bad_response.map(|bad_response| roles(&calls.indexes, bad_response)).unwrap_or_default();
