@@ -42,7 +42,7 @@ export function renderCounter(play, card) {
   };
 
   return html`
-    <label class="hands">
+    <label class="vote-counter">
       <input type="number" min="0" max="9999" placeholder="0" aria-label="Hands for card ${card}"
         .value=${count ? String(count) : ""} ?disabled=${session.game.hasFailed(card)}
         @input=${onInput} @keydown=${onKey}>

@@ -44,7 +44,7 @@ export function renderSignedPicture(play) {
   const onInput = (/** @type {{ target: HTMLInputElement }} */ { target }) => play.setName(target.value);
 
   return html`
-    <details class="named">
+    <details class="signature">
       <summary>Share your rules as a picture</summary>
       <input type="text" maxlength="40" placeholder="Your name" aria-label="Your name on the picture"
         .value=${play.name} @input=${onInput}>

@@ -24,7 +24,7 @@ export function renderSituationGrid({ situations }) {
   const filled = `M0 0H${columns * SIZE}V${rows * SIZE}H${rest * SIZE}v${rest ? SIZE : 0}H0z`;
 
   return html`
-    <div class="tried">
+    <div class="situations">
       <svg viewBox="0 0 ${columns * SIZE} ${totalRows * SIZE}" aria-hidden="true">
         <defs>
           <pattern id="dot" width=${SIZE} height=${SIZE} patternUnits="userSpaceOnUse">

@@ -37,7 +37,7 @@ export function networkPrompt(session) {
     return {
       headline: turn.text,
       detail: `Your goal: ${puzzle.goal}`,
-      more: hint ? html`<p class="goal">${hint}</p>` : nothing,
+      more: hint ? html`<p class="advice">${hint}</p>` : nothing,
       moreText: [hint],
       links: [undo, restart, skip],
       ...controls,
@@ -48,7 +48,7 @@ export function networkPrompt(session) {
   return {
     headline: puzzle.goal,
     detail: puzzle.scene,
-    more: html`${off ? html`<p>${off}</p>` : nothing}<p class="goal">${help}</p>`,
+    more: html`${off ? html`<p>${off}</p>` : nothing}<p class="advice">${help}</p>`,
     moreText: [off, help],
     links: [skip],
     ...controls,
