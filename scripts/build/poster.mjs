@@ -89,8 +89,8 @@ export function drawPoster(Run, scenario) {
   return `<div class="poster" quiet>
 ${headerOf({ isHeading: true })}
 <poster-story role="region" aria-label="Story">
-<div class="said"><p class="text"><b>${headline}</b> <small>${escaped(INTRODUCTION)}</small><span> </span></p></div>
-<div class="acts">
+<div class="narration"><p class="text"><b>${headline}</b> <small>${escaped(INTRODUCTION)}</small><span> </span></p></div>
+<div class="controls">
 <button class="go first" data-press="go">${escaped(invitation)}<svg viewBox="0 0 16 16" aria-hidden="true"><path d="M6 3l5 5-5 5"></path></svg></button>
 <hr><div class="links"><p class="note">${escaped(HINT.text)} <a href="${HINT.href}">${escaped(HINT.link)}</a>.</p></div>
 </div>

@@ -170,7 +170,7 @@ for (const width of [1366, 390])
       await page.setViewportSize({ width, height: 660 });
       await openTranslated(page, address);
 
-      const rows = page.locator("header.site, playground-toolbar, playground-panel .bar, .acts");
+      const rows = page.locator("header.site, playground-toolbar, playground-panel .bar, .controls");
       const controls = rows.locator(":is(a, button, input):not([data-press=skip]):visible");
       expect(await controls.evaluateAll(crowdedControls)).toEqual([]);
     });

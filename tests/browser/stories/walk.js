@@ -190,7 +190,7 @@ function appearanceOfStop() {
     isOver: ["lesson", "again", "try"].includes(content.offer.kind),
     place: answers.length ? "" : [x, y].map(Math.round).join(" "), // answers may need more room than a button
     lit: lit.filter(isInSight).map(middleOf),
-    cut: [...root.querySelectorAll(".said, .text, .answers button, .note, .go")]
+    cut: [...root.querySelectorAll(".narration, .text, .answers button, .note, .go")]
       .flatMap(overflowSizes)
       .join(),
   };

@@ -73,7 +73,7 @@ const sideBySide = css`
       gap: 0 22px;
       padding-bottom: 8px;
     }
-    &::part(acts) {
+    &::part(controls) {
       align-content: space-between;
     }
   }
@@ -81,7 +81,7 @@ const sideBySide = css`
 
 const portrait = css`
   :host(:is([screen="lesson"], [screen="comparison"])) playground-story {
-    &::part(acts) {
+    &::part(controls) {
       flex-flow: row-reverse wrap-reverse;
       gap: 0 8px;
       padding-bottom: 6px;

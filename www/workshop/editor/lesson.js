@@ -21,7 +21,7 @@ class LessonBar extends StoryBar {
         grid-template-rows: auto auto;
         padding: 0;
       }
-      .said {
+      .narration {
         align-content: start;
         gap: 6px;
         min-height: 0;
@@ -32,7 +32,7 @@ class LessonBar extends StoryBar {
         line-height: 1.35;
       }
       /* The button comes first, so that captions of different lengths can't move it. */
-      :host(:not([asks])) .acts {
+      :host(:not([asks])) .controls {
         order: -1;
       }
       :host(:not([asks])) .go:not(.plain) {

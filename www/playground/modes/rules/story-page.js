@@ -96,7 +96,7 @@ export class StoryPage {
     const isIn = (/** @type {string} */ selector) =>
       event.composedPath().some((target) => target instanceof Element && target.matches(selector));
     if (isIn(".earlier-caption")) this.coverWith("earlier");
-    else if (isIn("[part=said]")) this.coverWith(null);
+    else if (isIn("[part=narration]")) this.coverWith(null);
   };
 
   /** @param {unknown} run the story bar, the picture and the steps */

@@ -14,8 +14,8 @@ export const slotStyles = css`
       font-size: var(--s1);
       line-height: 1.35;
     }
-    .said,
-    .said[data-tight] {
+    .narration,
+    .narration[data-tight] {
       align-self: stretch;
       align-content: start;
       gap: 0;
@@ -24,21 +24,21 @@ export const slotStyles = css`
       padding: 0;
       scrollbar-width: thin;
     }
-    .said .text b,
-    .said[data-tight] .text b {
+    .narration .text b,
+    .narration[data-tight] .text b {
       --s3: 20px;
       margin: 0 0 2px;
       font-size: var(--s3);
       line-height: 1.2;
       text-wrap: pretty;
     }
-    .acts {
+    .controls {
       justify-content: end;
       gap: 0 12px;
       margin: 0 -5px;
       scrollbar-width: thin;
     }
-    .acts .go:not(.plain) {
+    .controls .go:not(.plain) {
       flex: none;
       gap: 8px;
       max-width: 100%;
@@ -54,7 +54,7 @@ export const slotStyles = css`
     :host([asks]) .links {
       display: contents;
     }
-    .acts button.plain,
+    .controls button.plain,
     .note {
       min-height: 26px;
     }
@@ -65,7 +65,7 @@ export const slotStyles = css`
       overflow: hidden auto;
       scrollbar-width: thin;
     }
-    :host([asks]) .acts {
+    :host([asks]) .controls {
       justify-content: start;
     }
     .answers {
@@ -88,7 +88,7 @@ export const slotStyles = css`
       grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
       padding-bottom: 10px;
     }
-    .acts {
+    .controls {
       justify-content: start;
     }
     hr {
