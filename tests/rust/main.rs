@@ -15,6 +15,7 @@ mod golden;
 mod histories;
 mod invariants;
 mod knowledge;
+mod last_chance;
 mod lessons;
 mod linearizability;
 mod logs;
