@@ -43,8 +43,8 @@ pub(crate) fn compare(arguments: &Arguments) -> Result<bool, String> {
 }
 
 fn format_text(comparison: &Comparison) -> String {
-    let Comparison { sentence, terms, sides, difference, faults, .. } = comparison;
-    let mut text = format!("{sentence}\n{terms}\n");
+    let Comparison { inequality, sentence, terms, sides, difference, faults, .. } = comparison;
+    let mut text = format!("{inequality}\n{sentence}\n{terms}\n").trim_start().to_owned();
 
     for fault in faults {
         text += &format!("\n{:>9}  {}", time(fault.at), fault.text);

@@ -62,6 +62,7 @@ export class BranchSides {
       until,
       openAt,
       sides,
+      inequality: "",
       sentence: text,
       difference: { at: openAt, text },
       story: { steps: [], lines: 0, endsAt: 0 },

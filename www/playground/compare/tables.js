@@ -95,6 +95,7 @@ export class ComparisonTables extends BaseElement {
     );
 
     return html`
+      ${comparison.inequality ? html`<p><b>${comparison.inequality}</b></p>` : nothing}
       <p>${comparison.sentence}</p>
       <p class="dim">${comparison.terms}</p>
       ${this.renderUnsupportedSettings(comparison)}
@@ -121,7 +122,7 @@ export class ComparisonTables extends BaseElement {
       [...new Set(lacks)].map((lack) => html`<li>${name}: ${lack}</li>`),
     );
     return html`
-      <h2>Settings that have no effect here</h2>
+      <h2>Settings and actions that have no effect here</h2>
       <ul class="lacks">${items}</ul>`;
   }
 }

@@ -130,7 +130,10 @@ export class ComparisonMode {
     const { comparison, branches, page } = this;
     const { story, player } = page;
     const hasStory = story.steps.length > 0;
-    const { sentence = "", difference } = comparison ?? {};
+    const { inequality = "", sentence = "", difference } = comparison ?? {};
+    // Without a story, the headline says how the runs were unequal. It would otherwise give their first difference.
+    const before = hasStory ? inequality : inequality && difference?.text;
+    const summary = before ? `${before} ${sentence}` : sentence;
 
     const links = [
       ...(branches
@@ -146,8 +149,8 @@ export class ComparisonMode {
       ...content,
       about: "",
       isAlone: !hasStory,
-      detail: showsSummary ? sentence : "",
-      ...(ending && { sentences: [partsOf(ending, content.stateOfCommand)], spoken: [sentence, ending] }),
+      detail: showsSummary ? summary : "",
+      ...(ending && { sentences: [partsOf(ending, content.stateOfCommand)], spoken: [summary, ending] }),
       links: content.answers.length ? [] : links,
     };
   }

@@ -10,10 +10,8 @@ use crate::play::script::{Progress, ScriptRunner};
 use crate::play::tally::Tally;
 use crate::views::Error;
 use protocol::{NodeId, Time};
-use scenario::{
-    EvalError, Expr, Line, LookAt, Scenario, fill, has_values, holds, parse_caption, report, words_of,
-};
-use sim::{Action, Kind, Target};
+use scenario::{EvalError, Expr, LookAt, Scenario, fill, has_values, holds, parse_caption, report, words_of};
+use sim::{Kind, Target};
 
 /// A run that advances line by line or up to a given time. Each call takes the scenario, because it may have grown.
 pub(super) struct Play {
@@ -36,12 +34,7 @@ impl Play {
 
     /// Plays up to the given time, collecting statistics in `tally`.
     pub(super) fn play_and_tally(&mut self, scenario: &Scenario, until: Time, tally: &mut Tally) {
-        while self.runner.advance(scenario, until, usize::MAX, RecordTo::Custom(tally)) == Progress::Event {
-            let done = self.runner.line.checked_sub(1).and_then(|line| scenario.lines.get(line));
-            if let Some(Line::Act { action, .. }) = done {
-                tally.note_fault(fault_name(action));
-            }
-        }
+        while self.runner.advance(scenario, until, usize::MAX, RecordTo::Custom(tally)) == Progress::Event {}
     }
 
     /// Returns the simulated time.
@@ -96,15 +89,5 @@ impl Play {
     /// Resolves a target such as `leader` to a server.
     pub(super) fn resolve_target(&self, target: Target) -> Option<NodeId> {
         self.runner.cluster.node(target).ok()
-    }
-}
-
-/// Returns the name of a fault that can cost a cluster its leader, or an empty string for any other action.
-fn fault_name(action: &Action) -> &'static str {
-    match action {
-        Action::Crash(_) | Action::Wipe(_) => "leader crash",
-        Action::Pause(_) | Action::PauseFor(..) => "leader pause",
-        Action::Cut { .. } | Action::Partition(_) => "partition",
-        _ => "",
     }
 }

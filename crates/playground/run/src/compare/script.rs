@@ -4,9 +4,10 @@
 //! before it continues. If the story covers all the protocols, its steps are collected along the way.
 
 use super::evaluate::{Side, conditions_for};
+use super::inequality::Omission;
 use super::play::Play;
 use super::story::{self, Story};
-use super::translate::Vocabulary;
+use super::translate::{LeftOut, Vocabulary};
 use crate::open::Protocols;
 use crate::play::past_messages::looked_kinds;
 use crate::views::Error;
@@ -23,6 +24,8 @@ pub(super) struct Script {
     pub(super) scenario: Scenario,
     /// The lines that couldn't be translated for this protocol or had no effect.
     pub(super) lacks: Vec<String>,
+    /// The settings and actions that couldn't be translated.
+    pub(super) omissions: Vec<Omission>,
 }
 
 /// The state of one protocol while its script is being built.
@@ -33,11 +36,14 @@ struct Writer {
     played: Scenario,
     script: Vec<Line>,
     lacks: Vec<String>,
+    omissions: Vec<Omission>,
 }
 
 impl Writer {
     fn new(protocols: &Protocols, scenario: &Scenario, vocabulary: Vocabulary) -> Result<Writer, Error> {
-        let (config, lacks) = vocabulary.config(&scenario.config);
+        let (config, left_out) = vocabulary.config(&scenario.config);
+        let (lacks, omissions) =
+            left_out.into_iter().map(|LeftOut { line, words }| (line, Omission::Setting(words))).unzip();
         let lines = scenario.lines.iter().filter_map(|line| vocabulary.line(line)).flatten();
         let lines = lines.chain(conditions(scenario, vocabulary).into_iter().map(Line::Expect)).collect();
 
@@ -57,7 +63,7 @@ impl Writer {
         let mut play = Play::new(protocols, &whole)?;
         play.remember(looked_kinds(scenario).into_iter().flat_map(|kind| vocabulary.kinds(kind)).collect());
         let played = Scenario { lines: Vec::new(), ..whole };
-        Ok(Writer { play, vocabulary, played, script: Vec::new(), lacks })
+        Ok(Writer { play, vocabulary, played, script: Vec::new(), lacks, omissions })
     }
 
     /// Plays one more line.
@@ -75,7 +81,12 @@ impl Writer {
     fn translate(&mut self, line: &Line) -> Vec<Line> {
         let translated = self.vocabulary.line(line);
         if translated.is_none() {
-            self.lacks.push(print_line(line, self.vocabulary.from));
+            let text = print_line(line, self.vocabulary.from);
+            // Every run waits for the others, so a missing wait changes nothing.
+            if !matches!(line, Line::Until { .. }) {
+                self.omissions.push(Omission::Action(text.clone()));
+            }
+            self.lacks.push(text);
         }
         translated.unwrap_or_default()
     }
@@ -175,6 +186,7 @@ pub(super) fn write<'a>(
     let scripts = writers.into_iter().map(|writer| Script {
         scenario: Scenario { lines: writer.script, ..writer.played },
         lacks: writer.lacks.into_iter().filter(|lack| !lack.is_empty()).collect(),
+        omissions: writer.omissions,
     });
     Ok(Written { scripts: scripts.collect(), ends_at, story })
 }

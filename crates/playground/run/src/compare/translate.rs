@@ -14,6 +14,14 @@ pub(super) struct Vocabulary {
     pub(super) to: &'static ProtocolSpec,
 }
 
+/// A setting that the target protocol doesn't have.
+pub(super) struct LeftOut {
+    /// The start of the setting's scenario line.
+    pub(super) line: String,
+    /// The setting, worded to follow “has”.
+    pub(super) words: String,
+}
+
 impl Vocabulary {
     fn same(self) -> bool {
         self.from.key == self.to.key
@@ -162,21 +170,25 @@ impl Vocabulary {
     }
 
     /// Translates the settings. Also returns a list of those that have no equivalent.
-    pub(super) fn config(self, config: &Config) -> (Config, Vec<String>) {
+    pub(super) fn config(self, config: &Config) -> (Config, Vec<LeftOut>) {
         if self.same() {
             return (config.clone(), Vec::new());
         }
 
         let mut lacks = Vec::new();
+        let mut leave_out = |line: String, words: String| lacks.push(LeftOut { line, words });
         let mut off = RuleSet::default();
         for rule in config.off.iter() {
             let key = self.from.rule(rule).key;
             match self.to.rule_named(key) {
                 Some(rule) => off = off.with(rule),
-                None => lacks.push(format!("without {key}")),
+                None => leave_out(format!("without {key}"), format!("the rule “{key}” switched off")),
             }
         }
-        lacks.extend(config.extra.iter().map(|rule| format!("with {}", self.from.rule(rule).key)));
+        for rule in config.extra.iter() {
+            let key = self.from.rule(rule).key;
+            leave_out(format!("with {key}"), format!("the extra rule “{key}”"));
+        }
 
         let mut options = Config::of(self.to).options;
         for (info, value) in self.from.options.iter().zip(&config.options) {
@@ -186,7 +198,9 @@ impl Vocabulary {
             let index = self.to.option_named(info.key);
             match index.filter(|index| accept_same_values(info.kind, self.to.options[*index].kind)) {
                 Some(index) => options[index] = *value,
-                None => lacks.push(format!("option {}", info.key)),
+                None => {
+                    leave_out(format!("option {}", info.key), format!("the option “{}” changed", info.key))
+                }
             }
         }
 
@@ -198,10 +212,10 @@ impl Vocabulary {
 
         // Preset disk contents are specific to one protocol.
         if !config.presets.is_empty() {
-            lacks.push("preset".to_owned());
+            leave_out("preset".to_owned(), "preset disks".to_owned());
         }
         if !config.members.is_empty() {
-            lacks.push("members".to_owned());
+            leave_out("members".to_owned(), "its own list of members".to_owned());
         }
 
         let (presets, members, extra) = Default::default();

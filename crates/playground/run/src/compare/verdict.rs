@@ -25,7 +25,7 @@ pub(super) fn gaps(tally: &Tally) -> Vec<Gap> {
         lost_at: change.at,
         recovered_at: leader_changes.get(i + 1).map(|next| next.at),
         answered_at: first_answer(&tally.answers, change.at),
-        fault: change.action,
+        fault: change.fault,
     });
     gaps.filter(|gap| gap.recovered_at != Some(gap.lost_at)).collect()
 }
@@ -55,8 +55,8 @@ pub(super) fn difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<D
 
     let parts = [
         result_difference(specs, tallies),
-        entry_difference(specs, tallies, &overwritten, |tally| tally.overwritten.at),
-        entry_difference(specs, tallies, &renumbered, |tally| tally.renumbered.at),
+        entry_difference(specs, tallies, &overwritten, |tally| tally.entries.overwritten.at),
+        entry_difference(specs, tallies, &renumbered, |tally| tally.entries.renumbered.at),
     ];
 
     let first = parts.into_iter().flatten().min_by_key(|difference| difference.at);
@@ -66,7 +66,7 @@ pub(super) fn difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<D
 /// Returns the word for a term in the first protocol that renumbers an entry.
 fn renumbering_term(specs: &[&ProtocolSpec], tallies: &[Tally]) -> &'static str {
     let each = tallies.iter().zip(specs);
-    let first = each.filter_map(|(tally, spec)| tally.renumbered.at.map(|at| (at, spec.term))).min();
+    let first = each.filter_map(|(tally, spec)| tally.entries.renumbered.at.map(|at| (at, spec.term))).min();
     first.map_or("term", |(_, term)| term)
 }
 
@@ -158,22 +158,29 @@ fn election_difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Dif
     Some(Difference { at, words: format!("{name} is the first to elect a leader.") })
 }
 
-/// Summarises the whole comparison in one sentence.
-pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time) -> String {
+/// Summarises the whole comparison in one sentence. `is_equal` is false if the runs didn't all get the same input.
+pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time, is_equal: bool) -> String {
     let all: Vec<Vec<Gap>> = tallies.iter().map(gaps).collect();
-    let faults: Vec<&str> = all.iter().filter_map(|gaps| gaps.first()).map(|gap| gap.fault).collect();
-    let Some(fault) = faults.first() else {
+    let has_led = |tally: &Tally| !tally.leader_changes.is_empty();
+    if all.iter().all(Vec::is_empty) && tallies.iter().all(has_led) {
         let each = tallies.iter().zip(specs).map(|(tally, spec)| {
             format!("{} {} and sends {} messages", spec.name, describe_commits(tally), tally.messages)
         });
         return format!("No protocol loses its leader: {}.", each.collect::<Vec<_>>().join("; "));
-    };
+    }
 
-    let same = faults.len() == all.len() && faults.iter().all(|other| other == fault) && !fault.is_empty();
-    let head = if same { format!("After the same {fault}") } else { "In the same scenario".to_owned() };
+    let causes: Vec<_> = all.iter().map(|gaps| gaps.first().map(|gap| (gap.fault, gap.lost_at))).collect();
+    let head = match causes[0] {
+        _ if !is_equal => "In these runs".to_owned(),
+        Some((fault, _)) if !fault.is_empty() && causes.iter().all(|cause| *cause == causes[0]) => {
+            format!("After the same {fault}")
+        }
+        _ => "In the same scenario".to_owned(),
+    };
 
     let each = all.iter().zip(tallies).zip(specs).map(|((gaps, tally), spec)| {
         let service = match gaps.last() {
+            None if !has_led(tally) => "never has a leader".to_owned(),
             None => "never loses its leader".to_owned(),
             Some(Gap { recovered_at: None, .. }) => "ends without a leader".to_owned(),
             Some(_) => format!("has no leader for {}", format_ms(leaderless_micros(gaps, until))),
@@ -184,14 +191,23 @@ pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time) 
 }
 
 fn describe_commits(tally: &Tally) -> String {
-    median_round_trips(tally).map_or("commits nothing".to_owned(), |trips| {
-        format!("commits in {trips} round {}", if trips == "1" { "trip" } else { "trips" })
-    })
+    match median_round_trips(tally) {
+        Some(trips) => format!("commits in {trips} round {}", if trips == "1" { "trip" } else { "trips" }),
+        None if tally.requests == 0 => "gets no requests".to_owned(),
+        // A write may have been committed all the same, but not as a direct result of its request.
+        None => format!("answers {} requests", answered(tally)),
+    }
+}
+
+/// Formats how many client operations got a result, as in “2 of 3”.
+pub(super) fn answered(tally: &Tally) -> String {
+    let results = tally.answers.iter().filter(|answer| answer.op.outcome == "ok");
+    format!("{} of {}", results.count(), tally.requests)
 }
 
 fn describe_entries(tally: &Tally, spec: &ProtocolSpec) -> String {
-    let lost = tally.overwritten.count();
-    let renumbered = tally.renumbered.count();
+    let lost = tally.entries.overwritten.count();
+    let renumbered = tally.entries.renumbered.count();
 
     let counted = |n: usize| match n {
         0 => "no entries".to_owned(),

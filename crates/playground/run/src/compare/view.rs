@@ -1,6 +1,7 @@
 //! Defines the results of a comparison as plain data, including all the text, so that a front end only has to
 //! display it.
 
+use super::inequality::{self, Omission};
 use super::script::Script;
 use super::story::StoryView;
 use super::verdict::{self, Gap};
@@ -13,9 +14,11 @@ use scenario::Scenario;
 use serde::Serialize;
 use sim::Scale;
 
+/// The conditions of a comparison whose runs all got the same input.
+const EQUAL_TERMS: &str =
+    "All protocols get the same clients, network and faults, and the same timer settings where they apply.";
 /// The disclaimer shown with every comparison.
-const TERMS: &str = "All protocols get the same clients, network and faults, and the same timer settings where they apply. \
-                     These are models of the protocols, not real implementations.";
+const DISCLAIMER: &str = "These are models of the protocols, not real implementations.";
 
 /// A period in which no leader could reach a majority. Times are in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -94,13 +97,15 @@ pub struct Comparison {
     pub passed: u16,
     /// The story that covers all the protocols. It has no steps if there isn't one.
     pub story: StoryView,
+    /// The settings and actions that only some of the runs had, which belong before any result. Empty if there are none.
+    pub inequality: String,
     /// The result, in one sentence.
     pub sentence: String,
     /// A note on the conditions that all the runs share.
-    pub terms: &'static str,
+    pub terms: String,
     /// The protocols, starting with the scenario's own.
     pub sides: Vec<SideView>,
-    /// The faults that were applied to every run.
+    /// The faults of the scenario's own run.
     pub faults: Vec<FaultView>,
     /// The first difference between the runs.
     pub difference: Option<DifferenceView>,
@@ -121,12 +126,15 @@ pub(super) fn comparison(
 ) -> Comparison {
     let mut sides = Vec::new();
     let mut faults: Vec<FaultView> = Vec::new();
+    let mut omissions = Vec::new();
     for (index, (spec, run)) in specs.iter().zip(runs.iter_mut()).enumerate() {
         let gaps = verdict::gaps(&tallies[index]);
         let mut lacks = scripts[index].lacks.clone();
+        let mut omitted = scripts[index].omissions.clone();
         for done in run.window(0, until.0, 1, Scale::Time).actions {
             if !done.refused.is_empty() {
                 lacks.push(format!("{} ({})", done.text, done.refused));
+                omitted.push(Omission::Action(done.text));
             } else if index == 0 && done.info.kind != "submit" {
                 faults.push(FaultView { at: done.at, text: done.text, info: done.info });
             }
@@ -135,8 +143,11 @@ pub(super) fn comparison(
         let without = verdict::leaderless_micros(&gaps, until);
         let gaps = gaps.iter().map(gap).collect();
         sides.push(SideView { key: spec.key, name: spec.name, gaps, without, lacks });
+        omissions.push(omitted);
     }
 
+    let inequality = inequality::sentence(specs, &omissions);
+    let is_equal = inequality.is_empty();
     let difference = verdict::difference(specs, tallies);
     Comparison {
         title: scenario.title.clone(),
@@ -144,8 +155,9 @@ pub(super) fn comparison(
         open_at: scenario.open_at.map(|moment| moment.at.0),
         passed: 0,
         story: StoryView::default(),
-        sentence: verdict::sentence(specs, tallies, until),
-        terms: TERMS,
+        inequality,
+        sentence: verdict::sentence(specs, tallies, until, is_equal),
+        terms: if is_equal { format!("{EQUAL_TERMS} {DISCLAIMER}") } else { DISCLAIMER.to_owned() },
         sides,
         faults,
         difference: difference.map(|part| DifferenceView { at: part.at.0, text: part.words }),
@@ -168,7 +180,6 @@ fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
         words,
         values: tallies.iter().map(value).collect(),
     };
-    let answered = |tally: &Tally| tally.answers.iter().filter(|answers| answers.op.outcome == "ok").count();
 
     vec![
         counter(
@@ -176,9 +187,11 @@ fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
             "The total time from losing a leader until there is one that can reach a majority.",
             &|tally| verdict::format_ms(verdict::leaderless_micros(&verdict::gaps(tally), until)),
         ),
-        counter("Answered", "Client operations that got a result, out of all those submitted.", &|tally| {
-            format!("{} of {}", answered(tally), tally.requests)
-        }),
+        counter(
+            "Answered",
+            "Client operations that got a result, out of all those submitted.",
+            &verdict::answered,
+        ),
         counter(
             "Round trips to commit",
             "The median number of round trips between servers from a command’s arrival to its answer. A command that a follower forwards to the leader takes one more.",
@@ -195,13 +208,13 @@ fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
         counter("Disk syncs", "Disk writes that a server has to wait for.", &|tally| tally.syncs.to_string()),
         counter(
             "Entries overwritten",
-            "Stored entries that were later replaced or deleted. Each is counted once.",
-            &|tally| tally.overwritten.count().to_string(),
+            "Stored entries that were later replaced or deleted, not just moved into a snapshot. Each is counted once.",
+            &|tally| tally.entries.overwritten.count().to_string(),
         ),
         counter(
             "Entries renumbered",
             "Stored entries that a later leader proposed again as its own. Each is counted once.",
-            &|tally| tally.renumbered.count().to_string(),
+            &|tally| tally.entries.renumbered.count().to_string(),
         ),
     ]
 }

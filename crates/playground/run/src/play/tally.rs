@@ -3,7 +3,8 @@
 use crate::frame::OpView;
 use crate::play::cluster::{Cluster, Message, Server};
 use crate::play::recorder::Recorder;
-use protocol::{ClientId, Fact, Index, NodeId, ProtocolSpec, RoleKind, Table, Term, Time, WriteId};
+use crate::play::stored_entries::StoredEntries;
+use protocol::{ClientId, Fact, Members, NodeId, NodeSet, ProtocolSpec, RoleKind, Time, WriteId};
 use sim::{Addr, Event, Kind, Operation, Outcome, What};
 
 /// The outcome of a client operation.
@@ -20,29 +21,8 @@ pub(crate) struct ClientAnswer {
 pub(crate) struct LeaderChange {
     pub(crate) at: Time,
     pub(crate) leader: Option<NodeId>,
-    /// The action that caused the change in the same event; empty if there was none.
-    pub(crate) action: &'static str,
-}
-
-/// Entries that servers stored and later replaced or removed.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct LostEntries {
-    /// The index and content hash of each entry, counted once however many servers stored it.
-    entries: Table<(Index, u64), ()>,
-    /// The time of the first such loss.
-    pub(crate) at: Option<Time>,
-}
-
-impl LostEntries {
-    fn note(&mut self, index: Index, content: u64, at: Time) {
-        self.entries.insert((index, content), ());
-        self.at.get_or_insert(at);
-    }
-
-    /// Returns the number of entries.
-    pub(crate) fn count(&self) -> usize {
-        self.entries.iter().len()
-    }
+    /// What happened to the previous leader, such as “leader crash”; empty if it stepped down.
+    pub(crate) fault: &'static str,
 }
 
 /// Why a message was sent.
@@ -66,10 +46,7 @@ pub(crate) struct Tally {
     pub(crate) bytes: u64,
     /// The number of writes that reached a disk.
     pub(crate) syncs: u32,
-    /// Entries that were overwritten or removed.
-    pub(crate) overwritten: LostEntries,
-    /// Entries that were stored again under a newer term.
-    pub(crate) renumbered: LostEntries,
+    pub(crate) entries: StoredEntries,
     /// The number of client operations submitted.
     pub(crate) requests: u32,
     pub(crate) answers: Vec<ClientAnswer>,
@@ -81,31 +58,15 @@ pub(crate) struct Tally {
     event: Option<What>,
     causes: Vec<Cause>,
     begun: Vec<Vec<WriteBatch>>,
-    logs: Vec<Table<Index, Option<(Term, u64)>>>,
-    /// The index up to which each server's log is final. Only used for protocols with slots, where a decision
-    /// replaces an accepted value without reporting a fact.
-    settled: Vec<Index>,
     booted: Option<NodeId>,
-    /// True if the current event changed the leader.
-    changed: bool,
+    /// The links that were cut after the latest action.
+    cuts: Vec<(Addr, Addr)>,
 }
 
 impl Tally {
     pub(crate) fn new(servers: u8) -> Tally {
         let servers = usize::from(servers);
-        Tally {
-            begun: vec![Vec::new(); servers],
-            settled: vec![0; servers],
-            logs: vec![Table::default(); servers],
-            ..Tally::default()
-        }
-    }
-
-    /// Attributes a leader change in the last event to the given action.
-    pub(crate) fn note_fault(&mut self, action: &'static str) {
-        if let (true, Some(last)) = (std::mem::take(&mut self.changed), self.leader_changes.last_mut()) {
-            last.action = action;
-        }
+        Tally { begun: vec![Vec::new(); servers], entries: StoredEntries::new(servers), ..Tally::default() }
     }
 
     /// Whether the cluster has lost its leader or a client is waiting for a reply.
@@ -139,46 +100,6 @@ impl Tally {
             id = cause.by?;
         }
     }
-
-    fn put(&mut self, node: NodeId, index: Index, term: Term, content: u64) {
-        let Some(log) = self.logs.get_mut(node.slot()) else { return };
-        match log.at(index).replace((term, content)) {
-            Some((_, before)) if before != content => self.overwritten.note(index, before, self.now),
-            Some((before, _)) if before != term => self.renumbered.note(index, content, self.now),
-            _ => {}
-        }
-    }
-
-    /// Records any entries that a server has replaced since the last check.
-    fn compare(&mut self, server: &dyn Server) {
-        let slot = server.id().slot();
-        let (Some(log), Some(settled)) = (self.logs.get_mut(slot), self.settled.get_mut(slot)) else {
-            return;
-        };
-
-        let held = log.iter().filter(|(index, _)| *index > *settled);
-        let held: Vec<(Index, Term, u64)> =
-            held.filter_map(|(index, held)| held.map(|(term, content)| (*index, term, content))).collect();
-        for (index, term, content) in held {
-            let now = server.content_at(index).map(|content| content.hash());
-            if now != Some(content) {
-                *log.at(index) = now.map(|content| (term, content));
-                self.overwritten.note(index, content, self.now);
-            }
-        }
-
-        *settled = server.status().unwrap_or_default().applied;
-    }
-
-    /// Clears a log from index `from` onwards, and returns the removed entries.
-    fn clear(&mut self, node: NodeId, from: Index) -> Vec<(Index, u64)> {
-        let Some(log) = self.logs.get_mut(node.slot()) else { return Vec::new() };
-        let held = log.iter().filter(|(index, _)| *index >= from);
-        let held: Vec<(Index, u64)> =
-            held.filter_map(|(index, held)| held.map(|(_, content)| (*index, content))).collect();
-        held.iter().for_each(|(index, _)| *log.at(*index) = None);
-        held
-    }
 }
 
 /// Returns the leader with the highest term among those that are running and can reach a quorum.
@@ -190,35 +111,42 @@ fn leader(cluster: &dyn Cluster) -> Option<NodeId> {
         from == to || (!cluster.is_cut(from, to) && !cluster.is_cut(to, from))
     };
 
-    let needed = cluster.quorums().to_commit(cluster.config().servers.into());
     let leading = cluster.servers().filter_map(|server| {
         let id = server.id();
         let status = server.status()?;
         let leads = cluster.spec().roles[usize::from(status.role)].kind == RoleKind::Leading;
-        let count = cluster.servers().filter(|other| awake(*other) && reaches(id, other.id())).count();
-        (leads && awake(server) && count >= needed).then_some((status.term, id))
+        if !leads || !awake(server) {
+            return None;
+        }
+
+        let reached = cluster.servers().filter(|other| awake(*other) && reaches(id, other.id()));
+        let everyone = || Members::of(NodeSet::of(cluster.servers().map(Server::id)));
+        let (have, of) =
+            server.members().unwrap_or_else(everyone).count(NodeSet::of(reached.map(Server::id)));
+        (have >= cluster.quorums().to_commit(of)).then_some((status.term, id))
     });
 
     leading.max().map(|(_, node)| node)
 }
 
+/// Names the fault that has just cost the cluster this leader. Returns an empty string for any other cause.
+fn fault_of(leader: &dyn Server, event: &Event, has_new_cut: bool) -> &'static str {
+    match event.what {
+        What::Action(_) if !leader.is_up() => "leader crash",
+        What::Action(_) if leader.is_paused() => "leader pause",
+        What::Action(_) if has_new_cut => "partition",
+        _ => "",
+    }
+}
+
 impl Recorder for Tally {
     fn fact(&mut self, node: NodeId, fact: Fact) {
-        match fact {
-            Fact::Appended { index, term, content, .. } => self.put(node, index, term, content),
-            Fact::Truncated { from } => {
-                for (index, content) in self.clear(node, from) {
-                    self.overwritten.note(index, content, self.now);
-                }
-            }
-            _ => {}
-        }
+        self.entries.note_fact(node, fact, self.now);
     }
 
     fn begin(&mut self, event: &Event) {
         self.now = event.at;
         self.event = Some(event.what);
-        self.changed = false;
     }
 
     fn sent(&mut self, message: &Message<'_>, _: &ProtocolSpec) {
@@ -245,10 +173,6 @@ impl Recorder for Tally {
 
     fn booted(&mut self, node: NodeId) {
         self.booted = Some(node);
-    }
-
-    fn wiped(&mut self, node: NodeId) {
-        self.clear(node, 0);
     }
 
     fn invoked(&mut self) {
@@ -283,22 +207,25 @@ impl Recorder for Tally {
             }
         }
 
-        if let Some(node) = self.booted.take() {
-            // Unsynced entries that were lost in a crash don't count as overwritten.
-            let last = cluster.server(node).and_then(Server::status).map(|status| status.last);
-            self.clear(node, last.unwrap_or_default() + 1);
+        if let Some(server) = self.booted.take().and_then(|node| cluster.server(node)) {
+            self.entries.note_boot(server);
+        }
+        if let Some(Addr::Server(node)) = event.place {
+            self.entries.end_event(cluster, node, self.now);
         }
 
-        if let (true, Some(Addr::Server(node))) = (cluster.spec().slots, event.place)
-            && let Some(server) = cluster.server(node).filter(|server| server.is_up())
-        {
-            self.compare(server);
+        let mut has_new_cut = false;
+        if let What::Action(_) = event.what {
+            let before = std::mem::replace(&mut self.cuts, cluster.cuts());
+            has_new_cut = self.cuts.iter().any(|cut| !before.contains(cut));
         }
 
         let leads = leader(cluster);
-        if leads != self.leader_changes.last().and_then(|change| change.leader) {
-            self.leader_changes.push(LeaderChange { at: self.now, leader: leads, action: "" });
-            self.changed = true;
+        let led = self.leader_changes.last().and_then(|change| change.leader);
+        if leads != led {
+            let previous = led.and_then(|node| cluster.server(node));
+            let fault = previous.map_or("", |previous| fault_of(previous, event, has_new_cut));
+            self.leader_changes.push(LeaderChange { at: self.now, leader: leads, fault });
         }
     }
 }
