@@ -67,6 +67,9 @@ test("the course doesn't load the engine, fits every width and passes axe", asyn
   await expect(claim.getByRole("link", { name: /^See it/ })).toBeHidden();
   await claim.getByRole("button", { name: "False" }).click();
   await expect(claim).toContainText("You're right. False.");
+  const halfTruth = page.getByRole("listitem").filter({ hasText: "There is never more than one leader." });
+  await halfTruth.getByRole("button", { name: "False" }).click();
+  await expect(halfTruth).toContainText("You're right. Only partly true.");
   await page.goBack();
   await page.getByRole("link", { name: "Real bugs" }).click();
   expect(await violations(page)).toEqual([]);

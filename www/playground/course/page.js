@@ -29,11 +29,15 @@ function show() {
 function hideAnswersUntilGuessed() {
   for (const claim of document.querySelectorAll("#often-said li")) {
     const answer = /** @type {HTMLElement} */ (claim.querySelector("p"));
+    // A claim that is only partly true is false as it stands.
+    const isTrue = claim.getAttribute("data-verdict") === "right";
 
-    const guesses = Object.entries({ right: "True", wrong: "False" }).map(([verdict, label]) => {
-      const button = Object.assign(document.createElement("button"), { textContent: label });
+    const guesses = [true, false].map((guess) => {
+      const button = Object.assign(document.createElement("button"), {
+        textContent: guess ? "True" : "False",
+      });
       button.addEventListener("click", () => {
-        const isRight = verdict === claim.getAttribute("data-verdict");
+        const isRight = guess === isTrue;
         answer.querySelector("span")?.prepend(isRight ? "You're right. " : "");
         answer.hidden = false;
         for (const one of guesses) one.remove();
