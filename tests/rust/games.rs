@@ -25,6 +25,12 @@ fn each_round_has_one_correct_one_ineffective_and_one_overly_strict_card() {
 }
 
 #[test]
+fn a_shown_answer_is_not_a_wrong_card() {
+    let progress = game("paxos").grade(&PROTOCOLS, "build-paxos-3=02.103.42.").expect("the link is valid");
+    assert_eq!((progress.found, progress.wrong, progress.shown), (3, 2, 2));
+}
+
+#[test]
 fn a_final_dot_does_not_change_the_score() {
     let paxos = game("paxos");
     for (cards, found, wrong) in

@@ -4,7 +4,6 @@
 
 // The engine parses game links too, so the edition is in a file that both read.
 import EDITION from "../../../crates/playground/scenario/src/link/game-edition.json";
-import { SHOWN } from "./game.js";
 
 /** @import { Round } from "./rounds.js" */
 
@@ -17,7 +16,9 @@ const REPLACED = {
   "build-paxos": { 10: ["1", 2] },
   "build-raft": { 6: ["3", 2], 8: ["3", 3], 11: ["1", 2] },
 };
-const CARDS = /^([a-z-]+)-(\d+)=([0-3.]{0,80})/;
+/** The pseudo-card that stands for a replaced card. */
+const RETIRED = "4";
+const CARDS = /^([a-z-]+)-(\d+)=([0-4.]{0,80})/;
 
 /**
  * Returns the link that challenges a friend.
@@ -52,7 +53,7 @@ export function triedIn(link, rounds) {
 
   const tried = cards.split(".").map((one, n) => {
     const [card, since] = REPLACED[name]?.[n + 1] ?? ["", 0];
-    return Number(edition) < since ? one.replaceAll(card, String(SHOWN)) : one;
+    return Number(edition) < since ? one.replaceAll(card, RETIRED) : one;
   });
 
   const open = rounds.findIndex(({ right }, n) => !tried[n]?.endsWith(String(right)));

@@ -172,7 +172,7 @@ fn game(text: &str) -> Result<Option<Address>, LinkError> {
 
 /// Returns the cards that the text starts with.
 fn cards(text: &str) -> String {
-    let is_card = |c: char| matches!(c, '0'..='3' | '.');
+    let is_card = |c: char| matches!(c, '0'..='4' | '.');
     let (first, rest) = split_while(text, is_card);
     // Address bars turn a line break into a space. More rounds after a space are the rest of the link.
     let (more, _) = split_while(rest.strip_prefix(' ').unwrap_or_default(), is_card);
