@@ -3,6 +3,7 @@
 
 import { copyText } from "../../../ui/copy.js";
 import { counted } from "../../../ui/format.js";
+import { changedRules } from "../../../views/player/captions.js";
 
 /** @import { Page } from "../types" */
 
@@ -12,11 +13,24 @@ import { counted } from "../../../ui/format.js";
  * @param {number} tries the number of attempts on the first screen
  */
 export async function challengeFriend({ player, lesson, address, notify }, tries) {
-  const { attempt } = player.frame ?? {};
-  const result = attempt
-    ? `“${player.info?.title}”: I did it in ${counted(attempt.moves, "move")}.`
-    : `I tried ${tries} times to make Raft lose x=1.`;
-  await copyChallenge({ notify }, `${result} Can you? ${address.withLink(lesson.key)}`);
+  const text = `${describeResult(player, tries)} Can you? ${address.withLink(lesson.key)}`;
+  await copyChallenge({ notify }, text);
+}
+
+/**
+ * Says what the user has achieved in a puzzle or on the first screen.
+ * @param {Pick<Page["player"], "frame" | "info">} player
+ * @param {number} tries
+ */
+export function describeResult({ frame, info }, tries) {
+  if (frame?.attempt) return `“${info?.title}”: I did it in ${counted(frame.attempt.moves, "move")}.`;
+
+  const protocol = info?.protocol.name;
+  if (!frame?.harm) return `I tried ${tries} times to make ${protocol} lose x=1.`;
+
+  const result = frame.harm.lost ? `lose ${frame.harm.lost}` : "break a guarantee";
+  const means = changedRules(frame).length > 0 ? ", after changing its rules" : "";
+  return `I made ${protocol} ${result} in ${tries} tries${means}.`;
 }
 
 /**
