@@ -5,7 +5,7 @@ use crate::explain::feed::rows::names;
 use crate::explain::feed::sentence::Phrase;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{CommitStatus, Discard, Entry, Happening, KeyEvent};
-use protocol::{Command, NodeSet};
+use protocol::{Command, NodeSet, RoleKind};
 
 impl<'a> Draft<'a> {
     /// Returns the writes that have been discarded since the last action and aren't committed, in the order of the log.
@@ -107,8 +107,12 @@ impl<'a> Draft<'a> {
         entry.write().into_iter().for_each(|write| self.add_client(write));
     }
 
-    /// Returns the event in which the leader that created an entry has stepped down since the last action.
+    /// Returns the event in which the leader that created an entry has stepped down since the last action, unless it
+    /// leads again.
     fn step_down_of(&self, entry: &Entry) -> Option<&'a KeyEvent> {
+        if self.narrator.journal.server(entry.author).role == Some(RoleKind::Leading) {
+            return None;
+        }
         self.news.iter().copied().find(
             |event| matches!(event.what, Happening::SteppedDown { node, led: true, .. } if node == entry.author),
         )

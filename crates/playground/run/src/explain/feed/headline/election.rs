@@ -3,8 +3,8 @@
 use super::Draft;
 use crate::explain::feed::rows::names;
 use crate::explain::feed::views::HeadlineKind;
-use crate::play::journal::{Happening, ServerState, Start, Style};
-use protocol::{NodeSet, RoleKind, Topic};
+use crate::play::journal::{Count, Happening, ServerState, Start, Style};
+use protocol::{NodeId, NodeSet, RoleKind, Term, Topic};
 
 impl<'a> Draft<'a> {
     pub(super) fn no_leader(&mut self) {
@@ -18,7 +18,7 @@ impl<'a> Draft<'a> {
         let campaign = self.latest.iter().map(|event| &event.what).find(|what| is_campaign(what));
 
         match (campaign, self.candidate()) {
-            (Some(Happening::SplitVote { term, votes }), _) => {
+            (Some(Happening::SplitVote { term, votes }), _) if self.is_still_split(*term, votes) => {
                 self.title(HeadlineKind::Election, "The vote for {0} is split.", &[&narrator.term(*term)]);
                 let shares: Vec<String> = votes
                     .iter()
@@ -58,6 +58,7 @@ impl<'a> Draft<'a> {
     fn syncing_election(&mut self, campaign: Option<&Happening>) {
         if let Some(Happening::Campaigned { node, term, .. }) = campaign
             && let server = self.narrator.journal.server(*node)
+            && server.is_running
             && server.term() == *term
             && server.status.is_some_and(|status| status.leader == Some(*node))
         {
@@ -131,7 +132,9 @@ impl<'a> Draft<'a> {
             Happening::SplitVote { term, votes } if *term == candidate.term() => Some(votes),
             _ => None,
         });
-        let Some(votes) = votes else { return false };
+        let Some(votes) = votes.filter(|votes| self.is_still_split(candidate.term(), votes)) else {
+            return false;
+        };
 
         let rivals = names(NodeSet::of(votes.iter().map(|(node, _)| *node)));
         self.state(
@@ -139,6 +142,17 @@ impl<'a> Draft<'a> {
             &[&self.narrator.term(candidate.term()), &rivals],
         );
         true
+    }
+
+    /// Whether a split vote is still the latest election, and none of its candidates has since got a chance to win it.
+    fn is_still_split(&self, term: Term, votes: &[(NodeId, Count)]) -> bool {
+        let journal = self.narrator.journal;
+        let voted = votes.iter().fold(NodeSet::default(), |all, (_, count)| all.and(count.servers));
+        let can_win = |(node, count): &(NodeId, Count)| {
+            let candidate = journal.server(*node);
+            candidate.votes(count.servers.and(candidate.reach.less(voted))).is_quorum()
+        };
+        journal.servers.iter().all(|server| server.term() <= term) && !votes.iter().any(can_win)
     }
 
     /// Explains the elections of a removed server, which otherwise look like a bug.

@@ -144,7 +144,8 @@ impl Draft<'_> {
             }
             _ if is_unchanged && self.fault(HeadlineKind::TwoLeaders, Some(newest)) => {}
             Some(Happening::CannotCommit { node, entry, .. })
-                if self.lacks_quorum(self.narrator.journal.server(*node)) =>
+                if self.lacks_quorum(self.narrator.journal.server(*node))
+                    && !entry.write().is_some_and(|write| self.is_committed(write)) =>
             {
                 self.no_quorum_for(HeadlineKind::TwoLeaders, *node, &self.narrator.chip(entry));
             }

@@ -6,7 +6,7 @@ use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{
     CatchUp, CommitStatus, Count, Entry, Happening, KeyEvent, ServerState, UserAction,
 };
-use protocol::{Command, NodeId, Span};
+use protocol::{Command, NodeId, RoleKind, Span};
 
 /// How long an action or its result stays the title before a minority's election may replace it. Those never end, so they would
 /// otherwise hide every result at once.
@@ -73,7 +73,9 @@ impl<'a> Draft<'a> {
     fn hopeless_election(&self, result: Option<&KeyEvent>) -> Option<&'a KeyEvent> {
         let (election, node) = self.news.iter().find_map(|event| {
             let node = candidate_in(&event.what)?;
-            self.lacks_quorum(self.narrator.journal.server(node)).then_some((*event, node))
+            let server = self.narrator.journal.server(node);
+            let is_campaigning = server.is_running && server.role == Some(RoleKind::Seeking);
+            (is_campaigning && self.lacks_quorum(server)).then_some((*event, node))
         })?;
 
         let is_cause = |action: &&KeyEvent| {
