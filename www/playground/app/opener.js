@@ -200,6 +200,6 @@ export class PageOpener {
   /** True at the start of a run with no story, where there's nothing to see until time passes. */
   get startsEmpty() {
     const { info, frame } = this.player;
-    return !info?.openAt && !info?.rival && this.app.story.steps.length === 0 && (frame?.position ?? 0) <= 1;
+    return !info?.openAt && this.app.story.steps.length === 0 && (frame?.position ?? 0) <= 1;
   }
 }

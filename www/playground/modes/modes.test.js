@@ -36,7 +36,7 @@ const load = async () => Game;
 const registry = {
   game: { load, isTool: true, offeredIn: "menu", name: "A game" },
   layer: { load: async () => Layer, isTool: true, offeredIn: "menu", name: "A layer", end: "End the layer" },
-  suited: { load, suits: ({ rival }) => rival !== null },
+  suited: { load, suits: ({ comparison }) => comparison !== undefined },
 };
 
 function modes() {

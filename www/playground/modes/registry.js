@@ -17,10 +17,6 @@ export const MODES = {
     load: async () => (await track(import("./counterexample/mode.js"))).Counterexample,
     isTool: true,
   },
-  rival: {
-    load: async () => (await track(import("./rival/mode.js"))).RivalMode,
-    suits: ({ rival }) => rival !== null,
-  },
   late: { load: async () => (await track(import("./late/mode.js"))).TooLate, isTool: true, option: true },
   drop: {
     load: async () => (await track(import("./drop/mode.js"))).RuleCardsMode,

@@ -62,13 +62,13 @@ export class ComparisonMode {
    */
   async enter(to, branches) {
     const { run, modes } = this.page;
-    const { title = "", protocol, story = [], rival } = run.info ?? {};
+    const { title = "", protocol, story = [], hasRival } = run.info ?? {};
     if (branches) return this.showBranches(to, branches);
     if (title === START_TITLE && run.frame?.onStory)
       return this.show(to, await builtIn(COMPARISONS[0].key), {}, modes.usersRun);
 
     const text = await run.do("toText");
-    const isPlain = run.frame?.scriptDone && story.length === 0 && !rival;
+    const isPlain = run.frame?.scriptDone && story.length === 0 && !hasRival;
     const hasLeader = protocol !== undefined && !decidesOneValue({ protocol });
     const watched = isPlain ? extendToWatchedTime(text, run.at, hasLeader) : text;
     const source = { text: watched, beside: defaultComparison(protocol?.key ?? "") };

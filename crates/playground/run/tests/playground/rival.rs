@@ -1,6 +1,5 @@
-//! Tests for a scenario that carries a second run for comparison.
+//! Tests for a scenario that carries a second run.
 
-use playground::{Run, info};
 use protocols::PROTOCOLS;
 
 const BOTH: &str = "consensus 1
@@ -27,20 +26,20 @@ fire n3 election
 run 20ms
 ";
 
-fn views(run: &dyn Run) -> (String, usize, usize) {
-    let rival = info(run, None).rival.unwrap_or_else(|| panic!("the scenario has a rival"));
-    (rival.title, rival.own, rival.moves)
-}
-
 #[test]
-fn one_link_holds_both_runs_and_their_lengths() {
+fn one_link_holds_both_runs_and_the_second_opens_as_a_branch() {
     let mut run = PROTOCOLS.open_text(BOTH).unwrap_or_else(|error| panic!("{error}")).run;
-    assert_eq!(views(run.as_ref()), ("By a search".to_owned(), 3, 2));
     let link = run.link(false).unwrap_or_else(|error| panic!("{error}"));
     let mut again = PROTOCOLS.open_link(&link).unwrap_or_else(|error| panic!("{error}"));
     assert_eq!((again.run.text(), again.differs), (BOTH.to_owned(), None));
-    let rival = info(again.run.as_ref(), None).rival.map(|rival| rival.text).unwrap_or_default();
-    let rival = PROTOCOLS.open_text(&rival).unwrap_or_else(|error| panic!("{error}")).run;
-    assert_eq!((rival.scenario().config.servers, info(rival.as_ref(), None).rival), (5, None));
     assert_eq!(again.run.ahead_to_script_end(), run.ahead_to_script_end());
+
+    let (_, second) = BOTH.split_once("rival\n").expect("the scenario has a rival");
+    let mut alone = PROTOCOLS.open_text(second).unwrap_or_else(|error| panic!("{error}")).run;
+    again.run.switch_branch(0).expect("the rival is a branch");
+    assert_eq!(again.run.scenario(), alone.scenario());
+    assert_eq!(again.run.ahead_to_script_end(), alone.ahead_to_script_end());
+
+    again.run.switch_branch(0).expect("the first run is now the branch");
+    assert_eq!(again.run.text(), BOTH);
 }
