@@ -193,7 +193,7 @@ pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time, 
 fn describe_commits(tally: &Tally) -> String {
     match median_round_trips(tally) {
         Some(trips) => format!("commits in {trips} round {}", if trips == "1" { "trip" } else { "trips" }),
-        None if tally.requests == 0 => "gets no requests".to_owned(),
+        None if tally.requests == 0 => "has no requests to answer".to_owned(),
         // A write may have been committed all the same, but not as a direct result of its request.
         None => format!("answers {} requests", answered(tally)),
     }
