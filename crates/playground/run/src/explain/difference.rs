@@ -21,7 +21,7 @@ struct End<'a> {
 /// Compares the run up to the cursor with the scenario `other` up to the same point. If `other` is empty, the
 /// run is compared with the original story, up to where the user left it.
 pub(crate) fn difference(session: &RunSession, other: &str) -> Result<DifferenceView, Error> {
-    let story = session.branches.iter().find(|branch| branch.forks_at.is_none());
+    let story = session.story_branch().map(|story| &session.branches[story]);
     let (run, [own_name, other_name], has_times) = match story.filter(|_| other.is_empty()) {
         Some(story) => {
             let mut run = session.for_scenario(story.scenario.clone());

@@ -6,7 +6,7 @@ use crate::play::schedule::without_rule;
 use crate::play::script::{Progress, waits};
 use crate::play::session::{Branch, Moments, RunSession};
 use protocol::{RuleId, Time};
-use scenario::{Invitation, Line, Moment};
+use scenario::{Invitation, Line, Moment, Scenario};
 
 impl RunSession {
     /// Continues past the line where the scenario is waiting, and accepts its invitation if it has one.
@@ -155,10 +155,16 @@ impl RunSession {
         self.opening_in_ending().unwrap_or_else(|| (self.moment(), self.passed()))
     }
 
+    /// Returns the index of the branch that holds this run's original story. A scenario's rival is a story of its own.
+    pub(crate) fn story_branch(&self) -> Option<usize> {
+        let is_related = |other: &Scenario| other.rival.is_some() == self.scenario.rival.is_some();
+        self.branches.iter().position(|branch| branch.forks_at.is_none() && is_related(&branch.scenario))
+    }
+
     /// Returns to the original story, at the point where the user left it.
     pub(crate) fn back_to_story(&mut self) {
         if self.forks_at.is_some()
-            && let Some(story) = self.branches.iter().position(|branch| branch.forks_at.is_none())
+            && let Some(story) = self.story_branch()
         {
             self.switch(story);
         }

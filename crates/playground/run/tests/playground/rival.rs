@@ -43,3 +43,15 @@ fn one_link_holds_both_runs_and_the_second_opens_as_a_branch() {
     again.run.switch_branch(0).expect("the first run is now the branch");
     assert_eq!(again.run.text(), BOTH);
 }
+
+#[test]
+fn each_of_the_two_runs_is_its_own_story() {
+    let mut run = PROTOCOLS.open_text(BOTH).unwrap_or_else(|error| panic!("{error}")).run;
+    for title in ["By hand", "By a search"] {
+        assert!(run.frame().on_story, "{title}");
+        run.act("crash n2").expect("n2 is running");
+        run.back_to_story();
+        assert_eq!((run.scenario().title.as_str(), run.frame().on_story), (title, true));
+        run.switch_branch(0).expect("the other run is a branch");
+    }
+}
