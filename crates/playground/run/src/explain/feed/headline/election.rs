@@ -147,10 +147,10 @@ impl<'a> Draft<'a> {
     /// Whether a split vote is still the latest election, and none of its candidates has since got a chance to win it.
     fn is_still_split(&self, term: Term, votes: &[(NodeId, Count)]) -> bool {
         let journal = self.narrator.journal;
-        let voted = votes.iter().fold(NodeSet::default(), |all, (_, count)| all.and(count.servers));
+        let voted = votes.iter().fold(NodeSet::default(), |all, (_, count)| all.union(count.servers));
         let can_win = |(node, count): &(NodeId, Count)| {
             let candidate = journal.server(*node);
-            candidate.votes(count.servers.and(candidate.reach.less(voted))).is_quorum()
+            candidate.votes(count.servers.union(candidate.reach.difference(voted))).is_quorum()
         };
         journal.servers.iter().all(|server| server.term() <= term) && !votes.iter().any(can_win)
     }
