@@ -12,6 +12,8 @@ import { wordCutter } from "./words-to-keep.js";
 const MAX_CLAIM = 6;
 /** The least room in which it's worth trying to keep whole words, in ems. */
 const ROOM_FOR_WORDS = 7;
+/** How many letters a cut may give up to start at the word that differs. Its second ellipsis already costs two. */
+const WORTH_OF_WORD_START = 4;
 
 /**
  * Returns a label that fits a width. A command loses whole words if that is enough, as it does in a sentence. Otherwise
@@ -77,8 +79,7 @@ function ownCut(text, room, size, others) {
     cutsOf(letters, kept, [-1]).find(isOwn) ?? cutsOf(letters, kept, differences, startOf).find(isOwn);
   const wordStart = (/** @type {number} */ end) => letters.slice(0, end + 1).findLastIndex(isPunctuation) + 1;
 
-  // Starting at the word that differs is worth two letters.
-  for (let kept = most; kept > Math.max(0, most - 3); kept -= 1) {
+  for (let kept = most; kept > 0 && kept >= most - WORTH_OF_WORD_START; kept -= 1) {
     const own = ownOf(kept, wordStart);
     if (own) return own;
   }
