@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import { bar, breadcrumb, caption, open, violatedInvariants } from "../support/cluster.js";
-import { playToStop } from "../support/playback.js";
+import { menuItem, open, useTool } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 const COUNTEREXAMPLE = "a-vote-for-a-log-that-is-behind-elects-a-leader-without-the-committed-entry.scenario";
@@ -27,21 +26,14 @@ deliver RequestVote n2->n1
 deliver RequestVoteReply n1->n2
 `;
 
-test("one link holds both the manual run and the computer's, and plays either", async ({ page }) => {
+test("a stored link with a rival opens its first run, and offers the second as a branch", async ({
+  page,
+}) => {
   await open(page, `#text=${encodeURIComponent(`${MANUAL_RUN}\nrival\n${machine}`)}`);
-  await expect(caption(page)).toContainText(/The manual run takes 8 moves, and the computer’s takes \d+\./);
-  const press = (name) => bar(page).getByRole("button", { name, exact: true }).click();
-  await press("Watch the computer’s run");
-  await playToStop(page);
-  expect(await violatedInvariants(page)).not.toEqual([]);
-  await expect(breadcrumb(page)).not.toContainText("Break it yourself");
-  await press("Watch the manual run");
-  await expect(breadcrumb(page)).toContainText("Break it yourself");
-  await playToStop(page);
-  expect(await violatedInvariants(page)).not.toEqual([]);
-  const link = await page.evaluate(() => document.querySelector("consensus-app").run.do("toLink", false));
+  await useTool(page, "Branches…");
+  await menuItem(page, "The story").click();
 
-  await page.goto("about:blank");
-  await open(page, `#${link}`);
-  await expect(caption(page)).toContainText(/The manual run takes 8 moves, and the computer’s takes \d+\./);
+  const text = () => page.evaluate(() => document.querySelector("consensus-app").run.do("toText"));
+  await expect.poll(text).not.toContain("Break it yourself");
+  expect(await text()).toContain("expect violation leader-completeness");
 });
