@@ -23,6 +23,8 @@ const MAX_VALUE = 24;
 /** A wider word is split at its hyphens, and any part that is still wider into pieces of `PIECE` letters. In ems. */
 const MAX_WORD = 10;
 const PIECE = 8;
+/** How many differing words are tried beyond the essential ones. Each try measures every similar command. */
+const MAX_DIFFERENCES = 6;
 
 /** @type {Field[]} */
 const FIELDS = ["key", "value"];
@@ -85,7 +87,7 @@ export function wordCutter(together, room, elsewhere = []) {
 function wordsToKeep(family, room, all, relatives) {
   const last = family[0].key.length - 1;
   const telling = [...family, ...relatives].flatMap((other) => differences(family[0], other));
-  const wanted = distinct([...telling, ["key", last], ["key", 0]]);
+  const wanted = distinct([...distinct(telling).slice(0, MAX_DIFFERENCES), ["key", last], ["key", 0]]);
 
   const kept = essentials(family, all);
   if (!kept.some(isInKey)) kept.push(...wanted.filter(isInKey).slice(0, 1));
@@ -94,7 +96,13 @@ function wordsToKeep(family, room, all, relatives) {
   const widthWith = (positions) => Math.max(...family.map((one) => textWidth(labelOf(one, positions), 1)));
   const limit = Math.max(room, widthWith(kept));
   /** @param {Position} position */
-  const keepIfItFits = (position) => widthWith([...kept, position]) <= limit && kept.push(position);
+  const keepIfItFits = (position) => {
+    if (kept.some((one) => one.join() === position.join())) return true;
+
+    const fits = widthWith([...kept, position]) <= limit;
+    if (fits) kept.push(position);
+    return fits;
+  };
   wanted.forEach(keepIfItFits);
 
   // The rest only fills the room. It stops at the first word that doesn't fit, because each gap is harder to read.
