@@ -1,6 +1,6 @@
 // Keeps what the author has written in the scenario editor for as long as the browser tab is open, whichever run is on
-// screen. The draft is the text that they have edited since they last pressed Run. It joins the kept texts when it's
-// played, or when another text takes its place in the editor.
+// screen. The draft is the text that they have edited since they last pressed Run. It joins the kept scenarios when it's
+// played, or when another scenario takes its place in the editor.
 
 import { storedText, storeText } from "../../../ui/storage.js";
 
@@ -60,7 +60,7 @@ export function noteEdit(before, after) {
   setDraft(after, draft.get() ? base.get() : before);
 }
 
-/** Moves the draft to the kept texts, where it replaces the version that was edited. */
+/** Moves the draft to the kept scenarios, where it replaces the version that was edited. */
 export function keepDraft() {
   const text = draft.get();
   if (!text) return;
@@ -81,7 +81,7 @@ export function discard(text) {
 }
 
 /**
- * Removes the kept texts that this one includes.
+ * Removes the kept scenarios that this one includes.
  * @param {string} text
  */
 function dropIncluded(text) {
@@ -99,7 +99,7 @@ export function startDraft(text) {
 }
 
 /**
- * Returns the kept texts that the editor isn't showing, either as they are or with the author's edits.
+ * Returns the kept scenarios that the editor isn't showing, either as they are or with the author's edits.
  * @param {string} shown the text in the editor
  */
 export function textsSetAside(shown) {

@@ -194,7 +194,7 @@ class TextEditor extends BaseElement {
      */
     this.statusMessage = "";
     /**
-     * The author's texts that aren't in the editor.
+     * The author's scenarios that aren't in the editor.
      * @type {string[]}
      */
     this.setAside = [];
@@ -284,7 +284,7 @@ class TextEditor extends BaseElement {
   }
 
   /**
-   * Puts a text that was set aside back into the editor.
+   * Puts a scenario that was set aside back into the editor.
    * @param {string} text
    */
   bringBack(text) {

@@ -1,4 +1,4 @@
-// Lists the author's texts that the editor isn't showing, each with the way back to it.
+// Lists the author's scenarios that the editor isn't showing, each with the way back to it.
 
 import { html } from "../../../ui/element.js";
 import { counted } from "../../../ui/format.js";
@@ -10,10 +10,10 @@ import { counted } from "../../../ui/format.js";
 export const titleIn = (text) => /^[ \t]*title[ \t]+"((?:[^"\\\n]|\\.)*)"/m.exec(text)?.[1] ?? "";
 
 /**
- * @param {string[]} texts
+ * @param {string[]} scenarios
  * @param {{ bringBack: (text: string) => void, discard: (text: string) => void }} actions
  */
-export function renderSetAside(texts, { bringBack, discard }) {
+export function renderSetAside(scenarios, { bringBack, discard }) {
   /** @param {string} text */
   const item = (text) => {
     const title = titleIn(text);
@@ -28,5 +28,5 @@ export function renderSetAside(texts, { bringBack, discard }) {
       </li>`;
   };
 
-  return html`<ul class="behind aside" aria-label="Set aside">${texts.map(item)}</ul>`;
+  return html`<ul class="behind aside" aria-label="Set aside">${scenarios.map(item)}</ul>`;
 }
