@@ -15,31 +15,65 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-/** Returns a function that resolves to the link after a delay. */
-const slowly = (link, ms) => () => new Promise((resolve) => setTimeout(resolve, ms, link));
+/** Returns an address for a screen whose `link` takes some time to make. */
+function addressOf(screen, ms = 0) {
+  const describe = () => new Promise((resolve) => setTimeout(resolve, ms, { link: screen.link, memory: {} }));
+  const address = new Address(describe, () => {});
+  address.entry = "own";
+  return address;
+}
 
-test("the URL keeps updating during playback, even if links are slow to create", async () => {
-  const address = new Address(() => {});
-  address.enter("current", {});
-  for (let n = 0; n < 100; n += 1) {
-    address.writeSoon(slowly(`moment-${n}`, 500), true); // called on every frame
-    await vi.advanceTimersByTimeAsync(100);
-  }
-  expect(written.length).toBeGreaterThan(2);
+test("a move is written at once, and the last of several is never lost", async () => {
+  const screen = { link: "first" };
+  const address = addressOf(screen, 5);
+  address.onChange();
+  await vi.advanceTimersByTimeAsync(1);
+  for (screen.link of ["second", "third"]) address.onChange();
+
+  await vi.advanceTimersByTimeAsync(10);
+  expect(written).toEqual(["first", "third"]);
 });
 
-test("the previous run's link isn't written while another run is opening", async () => {
-  const address = new Address(() => {});
-  address.enter("current", {});
-  address.writeSoon(slowly("before", 1_000));
-  await vi.advanceTimersByTimeAsync(600); // its link is still being created
+test("a key that is held down stays within Safari's limit, and its last move is written", async () => {
+  const screen = {};
+  const address = addressOf(screen);
+  for (let n = 1; n <= 900; n += 1) {
+    screen.link = `step-${n}`;
+    address.onChange();
+    await vi.advanceTimersByTimeAsync(33);
+  }
+
+  await vi.advanceTimersByTimeAsync(500);
+  expect(written.length).toBeLessThan(100);
+  expect(written.at(-1)).toBe("step-900");
+});
+
+test("playback is written now and then, even if links are slow to make", async () => {
+  const screen = {};
+  const address = addressOf(screen, 500);
+  for (let n = 0; n < 100; n += 1) {
+    screen.link = `moment-${n}`;
+    address.onChange(true);
+    await vi.advanceTimersByTimeAsync(100);
+  }
+  expect(written.length).toBe(4);
+});
+
+test("nothing is written from the time another screen starts to open until it has arrived", async () => {
+  const screen = { link: "before" };
+  const address = addressOf(screen, 1_000);
+  address.onChange();
+  await vi.advanceTimersByTimeAsync(600); // its link is still being made
   address.release();
-  address.writeSoon(slowly("before", 0));
+  address.onChange();
+  address.enter("current");
+  address.onChange();
   await vi.advanceTimersByTimeAsync(5_000);
   expect(written).toEqual([]);
-  address.enter("current", {});
-  address.writeSoon(slowly("after", 0));
-  await vi.advanceTimersByTimeAsync(5_000);
+
+  screen.link = "after";
+  address.arrive();
+  await vi.advanceTimersByTimeAsync(1_000);
   expect(written).toEqual(["after"]);
 });
 
@@ -57,10 +91,10 @@ test("a run's link keeps every mode's option except presentation, and nobody els
   const options = Object.keys(MODES).filter((name) => MODES[name].option);
   location.search = ["subscriber", ...options, "play=free"].join("&");
   const kept = options.filter((name) => name !== "present").join("&");
-  expect(new Address(() => {}).withLink("1abc")).toBe(`https://playground.example/?${kept}#1abc`);
+  expect(addressOf({}).withLink("1abc")).toBe(`https://playground.example/?${kept}#1abc`);
 });
 
 test("a route opens despite the punctuation after it", () => {
   location.search = "?play=sandbox).";
-  expect(new Address(() => {}).route).toBe("sandbox");
+  expect(addressOf({}).route).toBe("sandbox");
 });

@@ -29,17 +29,17 @@ export class RoutedPage {
   entries = stubHistory();
   connection = connectTo(Run);
   player = new Player(() => {});
-  address = new Address(() => {});
+  /** A run's link is its title, unless this is set. */
+  link = null;
+  address = new Address(
+    async () => ({ link: this.link ?? this.run.info?.title ?? null, memory: this.run.memory }),
+    () => {},
+  );
   router = new Router(this);
   errors = [];
 
   get run() {
     return this.player.run;
-  }
-
-  /** A run's link is its title. */
-  async linkHere() {
-    return this.run.info?.title ?? null;
   }
 
   async loadScreenFor() {

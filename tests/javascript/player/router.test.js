@@ -28,7 +28,6 @@ function gate() {
 beforeEach(async () => {
   page = new RoutedPage();
   await open("mine", {}, "current");
-  await page.address.update("mine");
 });
 
 test.each([
@@ -62,13 +61,13 @@ test("a navigation that has changed the screen finishes before the next one star
   expect(page.entries).toEqual(["mine", "first", "second"]);
 });
 
-test("a run that is returned to has its position and notes, even after the engine has died", async () => {
+test("a run that is returned to has its position and memory, even after the engine has died", async () => {
   const mine = page.run;
   await page.player.seek(20);
-  page.address.note({ edits: { title: "Hello" } });
+  mine.memory.edits = { title: "Hello" };
   await Promise.all([open("story", { returnTo: mine }), open("story", { returnTo: mine })]);
   await open("next", { returnTo: mine });
-  expect([history.state, await unfreedRuns()]).toEqual([null, ["mine", "next"]]);
+  expect([history.state, await unfreedRuns()]).toEqual([{}, ["mine", "next"]]);
 
   page.connection.close();
   await page.router.navigate((to) => to.show(page.router.returnTo));
@@ -93,17 +92,17 @@ test("a run that has left the screen rejects every call, even one in flight", as
 
 test.each([
   ["acts", () => page.address.onAct()],
-  ["plays a game", () => page.address.write("game")],
   ["navigates", () => open("other")],
 ])("an invalid link leaves the run usable, and keeps its entry when the user %s", async (_, goOn) => {
   history.pushState(null, "", `${location.origin}/#invalid`);
   expect(await page.router.navigate((to) => to.open({ link: "invalid" }), "current")).toBe(false);
   await page.player.seek(5);
-  await page.address.update("mine-later");
+  page.link = "later";
+  await page.address.save();
   expect(page).toMatchObject({ entries: ["mine", "invalid"], errors: [expect.stringContaining("link")] });
 
   await goOn();
-  await page.address.update("later");
+  await page.address.save();
   expect(page.entries).toEqual(["mine", "invalid", "later"]);
 });
 

@@ -45,6 +45,7 @@ function describeVerdict({ verdict, odd }, why) {
 const checkOnMainThread = async () => (await track(import("./session.js"))).openSession();
 
 export class HistoryMode {
+  memory = {};
   replacesRun = true;
   title = "A client history";
   styles = dropStyles;

@@ -20,6 +20,7 @@ const AROUND = 300;
 const WAITING = html`<span class="waiting" aria-hidden="true"><i>n1</i><i>n2</i><i>n3</i></span>`;
 
 export class LogsMode {
+  memory = {};
   title = "A recorded cluster";
   styles = dropStyles;
 
@@ -75,7 +76,7 @@ export class LogsMode {
    */
   async enter(to, files = []) {
     if (files.length) return this.read(to, files);
-    if (to.notes.isExample) return this.showExample(to);
+    if (to.memory.isExample) return this.showExample(to);
 
     const returnTo = to.entry === "new" ? this.page.router.returnTo : null;
     await to.show(null, { returnTo, enter: () => Object.assign(this, { isAsking: true }) });
@@ -83,7 +84,7 @@ export class LogsMode {
 
   /** @param {Navigation} to */
   async showExample(to) {
-    to.notes.isExample = true;
+    to.memory.isExample = true;
     await this.read(to, await readSample());
   }
 

@@ -26,6 +26,7 @@ const openLocalSession = async () => (await track(import("./session.js"))).openS
 export class PlanMode {
   replacesRun = true;
   title = "Plan a cluster";
+  memory = {};
   styles = barStyles;
   barStyles = barStyles;
   /**
@@ -68,6 +69,11 @@ export class PlanMode {
 
   get isOpen() {
     return this.session !== null;
+  }
+
+  /** A link with mistakes stays as it is, so that reloading doesn't turn a guess into the plan. */
+  get fragment() {
+    return this.answer && !this.answer.errors ? `${LINK_PREFIX}/${this.answer.words}` : null;
   }
 
   /** The answer as text to share, with a link to the plan. */
@@ -123,6 +129,7 @@ export class PlanMode {
     this.requestId += 1;
     this.copied = "";
     this.rejection = "";
+    this.page.address.onAct();
     this.page.notify("");
     this.page.redraw();
     return this.show(this.session?.call(method, text));
@@ -141,8 +148,6 @@ export class PlanMode {
       this.answer = progress.answer;
       this.isDone = progress.isDone;
       this.rejection ||= progress.rejection ?? "";
-      // A link with mistakes stays as it is, so that reloading doesn't turn a guess into the plan.
-      if (!progress.answer.errors) page.address.write(`${LINK_PREFIX}/${progress.answer.words}`);
       page.redraw();
       if (!progress.isDone) this.show(session?.call("advance"));
     } catch (error) {

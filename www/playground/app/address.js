@@ -1,15 +1,23 @@
-// Reads and writes the link in the address bar, which leads back to the run on screen. Each navigation
-// adds an entry to the browser's history; changes within a run replace the current entry. The exception
+// The browser's current history entry, which restores the screen. Its link can be shared, and its memory holds whatever
+// else the screen needs. Each navigation adds an entry; changes within a screen replace the current one. The exception
 // is a link that couldn't be opened, perhaps because a newer version made it: its entry is never replaced.
 
 import { onNavigate, writeEntry } from "../../ui/history.js";
-import { delay } from "../../ui/pending.js";
+import { Saver } from "../../ui/saver.js";
 import { isFile, pageAddress, siteAddress } from "../share/site-address.js";
 
-/** How long the run must stay unchanged before its link is written, in milliseconds. */
-const WAIT_MS = 500;
-/** How often the link is written during playback, in milliseconds. */
-const MOVING_MS = 2_000;
+/**
+ * What a screen remembers besides its link, as JSON. It comes back after Back, Forward or a reload, but it isn't
+ * shared. Old entries outlive a release, so a key must keep its meaning.
+ * @typedef {Record<string, any>} Memory
+ */
+
+/**
+ * A screen as its history entry holds it. `link` is a fragment, a route such as `?play=quiz`, or null to leave the
+ * address as it is.
+ * @typedef {{ link: string | null, memory: Memory }} Description
+ */
+
 /** The query parameter that opens presentation mode. */
 const PRESENT = "present";
 /** The query parameter that selects a route (see routes.js). It applies until the address holds a run. */
@@ -30,23 +38,22 @@ function addressWithout(options, address = location.href) {
 }
 
 export class Address {
-  /** @param {() => void} onlink called when the user opens another link or goes back to one */
-  constructor(onlink) {
-    /** @type {import("../../ui/pending.js").Delay | undefined} */
-    this.timer = undefined;
-    /** Incremented to invalidate a link that is still being generated. */
-    this.generation = 0;
-    /**
-     * Whether the current history entry is the screen's `own`, or names something that is `opening` or has `failed`.
-     * @type {"own" | "opening" | "failed"}
-     */
-    this.entry = "opening";
-    /**
-     * What the screen remembers besides its link, such as the open tab. Notes are copied to the history entry, so they
-     * come back after Back, Forward or a reload, but they aren't shared.
-     * @type {Record<string, any>}
-     */
-    this.notes = {};
+  /**
+   * Whether the current entry is the screen's `own`, belongs to a screen that is still `arriving`, or names something
+   * that is `opening` or has `failed`.
+   * @type {"own" | "arriving" | "opening" | "failed"}
+   */
+  entry = "opening";
+  /** Counts the entries, so that a link that was still being made isn't written into the next one. */
+  #generation = 0;
+  #saver = new Saver(() => this.#write());
+
+  /**
+   * @param {() => Promise<Description>} describe
+   * @param {() => void} onlink called when the user opens another link or goes back to one
+   */
+  constructor(describe, onlink) {
+    this.describe = describe;
     onNavigate(onlink);
   }
 
@@ -94,59 +101,45 @@ export class Address {
 
     const url = addressWithout([name]);
     if (isOn) url.search += `${url.search && "&"}${name}`;
-    this.change("replaceState", this.fragment, url);
+    url.hash = this.fragment;
+    writeEntry("replaceState", history.state, url.href);
+  }
+
+  /** @returns {Memory} a copy of what the current entry remembers */
+  get memory() {
+    return structuredClone({ ...history.state });
+  }
+
+  /** @param {boolean} [isContinuous] true for playback and scrubbing, which aren't written at once */
+  onChange(isContinuous) {
+    if (this.entry === "own") this.#saver.onChange(isContinuous);
+  }
+
+  /** Resolves once the entry holds the screen as it is now. */
+  save() {
+    return this.#saver.saveNow();
   }
 
   /**
-   * Schedules a link to be written. Writes are debounced while paused and throttled during playback.
-   * @param {() => Promise<string>} make
-   * @param {boolean} [moving]
-   */
-  writeSoon(make, moving = false) {
-    if (this.entry !== "own" || (moving && this.timer)) return;
-    this.cancelWrite();
-
-    const { generation } = this;
-    this.timer = delay(
-      async () => {
-        const link = await make().catch(() => null);
-        if (generation !== this.generation) return;
-        // Clear the timer only now: during playback, the next write could otherwise overtake a slow one.
-        this.timer = undefined;
-        if (link !== null) this.write(link);
-      },
-      moving ? MOVING_MS : WAIT_MS,
-    );
-  }
-
-  /** @param {Promise<string | null>} link replaces the link in the screen's own entry, if it has one */
-  async update(link) {
-    const here = await link;
-    if (here !== null && this.entry === "own") this.change("replaceState", here);
-  }
-
-  /** @param {string} link */
-  write(link) {
-    this.onAct();
-    if (this.entry === "own") this.change("replaceState", link);
-  }
-
-  /**
-   * Gives a new screen its entry. A new entry keeps the old link until another is written.
+   * Gives a new screen its entry. Nothing is written until `arrive`, so that a reload can't find it half restored.
    * @param {import("./router.js").Entry} entry
-   * @param {Address["notes"]} notes
    */
-  enter(entry, notes) {
-    this.cancelWrite();
-    if (entry === "new") this.change("pushState", this.fragment);
-    if (entry !== "none") this.entry = "own";
-    this.notes = notes;
-    this.note({});
+  enter(entry) {
+    this.#generation += 1;
+    if (entry === "new") writeEntry("pushState", null, urlOf(this.fragment));
+    if (entry !== "none") this.entry = "arriving";
+  }
+
+  /** Called when the screen that has entered is complete. */
+  async arrive() {
+    if (this.entry !== "arriving") return;
+    this.entry = "own";
+    await this.save();
   }
 
   /** Stops writing, because the browser has moved to an entry that the screen doesn't show yet. */
   release() {
-    this.cancelWrite();
+    this.#generation += 1;
     this.entry = "opening";
   }
 
@@ -157,37 +150,28 @@ export class Address {
 
   /** Called when the user changes what is on screen, which needs an entry of its own if this one has failed. */
   onAct() {
-    if (this.entry === "failed") this.enter("new", this.notes);
+    if (this.entry !== "failed") return;
+    this.enter("new");
+    this.arrive();
   }
 
-  /**
-   * @param {"replaceState" | "pushState"} how
-   * @param {string} link a fragment, or a route such as `?play=quiz`
-   * @param {URL} [url]
-   */
-  change(how, link, url = addressWithout([ROUTE])) {
-    if (link.startsWith("?")) url.search += `${url.search && "&"}${link.slice(1)}`;
-    else url.hash = link;
-    writeEntry(how, how === "replaceState" ? history.state : null, url.href);
-  }
+  async #write() {
+    const generation = this.#generation;
+    if (this.entry !== "own") return false;
+    const { link, memory } = await this.describe();
+    if (generation !== this.#generation) return false;
 
-  /** @returns {Address["notes"]} a copy of the notes in the current history entry */
-  get storedNotes() {
-    return structuredClone(history.state ?? {});
+    const url = link === null ? location.href : urlOf(link);
+    const json = JSON.stringify(memory);
+    const isNew = url !== location.href || json !== JSON.stringify(history.state ?? {});
+    return isNew && writeEntry("replaceState", JSON.parse(json), url);
   }
+}
 
-  /** @param {Record<string, unknown>} changes */
-  note(changes) {
-    const notes = Object.assign(this.notes, changes);
-    // Browsers limit how often the history may change.
-    const isNew = JSON.stringify(notes) !== JSON.stringify(history.state ?? {});
-    if (isNew && this.entry === "own") writeEntry("replaceState", notes);
-  }
-
-  /** Cancels any pending write. */
-  cancelWrite() {
-    this.timer?.cancel();
-    this.timer = undefined;
-    this.generation += 1;
-  }
+/** @param {string} link a fragment, or a route such as `?play=quiz` */
+function urlOf(link) {
+  const url = addressWithout([ROUTE]);
+  if (link.startsWith("?")) url.search += `${url.search && "&"}${link.slice(1)}`;
+  else url.hash = link;
+  return url.href;
 }

@@ -39,7 +39,7 @@ export async function hasAuthoredCaptions({ run }) {
  * @param {Pick<Page, "run">} page
  */
 async function hasEditedDraft({ run }) {
-  const { draft } = run.notes.edits ?? {};
+  const { draft } = run.memory.edits ?? {};
   if (!draft) return false;
 
   const { settingsOf } = await track(import("../share/story/script.js"));

@@ -4,7 +4,7 @@ import { FIRST } from "../../content/protocols.js";
 import { FILE_HANDLERS } from "../../side-products/files.js";
 import { readScenario } from "../../views/panel/editor/read-file.js";
 import { freshCluster } from "../sandbox/fresh-cluster.js";
-import { ownTextNotes } from "./scenario-text.js";
+import { ownTextMemory } from "./scenario-text.js";
 
 /**
  * @param {import("../modes/types").Page} page
@@ -21,7 +21,7 @@ export async function openDropped(page, files, to) {
   // The editor points out an invalid scenario's errors. It is a tab, so it needs some run that the sandbox can show.
   const run = await to.load({ text }).catch(() => null);
   if (run?.isFixed) return to.show(run);
-  if (run) await to.show(run, { enter, plays: true, notes: ownTextNotes(text) });
+  if (run) await to.show(run, { enter, plays: true, memory: ownTextMemory(text) });
   else if (!page.run.frame || page.run.isFixed)
     await to.show(router.returnTo ?? (await to.load({ text: freshCluster(FIRST) })), { enter });
   else if (page.screen().name !== "sandbox") await to.keepRun(enter);

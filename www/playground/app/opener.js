@@ -5,6 +5,7 @@ import { track } from "../../ui/pending.js";
 import { toFirstStep } from "../../views/player/controls.js";
 import { Address } from "./address.js";
 import { loadDiagram } from "./diagram-choice.js";
+import { describeScreen } from "./memory.js";
 import { openFrontPage, openLink } from "./open-link.js";
 import { findPoster, replacePoster } from "./poster.js";
 import { Router } from "./router.js";
@@ -28,7 +29,10 @@ export class PageOpener {
     this.player = app.player;
     this.fail = app.fail.bind(app);
 
-    this.address = new Address(() => this.openAddress());
+    this.address = new Address(
+      () => describeScreen(app),
+      () => this.openAddress(),
+    );
     /** @type {Router} */
     this.router = new Router(this);
     /** The router's signal at the last click. */
@@ -114,10 +118,6 @@ export class PageOpener {
     event.preventDefault();
     event.stopPropagation();
   };
-
-  linkHere() {
-    return this.app.page.lesson.linkHere();
-  }
 
   /**
    * Downloads the modes and views for a run that is still off screen, so that `showRun` never waits for the network.

@@ -48,6 +48,10 @@ export class PageSandbox extends Sandbox {
     storeText(LAST_RUN, link, "sessionStorage");
   }
 
+  get memory() {
+    return { isInSandbox: this.isChosen, ...(this.isOpen && { tab: this.tab }) };
+  }
+
   /** @returns {import("../sandbox/size.js").Size} */
   get size() {
     return this.app.screen.hasSheet ? "sheet" : super.size;
@@ -60,7 +64,7 @@ export class PageSandbox extends Sandbox {
   /** @param {import("../sandbox/sandbox.js").Choice} choice */
   select(choice) {
     super.select(choice);
-    this.app.address.note({ tab: this.tab });
+    this.app.address.onChange();
   }
 
   /** True if the user has taken a story or a mode into the sandbox, and can go back to it. */
@@ -86,16 +90,16 @@ export class PageSandbox extends Sandbox {
    */
   async loadFor(run, entry) {
     const { situation, address } = this.app;
-    const { notes, frame, hideAnswer } = run;
+    const { memory, frame, hideAnswer } = run;
     if (!frame || hideAnswer) return; // the quiz has a screen of its own
 
     const { picture } = screenOf({
       ...situation,
       run: { ...situation.run, kind: kindOf(run) },
-      mode: { ...situation.mode, screens: notes.isOnRulesPage ? ["rules"] : [] },
+      mode: { ...situation.mode, screens: memory.isOnRulesPage ? ["rules"] : [] },
       choices: { ...situation.choices, sandbox: entry !== "new" && address.has(OPTION) },
     });
-    if (picture === "sandbox") await this.loadWith(notes.tab ?? (isManual(frame) ? "hand" : "logs"));
+    if (picture === "sandbox") await this.loadWith(memory.tab ?? (isManual(frame) ? "hand" : "logs"));
   }
 
   /**
@@ -120,7 +124,6 @@ export class PageSandbox extends Sandbox {
     const { address } = this.app;
     this.isChosen = isChosen;
     if (address.has(OPTION) !== isChosen) address.setOption(OPTION, isChosen);
-    address.note({ isInSandbox: isChosen });
     this.app.redraw();
   }
 
@@ -141,10 +144,10 @@ export class PageSandbox extends Sandbox {
    */
   enter(entry, isBack) {
     const { address, story, run } = this.app;
-    const hasOwnPage = run.source.lesson || run.notes.isOnRulesPage || run.isFixed;
+    const hasOwnPage = run.source.lesson || run.memory.isOnRulesPage || run.isFixed;
     const isEditingStory = this.tab === "text" && this.wasOpen && story.steps.length > 0 && !hasOwnPage;
 
-    if (isBack) this.setChosen(run.notes.isInSandbox);
+    if (isBack) this.setChosen(run.memory.isInSandbox);
     else this.setChosen(entry === "new" ? isEditingStory : address.has(OPTION) && run.frame !== null);
 
     // Without a run, no frame will tell the sandbox that it has closed.
@@ -153,7 +156,7 @@ export class PageSandbox extends Sandbox {
 
   /** @type {Sandbox["onRunOpened"]} */
   async onRunOpened(cursor) {
-    const { tab } = cursor.run.notes;
+    const { tab } = cursor.run.memory;
     await super.onRunOpened(cursor);
     if (tab && this.isOpen) this.openTab(tab);
   }

@@ -18,7 +18,7 @@ import { OpenRun } from "../../views/player/open-run.js";
  * @property {OpenRun | null} [returnTo] the run that the new screen leads back to
  * @property {() => unknown} [enter] sets up the screen's mode, right after the previous modes have ended
  * @property {boolean} [plays] true to start playback, unless the story is waiting for the user
- * @property {Record<string, unknown>} [notes] what to add to the run's notes
+ * @property {import("./address.js").Memory} [memory] what to add to the run's memory
  */
 
 /**
@@ -30,7 +30,7 @@ import { OpenRun } from "../../views/player/open-run.js";
 /**
  * What the router needs from the page.
  * @typedef {Pick<import("./opener.js").PageOpener,
- *   "connection" | "player" | "address" | "linkHere" | "loadScreenFor" | "showRun" | "fail">} Host
+ *   "connection" | "player" | "address" | "loadScreenFor" | "showRun" | "fail">} Host
  */
 
 export class Router {
@@ -40,6 +40,8 @@ export class Router {
   idle = Promise.resolve(true);
   /** Resolves when the latest navigation that has changed the screen is over. */
   arrived = this.idle;
+  /** @type {Entry} how the screen got its history entry */
+  entry = "none";
   #controller = new AbortController();
 
   /** @param {Host} host */
@@ -78,7 +80,6 @@ export class Router {
       await this.arrived;
       to.signal.throwIfAborted();
       await work(to);
-      if (to.entry === "new" && !to.signal.aborted) await host.address.update(host.linkHere());
       return !to.signal.aborted;
     } catch (error) {
       if (!to.signal.aborted) host.fail(to.failure, error);
@@ -86,6 +87,7 @@ export class Router {
     } finally {
       for (const run of to.runs) if (run !== host.player.run && run !== this.returnTo) run.close();
       if (!to.signal.aborted) host.address.failIfStillOpening();
+      if (to.hasEntered) await host.address.arrive();
     }
   }
 
@@ -105,6 +107,8 @@ export class Navigation {
   failure = "";
   /** @type {OpenRun[]} the runs that are closed at the end, unless they are on screen or can be returned to */
   runs = [];
+  /** True once the navigation has changed the screen. */
+  hasEntered = false;
   #router;
 
   /**
@@ -116,7 +120,7 @@ export class Navigation {
     this.entry = entry;
     this.signal = router.signal;
     /** What the history entry remembers about its screen. */
-    this.notes = entry === "current" ? router.host.address.storedNotes : {};
+    this.memory = entry === "current" ? router.host.address.memory : {};
   }
 
   /**
@@ -149,14 +153,14 @@ export class Navigation {
    * @param {OpenRun | null} given null for a mode that has no run
    * @param {Arrival} [arrival]
    */
-  async show(given, { returnTo = null, notes, ...arrival } = {}) {
+  async show(given, { returnTo = null, memory, ...arrival } = {}) {
     const router = this.#router;
     const { host } = router;
     const run = given ?? new OpenRun();
-    Object.assign(run.notes, this.notes, notes);
+    Object.assign(run.memory, this.memory, memory);
     const modes = await host.loadScreenFor(run, this.entry);
 
-    await this.#commit(run, () => {
+    await this.#commit(() => {
       const isBack = run === router.returnTo;
       if (router.returnTo) this.runs.push(router.returnTo);
       router.returnTo = returnTo;
@@ -169,23 +173,25 @@ export class Navigation {
    * @param {() => unknown} [change]
    */
   keepRun(change = () => {}) {
-    return this.#commit(this.#router.host.player.run, change);
+    return this.#commit(change);
   }
 
   /**
    * Saves the old screen's link, and then hands the history over to the new screen in one step.
-   * @param {OpenRun} run
    * @param {() => unknown} change
    */
-  async #commit(run, change) {
+  async #commit(change) {
     const router = this.#router;
     const { player, address } = router.host;
     this.signal.throwIfAborted();
-    await player.move(() => address.update(router.host.linkHere()));
+    await player.move(() => {});
+    await address.save();
     this.signal.throwIfAborted();
 
     router.arrived = router.idle;
-    address.enter(this.entry, run.notes);
+    router.entry = this.entry;
+    this.hasEntered = true;
+    address.enter(this.entry);
     await change();
   }
 }

@@ -57,6 +57,6 @@ export async function openRoute(page, name, to) {
  * @param {Navigation} to
  */
 async function openManual({ player }, protocol, to) {
-  await to.open({ text: freshCluster(protocol, MANUAL_SERVERS) + MANUAL_MODE }, { notes: { tab: "hand" } });
+  await to.open({ text: freshCluster(protocol, MANUAL_SERVERS) + MANUAL_MODE }, { memory: { tab: "hand" } });
   await player.move((cursor) => cursor.runTo(0)); // manual mode starts with the scenario's two actions
 }

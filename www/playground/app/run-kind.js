@@ -13,8 +13,8 @@ export const FIRST_STORY = "first-story";
  * If the user's own run has been reopened from the browser's history, returns the link to the step that they left.
  * @param {OpenRun} run
  */
-export function originOf({ source, notes }) {
-  return String(("link" in source && notes.origin) || "");
+export function originOf({ source, memory }) {
+  return String(("link" in source && memory.origin) || "");
 }
 
 /** @param {OpenRun} run */

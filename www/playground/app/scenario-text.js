@@ -9,11 +9,11 @@ import { figureIn } from "./pasted-snippet.js";
 /** @import { Page } from "../modes/types" */
 
 /**
- * Returns the notes for a run that is played from an author's own text. A link has no comments and only one branch, so
+ * Returns the memory for a run that is played from an author's own text. A link has no comments and only one branch, so
  * the text stays with the history entry. Its line breaks are the editor's.
  * @param {string} text
  */
-export const ownTextNotes = (text) => ({ ownText: { text: text.replace(/\r\n?/g, "\n"), isHeld: true } });
+export const ownTextMemory = (text) => ({ ownText: { text: text.replace(/\r\n?/g, "\n"), isHeld: true } });
 
 export class ScenarioText {
   /** @param {Page} page */
@@ -28,17 +28,18 @@ export class ScenarioText {
 
   /** The text that was opened. Empty if the run came from somebody's link. */
   get openedText() {
-    const { source, notes } = this.page.run;
-    return notes.ownText?.text ?? ("text" in source ? source.text : "");
+    const { source, memory } = this.page.run;
+    return memory.ownText?.text ?? ("text" in source ? source.text : "");
   }
 
   /** True if that text is the author's own, and they haven't asked for the run's instead. */
   get holdsText() {
-    return this.page.run.notes.ownText?.isHeld === true;
+    return this.page.run.memory.ownText?.isHeld === true;
   }
 
   releaseText() {
-    this.page.address.note({ ownText: { text: this.openedText, isHeld: false } });
+    this.page.run.memory.ownText = { text: this.openedText, isHeld: false };
+    this.page.address.onChange();
   }
 
   /** @param {{ text: string, title: string }} file */
@@ -54,13 +55,13 @@ export class ScenarioText {
    */
   play(checked) {
     const { navigate, player, run } = this.page;
-    const earlierDraft = run.notes.edits?.draft ?? run.notes.earlierDraft;
+    const earlierDraft = run.memory.edits?.draft ?? run.memory.earlierDraft;
     return navigate(async (to) => {
       const written = await checked;
       if (!written) return;
 
       const { text, line } = written;
-      await to.open({ text }, { plays: line === null, notes: { earlierDraft, ...ownTextNotes(text) } });
+      await to.open({ text }, { plays: line === null, memory: { earlierDraft, ...ownTextMemory(text) } });
       if (line !== null) await player.playFrom((cursor) => cursor.seekLine(line));
     });
   }
@@ -83,10 +84,10 @@ export class ScenarioText {
     event.stopPropagation();
     const { run, attributes } = figure;
     this.page.navigate((to) => {
-      to.notes.edits = { pasted: attributes };
+      to.memory.edits = { pasted: attributes };
       return "link" in run
         ? openLink(this.page, run.link, to)
-        : to.open(run, { notes: ownTextNotes(run.text) });
+        : to.open(run, { memory: ownTextMemory(run.text) });
     });
   };
 

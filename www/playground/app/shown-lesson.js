@@ -74,7 +74,7 @@ export class ShownLesson {
     const { activity, wants } = modes;
     if (wants.link) return wants.link.here;
     if (activity && !modes.registry[activity].link) return `?play=${activity}`;
-    if (modes.replacingMode) return null; // such a mode writes its own link
+    if (modes.replacingMode) return modes.replacingMode.fragment ?? null;
 
     if (!this.stepLink || this.origin) return null;
     if (firstScreen.invitation && !sandbox.isChosen) return "";
@@ -82,6 +82,10 @@ export class ShownLesson {
     const isInvited =
       player.isWithoutRule && story.last?.pause?.does === "without" && presenter.actionCount === 0;
     return isInvited && !sandbox.isChosen ? this.stepLink + RULE_OFF : null;
+  }
+
+  get memory() {
+    return { origin: this.stepLink };
   }
 
   /** A key made of the current step and whether the story has ended. */
@@ -146,13 +150,12 @@ export class ShownLesson {
    * @returns {Promise<string | null>}
    */
   async linkHere() {
-    const { player, run, address, sandbox } = this.page;
+    const { player, run, sandbox } = this.page;
     try {
       this.noteStep();
       const { shortLink } = this;
       if (shortLink !== null || !player.frame) return shortLink;
 
-      address.note({ origin: this.stepLink });
       // During playback the link will soon be replaced, so use the faster call.
       const link = player.isPlaying ? await run.do("toLink", true) : (await this.links())[0];
       if (this.page.screen().name === "sandbox") sandbox.lastRun = link;

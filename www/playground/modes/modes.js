@@ -42,6 +42,11 @@ export class Modes {
     return { ...Object.fromEntries(given), menu: all.flatMap(({ menu = [] }) => menu) };
   }
 
+  /** @returns {import("../app/address.js").Memory} what the open modes keep in the history entry */
+  get memory() {
+    return Object.assign({}, ...this.openModes.map(({ memory }) => memory));
+  }
+
   /** The screens that the modes ask for. */
   get screens() {
     return this.openModes.flatMap(({ wants }) => wants?.screen ?? []);
@@ -116,9 +121,9 @@ export class Modes {
    * Loads the modes that a run was made for, such as a comparison.
    * @param {Page["run"]} run
    */
-  loadFor({ info, notes }) {
+  loadFor({ info, memory }) {
     const names = Object.keys(this.registry).filter(
-      (name) => info && this.registry[name].suits?.(info, notes),
+      (name) => info && this.registry[name].suits?.(info, memory),
     );
     return Promise.all(names.map((name) => this.load(name)));
   }

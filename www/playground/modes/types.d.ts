@@ -7,7 +7,7 @@ import type { Content } from "../../views/player/story/story-bar.js";
 import type { Screen, ScreenName } from "../app/screens.js";
 import type { Presenter } from "../../views/player/presenter.js";
 import type { Story } from "../../views/player/story/story.js";
-import type { Address } from "../app/address.js";
+import type { Address, Memory } from "../app/address.js";
 import type { PageOpener } from "../app/opener.js";
 import type { App } from "../app/app.js";
 import type { FirstScreen } from "../app/first-screen.js";
@@ -21,6 +21,11 @@ import type { RunMode } from "./run/mode.js";
 export interface Mode {
   /** True while the mode is open. */
   readonly isOpen: boolean;
+  /**
+   * Whatever the mode needs besides the link to show the same screen again. It is written to the history entry at every
+   * redraw, and comes back as `to.memory` in `enter`, or else as the run's `memory`.
+   */
+  readonly memory: Memory;
   /** Carries out a navigation to the mode. It mustn't change the mode's state before the screen changes. */
   enter?(to: import("../app/router.js").Navigation, request?: any): unknown;
   /** Opens a tool on the current screen. */
@@ -34,6 +39,8 @@ export interface Mode {
   isDismissible?: boolean;
   /** True if the mode has no run. `barContent` then receives empty content. */
   replacesRun?: boolean;
+  /** The link to what such a mode shows. Null leaves the address as it is. */
+  readonly fragment?: string | null;
   /** True if the mode stays open when another run opens. */
   stays?: boolean;
   /** The mode's name in the breadcrumb and the document title. */
@@ -111,7 +118,7 @@ export interface Entry {
   /** True if the mode's name opens it as a query parameter, as in `?present`. */
   option?: boolean;
   /** Returns true for runs that should open in this mode. */
-  suits?(info: Info, notes: Address["notes"]): boolean;
+  suits?(info: Info, memory: Memory): boolean;
 }
 
 /** The page as its components see it. Each one declares what it uses: `Pick<Page, "player" | "redraw">`. */

@@ -242,6 +242,7 @@ export class RunElement extends BaseElement {
       const now = testControls?.screenTime ?? frameTime;
       this.advance(now);
       this.draw();
+      this.onScreenChange(this.player.takeChange());
 
       // A test advances the clock itself, through `playFor`.
       if (this.player.isTicking && !testControls) {
@@ -290,6 +291,12 @@ export class RunElement extends BaseElement {
    * @param {number} _now
    */
   advance(_now) {}
+
+  /**
+   * Called after every move and every redraw, so that subclasses can keep a link to the screen (see `Saver`).
+   * @param {{ isContinuous: boolean }} _change
+   */
+  onScreenChange(_change) {}
 
   /** Draws the current moment. */
   draw() {

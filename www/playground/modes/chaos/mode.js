@@ -8,6 +8,7 @@ import { Chaos } from "./chaos.js";
 /** @import { Page } from "../types" */
 
 export class ChaosMode {
+  memory = {};
   /** @param {Pick<Page, "player" | "fail" | "redraw">} page */
   constructor(page) {
     this.page = page;

@@ -19,6 +19,7 @@ import { renderChoices } from "./choices.js";
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
 export class ComparisonMode {
+  memory = {};
   /**
    * The user's own run, if it's one of the scenarios on offer.
    * @type {{ title: string, source: Source } | null}

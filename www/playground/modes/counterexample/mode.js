@@ -17,6 +17,7 @@ const SEARCHES = 2;
 const RUNS = 10_000;
 
 export class Counterexample {
+  memory = {};
   isDismissible = true;
   /** @type {Wants} */
   wants = { screen: "commentary" };

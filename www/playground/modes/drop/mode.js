@@ -70,6 +70,7 @@ const CARDS = RULE_CARDS.map(({ name, rule }) => ({
 }));
 
 export class RuleCardsMode {
+  memory = {};
   isOpen = false;
   replacesRun = true;
   title = "Six rules";

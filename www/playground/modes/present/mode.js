@@ -31,6 +31,7 @@ const styles = css`
 `;
 
 export class Presentation {
+  memory = {};
   title = "Presenting";
   styles = styles;
   stays = true;

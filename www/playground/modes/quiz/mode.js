@@ -74,6 +74,10 @@ export class RuleQuiz {
     return this.view !== null;
   }
 
+  get memory() {
+    return { picked: this.view?.isAnswered ? this.view.picked : null };
+  }
+
   /**
    * Asks a new question, or returns to the one in this history entry. The failure is worked out in advance, because the
    * user may answer before seeing it.
@@ -81,7 +85,7 @@ export class RuleQuiz {
    * @param {string} [protocol]
    */
   async enter(to, protocol = this.page.run.info?.protocol.key ?? FIRST) {
-    const { question = await this.chooseQuestion(to, protocol), picked = null } = to.notes;
+    const { question = await this.chooseQuestion(to, protocol), picked = null } = to.memory;
     const run = await to.load({ text: disguised(recordedStory(question.protocol, question.off.key)) });
     const [, end] = await run.all([["run", [AFTER_ANY_STORY]], ["frame"], ["seek", [0]]]);
     const { position, harm } = /** @type {Frame} */ (end);
@@ -89,7 +93,7 @@ export class RuleQuiz {
     await run.load();
 
     const view = { ...question, isAnswered: false, picked: "", impact: harm ?? undefined };
-    await to.show(run, { notes: { question }, enter: () => Object.assign(this, { view, end: position }) });
+    await to.show(run, { memory: { question }, enter: () => Object.assign(this, { view, end: position }) });
     if (picked === null) this.page.player.playTo((frame) => frame.position >= position);
     else await this.pick(picked);
   }
@@ -126,7 +130,6 @@ export class RuleQuiz {
     if (!this.view || this.view.isAnswered) return;
     this.view = { ...this.view, isAnswered: true, picked: key };
     this.page.redraw();
-    this.page.address.note({ picked: key });
     await this.showAll();
   }
 

@@ -67,7 +67,11 @@ export class RulesMode {
   /** @returns {Request["from"]} */
   get from() {
     const { router, run } = this.page;
-    return router.returnTo ? "run" : run.notes.from;
+    return router.returnTo ? "run" : run.memory.from;
+  }
+
+  get memory() {
+    return { showsAnswer: this.storyPage.cover?.kind === "answer" };
   }
 
   get handlers() {
@@ -100,7 +104,7 @@ export class RulesMode {
       rule,
       step,
       text,
-      from = to.notes.from,
+      from = to.memory.from,
     } = typeof request === "string" ? parseLink(request) : request;
     if (!openingRun(protocol)) throw new Error(`there is no protocol “${protocol}”`);
 
@@ -109,12 +113,12 @@ export class RulesMode {
     const source = story ? { text: story, step, shortLink } : { text: openingRun(protocol), shortLink };
 
     // The user's own run is only kept in memory, so a reload can't offer to go back to it.
-    const notes = {
+    const memory = {
       isOnRulesPage: true,
       from: from === "run" ? undefined : from,
       showsAnswer: step === ANSWER_STEP,
     };
-    await to.open(source, { notes, returnTo: from === "run" ? modes.usersRun : null });
+    await to.open(source, { memory, returnTo: from === "run" ? modes.usersRun : null });
     await this.sheetPage.select(story ? "" : rule);
 
     const card = RULE_CARDS.find((one) => one.rule === rule && protocol === FIRST);
@@ -125,7 +129,7 @@ export class RulesMode {
   receive() {
     const { run, reportErrors } = this.page;
     this.isOpen = true;
-    if (run.notes.showsAnswer && this.keys.length > 0) reportErrors(this.storyPage.toAnswer());
+    if (run.memory.showsAnswer && this.keys.length > 0) reportErrors(this.storyPage.toAnswer());
   }
 
   /** @param {Request} request another story or sheet, which has the same way back as this one */

@@ -74,7 +74,7 @@ export class SheetPage {
    * @param {string} rule the line to show in the Rules tab
    */
   async openSandbox(to, text, rule) {
-    await to.open({ text }, { plays: true, notes: { tab: "rules" } });
+    await to.open({ text }, { plays: true, memory: { tab: "rules" } });
     await this.mode.page.sandbox.reveal("rules", { rule });
   }
 

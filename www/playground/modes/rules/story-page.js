@@ -49,7 +49,6 @@ export class StoryPage {
   /** @param {"answer" | "earlier" | null} kind */
   coverWith(kind) {
     this.cover = kind && { kind, moment: this.moment };
-    this.page.address.note({ showsAnswer: kind === "answer" });
     this.page.redraw();
   }
 
