@@ -17,7 +17,9 @@ const countRequests = (page) =>
   });
 /** Returns the recorded requests, except background ones for the URL's link and the branch names. */
 const requests = (page) =>
-  page.evaluate(() => globalThis.requests.filter((asked) => !/^(toLink|shared|namedBranches)\b/.test(asked)));
+  page.evaluate(() =>
+    globalThis.requests.filter((asked) => !/^(toLink|saveBranches|shared|namedBranches)\b/.test(asked)),
+  );
 
 test("crashing a server takes three requests: for the menu, the action and the headline", async ({
   page,

@@ -46,8 +46,8 @@ export class RoutedPage {
     return [];
   }
 
-  showRun(run, { returnTo, enter }) {
-    this.player.show(run, returnTo === this.run);
+  showRun(run, { enter }) {
+    this.player.show(run);
     return enter?.();
   }
 

@@ -61,31 +61,33 @@ test("a navigation that has changed the screen finishes before the next one star
   expect(page.entries).toEqual(["mine", "first", "second"]);
 });
 
-test("a run that is returned to has its position and memory, even after the engine has died", async () => {
-  const mine = page.run;
-  await page.player.seek(20);
-  mine.memory.edits = { title: "Hello" };
-  await Promise.all([open("story", { returnTo: mine }), open("story", { returnTo: mine })]);
-  await open("next", { returnTo: mine });
-  expect([history.state, await unfreedRuns()]).toEqual([{}, ["mine", "next"]]);
+test("a screen leads back to a run by its memory, which survives in the history entry", async () => {
+  const mine = Object.assign(page.run.memory, {
+    run: { source: page.run.source },
+    edits: { title: "Hello" },
+  });
+  await open("story", { returnTo: mine });
+  await open("next", { returnTo: page.router.returnTo });
+  expect(await unfreedRuns()).toEqual(["next"]);
 
-  page.connection.close();
-  await page.router.navigate((to) => to.show(page.router.returnTo));
-  expect((await page.run.do("frame")).position).toBe(20);
-  expect(history.state).toEqual({ edits: { title: "Hello" } });
+  await open("next", { returnTo: page.run.memory }, "current"); // a reload
+  await page.router.navigate((to) => to.restore(page.router.returnTo));
+  expect([history.state, page.router.returnTo]).toEqual([mine, null]);
   expect(page.entries).toEqual(["mine", "story", "next", "mine"]);
 });
 
-test("a run is freed once nothing leads back to it", async () => {
-  await open("story", { returnTo: page.run });
-  await page.router.navigate((to) => to.show(null));
-  expect(await unfreedRuns()).toEqual([]);
+test("a memory that can't be read is ignored", async () => {
+  history.replaceState({ run: { source: 5 } }, "", `${location.origin}/#linked`);
+  const work = (to) => to.open(to.memory.run?.source ?? titled("linked"));
+
+  expect(await page.router.navigate(work, "current")).toBe(true);
+  expect([page.entries, page.errors, history.state]).toEqual([["linked"], [], {}]);
 });
 
 test("a run that has left the screen rejects every call, even one in flight", async () => {
   const mine = page.run;
   const inFlight = mine.do("frame");
-  page.player.show(undefined, true);
+  page.player.show();
   await expect(inFlight).rejects.toThrow(Superseded);
   await expect(mine.do("frame")).rejects.toThrow(Superseded);
 });

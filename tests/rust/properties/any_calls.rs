@@ -152,6 +152,23 @@ fn check_replay(run: &mut dyn Run) -> Result<(), TestCaseError> {
     Ok(())
 }
 
+/// Checks that saved branches bring a fresh run to the same place, and lead to the same places from there.
+fn check_restoring(run: &mut dyn Run, fresh: &mut dyn Run) -> Result<(), TestCaseError> {
+    fresh.restore_branches(&run.save_branches(), &PROTOCOLS).map_err(TestCaseError::fail)?;
+    let place = |run: &dyn Run| {
+        let frame = run.frame();
+        (run.text(), run.at(), run.position(), frame.line, frame.pause.is_some(), frame.story_waits)
+    };
+
+    prop_assert_eq!(place(fresh), place(run));
+    prop_assert_eq!(fresh.branches().len(), run.branches().len());
+    for id in 0..run.branches().len() {
+        prop_assert_eq!(fresh.switch_branch(id), run.switch_branch(id));
+        prop_assert_eq!(place(fresh), place(run), "branch {}", id);
+    }
+    Ok(())
+}
+
 fn config(few: u32) -> ProptestConfig {
     let many = std::env::var("PROPTEST_CASES").ok().and_then(|cases| cases.parse().ok());
     ProptestConfig {
@@ -177,12 +194,26 @@ proptest! {
         for call in &calls {
             make(run.as_mut(), call);
         }
-        check_replay(run.as_mut()).map_err(|error| TestCaseError::fail(format!("{}: {error}", case.name)))?;
+        check_replay(run.as_mut())
+            .and_then(|()| check_restoring(run.as_mut(), case.open().run.as_mut()))
+            .map_err(|error| TestCaseError::fail(format!("{}: {error}", case.name)))?;
     }
 }
 
 fn open(lines: &str) -> Box<dyn Run> {
     PROTOCOLS.open_text(&format!("consensus 1\n{lines}\n")).unwrap_or_else(|error| panic!("{error}")).run
+}
+
+#[test]
+fn unreadable_branches_leave_the_run_as_it_was() {
+    let other_protocol = open("protocol zab").save_branches();
+    let mut run = open("protocol raft\ncrash n1");
+    let before = run.save_branches();
+
+    for saved in ["", "1 2 3", &before[..before.len() - 3], &format!("{before}\nx"), &other_protocol] {
+        assert!(run.restore_branches(saved, &PROTOCOLS).is_err(), "{saved}");
+        assert_eq!(run.save_branches(), before);
+    }
 }
 
 #[test]

@@ -44,8 +44,9 @@ function describeVerdict({ verdict, odd }, why) {
 /** Runs the checker on the main thread, for pages that can't start a worker. */
 const checkOnMainThread = async () => (await track(import("./session.js"))).openSession();
 
+const EXAMPLE = new File([example], "an example");
+
 export class HistoryMode {
-  memory = {};
   replacesRun = true;
   title = "A client history";
   styles = dropStyles;
@@ -72,10 +73,11 @@ export class HistoryMode {
      * @type {number | null}
      */
     this.step = null;
-    this.name = "";
+    /** @type {File | null} */
+    this.file = null;
     this.handlers = {
       choose: () => chooseFiles((files) => page.reportErrors(this.read(files[0]))),
-      example: () => this.read(new File([example], "an example")),
+      example: () => this.read(EXAMPLE),
       others: () => this.set({ history: null }),
       first: () => this.check("judge", /** @type {string} */ (this.history?.first)),
       step: () => this.stepBy(1),
@@ -87,6 +89,11 @@ export class HistoryMode {
     return this.session !== null;
   }
 
+  /** A user's file isn't kept, so only the example can be shown again. */
+  get memory() {
+    return { isExample: this.file === EXAMPLE && this.history !== null, step: this.step };
+  }
+
   /**
    * @param {import("../../playground/app/router.js").Navigation} to
    * @param {File[]} [files] omitted if the user still has to choose a file
@@ -96,6 +103,7 @@ export class HistoryMode {
     const enter = () => this.set({ session: new Remote(startHistoryWorker, checkOnMainThread) });
     if (!file || !this.isOpen) await to.show(null, { enter, returnTo: file && modes.usersRun });
     if (file) reportErrors(this.read(file));
+    else if (to.memory.isExample) await this.read(EXAMPLE).then(() => this.set({ step: to.memory.step }));
   }
 
   /** @type {Remote<HistorySession>["call"]} */
@@ -111,7 +119,7 @@ export class HistoryMode {
 
   /** @param {File} file */
   async read(file) {
-    this.set({ name: file.name, history: null });
+    this.set({ file, history: null });
     await this.check("read", file);
   }
 
@@ -154,7 +162,8 @@ export class HistoryMode {
    * @returns {Content}
    */
   barContent(_run) {
-    const { history, shown, step, name } = this;
+    const { history, shown, step } = this;
+    const name = this.file?.name;
     const back = this.page.router.returnTo ? [BACK] : [];
     if (!history)
       return {

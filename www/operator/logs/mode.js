@@ -20,7 +20,6 @@ const AROUND = 300;
 const WAITING = html`<span class="waiting" aria-hidden="true"><i>n1</i><i>n2</i><i>n3</i></span>`;
 
 export class LogsMode {
-  memory = {};
   title = "A recorded cluster";
   styles = dropStyles;
 
@@ -66,6 +65,15 @@ export class LogsMode {
     return this.isAsking || this.observed !== null;
   }
 
+  /** A user's files aren't kept, so only the example can be shown again. */
+  get memory() {
+    return {
+      position: this.page.player.frame?.position,
+      showsAll: this.showsAll,
+      seenAs: this.page.run.seenAs,
+    };
+  }
+
   get replacesRun() {
     return this.isAsking;
   }
@@ -78,7 +86,7 @@ export class LogsMode {
     if (files.length) return this.read(to, files);
     if (to.memory.isExample) return this.showExample(to);
 
-    const returnTo = to.entry === "new" ? this.page.router.returnTo : null;
+    const { returnTo } = this.page.router;
     await to.show(null, { returnTo, enter: () => Object.assign(this, { isAsking: true }) });
   }
 
@@ -99,11 +107,13 @@ export class LogsMode {
     const observed = JSON.parse(await run.do("toText"));
     const decided = observed.broken[0]?.position ?? observed.decided;
     const [, last] = await run.all([["seek", [observed.lines]], ["frame"]]);
-    await run.request(["seek", [decided]]);
+    const { position = decided, showsAll = false, seenAs = "" } = to.memory;
+    run.seenAs = seenAs;
+    await run.request(["seek", [position]]);
     run.showRecording(this, { time: /** @type {Frame} */ (last).at, steps: observed.lines }, observed.labels);
 
-    const returnTo = to.entry === "new" ? this.page.modes.usersRun : null;
-    await to.show(run, { returnTo, enter: () => Object.assign(this, { observed, decided }) });
+    const returnTo = this.page.modes.usersRun;
+    await to.show(run, { returnTo, enter: () => Object.assign(this, { observed, decided, showsAll }) });
     await run.refresh();
   }
 

@@ -133,6 +133,7 @@ export class Address {
   /** Called when the screen that has entered is complete. */
   async arrive() {
     if (this.entry !== "arriving") return;
+    this.#generation += 1;
     this.entry = "own";
     await this.save();
   }
@@ -157,9 +158,8 @@ export class Address {
 
   async #write() {
     const generation = this.#generation;
-    if (this.entry !== "own") return false;
     const { link, memory } = await this.describe();
-    if (generation !== this.#generation) return false;
+    if (this.entry !== "own" || generation !== this.#generation) return false;
 
     const url = link === null ? location.href : urlOf(link);
     const json = JSON.stringify(memory);

@@ -23,7 +23,9 @@ export async function openDropped(page, files, to) {
   if (run?.isFixed) return to.show(run);
   if (run) await to.show(run, { enter, plays: true, memory: ownTextMemory(text) });
   else if (!page.run.frame || page.run.isFixed)
-    await to.show(router.returnTo ?? (await to.load({ text: freshCluster(FIRST) })), { enter });
+    await (router.returnTo
+      ? to.restore(router.returnTo, { enter })
+      : to.open({ text: freshCluster(FIRST) }, { enter }));
   else if (page.screen().name !== "sandbox") await to.keepRun(enter);
 
   to.signal.throwIfAborted();

@@ -37,8 +37,7 @@ export class FirstScreen {
   get invitation() {
     const { player, story, lesson } = this.page;
     const invitation = player.info?.story.find(({ kind }) => kind === "invite");
-    const isHere =
-      lesson.isFirst && !lesson.origin && story.onStory && invitation && story.line <= invitation.line;
+    const isHere = lesson.isFirst && story.onStory && invitation && story.line <= invitation.line;
     return isHere ? invitation : null;
   }
 

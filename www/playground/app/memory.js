@@ -1,14 +1,50 @@
-// Describes the screen for its history entry. Each part of the page declares what it keeps there as its `memory`.
+// A history entry restores its screen. This module gathers what the page's parts declare as their `memory`, and hands it
+// back when the entry opens again. Modes and the sandbox read their own keys.
+
+import { restoreRun, saveRun } from "../../views/player/saved-run.js";
+
+/** @import { App } from "./app.js" */
 
 /**
- * @param {import("./app.js").App} app
+ * Updates the memory of the run on screen, and returns what its history entry should hold.
+ * @param {App} app
  * @returns {Promise<import("./address.js").Description>}
  */
 export async function describeScreen({ page, activity }) {
-  const { run, lesson, modes, sandbox, router } = page;
-  // A page that only plays by itself keeps the address that it was opened with.
-  const hasLink = activity.acted || lesson.key || modes.replacingMode || router.entry === "new";
+  const { run, player, story, presenter, lesson, modes, sandbox, router } = page;
+  const { memory } = run;
+  const { restarts, hint } = presenter;
+  Object.assign(memory, { story: story.memory, puzzle: { restarts, hint } }, lesson.memory);
+  Object.assign(memory, sandbox.memory, modes.memory);
 
-  const memory = Object.assign(run.memory, lesson.memory, sandbox.memory, modes.memory);
-  return { link: hasLink ? await lesson.linkHere() : null, memory };
+  // A run that has only played by itself starts again after a reload.
+  const isUsers = activity.acted || lesson.key || modes.activity || router.entry === "new";
+  const [link, saved] = await Promise.all([
+    isUsers ? lesson.linkHere() : null,
+    saveRun(player).catch(() => memory.run), // the player reports the engine's failures
+  ]);
+
+  memory.run = saved;
+  return { link, memory: isUsers ? memory : { ...memory, run: undefined } };
+}
+
+/**
+ * Puts a run that is arriving back as the user left it.
+ * @param {App} app
+ * @param {import("../../views/player/cursor.js").Cursor} cursor
+ */
+export async function restoreScreen({ page, activity }, cursor) {
+  const { player, story, presenter, lesson } = page;
+  const { memory } = cursor.run;
+  activity.record();
+
+  await restoreRun(cursor, memory.run);
+  story.restore(memory.story, cursor.frame);
+  Object.assign(presenter, { restarts: memory.puzzle.restarts, hint: memory.puzzle.hint });
+  lesson.jumpedTo = memory.jumpedTo;
+
+  // A story goes on to its next step. A cluster of the user's own waits for them, as it does in a link.
+  const isTelling = (!story.isFree && !story.isOver) || player.isWithoutRule;
+  if (memory.run.state === "paused") player.pause();
+  else if (memory.run.state !== "idle" && isTelling && !cursor.frame.pause) player.play();
 }

@@ -52,7 +52,7 @@ export async function openLink({ connection, modes, lesson }, pasted, to) {
   if (mode) return modes.enter(to, mode, link);
 
   const named = await parseLessonAddress(link.replace(RULE_OFF, ""));
-  if (!named) return to.open({ link });
+  if (!named) return to.open(to.memory.run?.source ?? { link });
 
   await lesson.open(to, named.key, named.step);
   if (link.endsWith(RULE_OFF)) await lesson.switchRuleOff();

@@ -3,9 +3,10 @@
 import { isBuiltIn } from "../../content/scenarios.js";
 import { track } from "../../ui/pending.js";
 import { toFirstStep } from "../../views/player/controls.js";
+import { canRestore } from "../../views/player/saved-run.js";
 import { Address } from "./address.js";
 import { loadDiagram } from "./diagram-choice.js";
-import { describeScreen } from "./memory.js";
+import { describeScreen, restoreScreen } from "./memory.js";
 import { openFrontPage, openLink } from "./open-link.js";
 import { findPoster, replacePoster } from "./poster.js";
 import { Router } from "./router.js";
@@ -89,9 +90,11 @@ export class PageOpener {
   }
 
   /** Returns to the user's run, as they left it. */
-  returnToRun() {
-    const { router } = this;
-    return this.navigate((to) => router.returnTo && to.show(router.returnTo));
+  async returnToRun() {
+    const { app, router } = this;
+    const isBack = await this.navigate((to) => router.returnTo && to.restore(router.returnTo));
+    if (isBack) app.updateComplete.then(() => app.bar?.focusButton());
+    return isBack;
   }
 
   /**
@@ -141,9 +144,9 @@ export class PageOpener {
   /**
    * Puts a run on screen for the router.
    * @param {OpenRun} run
-   * @param {Arrival & { modes: Mode[], isBack: boolean, entry: Entry }} arrival
+   * @param {Arrival & { modes: Mode[], entry: Entry }} arrival
    */
-  async showRun(run, { enter, plays = false, returnTo, modes, isBack, entry }) {
+  async showRun(run, { enter, plays = false, modes, entry }) {
     const { app } = this;
     const { lesson, lessonPicture, sandbox, firstScreen, scenarioText } = app.page;
     firstScreen.stop();
@@ -151,27 +154,28 @@ export class PageOpener {
     lessonPicture.clear();
     app.page.modes.leave();
 
+    const isRestored = canRestore(run, run.memory.run);
     /** @param {Cursor} cursor */
     const prepare = async (cursor) => {
-      if (isBack) await cursor.go();
       await sandbox.onRunOpened(cursor);
       await lessonPicture.onRunOpened(cursor);
-      if (isBack) return;
+      if (isRestored) await restoreScreen(app, cursor);
+      sandbox.recall();
+      if (isRestored) return;
 
-      const isFrontPage = lesson.isFirst && !lesson.origin && !run.source.step;
+      const isFrontPage = lesson.isFirst && !run.source.step;
       await (isFrontPage ? firstScreen.begin(cursor, app.activity.acted) : this.startStory(cursor, plays));
       await lesson.toFirstStep(cursor);
     };
 
-    const prepared = app.beginRun(run, prepare, returnTo === app.run);
+    const prepared = app.beginRun(run, prepare);
     app.story.endsFree = lesson.isFirst;
-    sandbox.enter(entry, isBack);
+    sandbox.enter(entry);
     for (const mode of modes) mode.receive?.();
     enter?.();
     await prepared;
 
-    if (isBack) app.updateComplete.then(() => app.bar?.focusButton());
-    const differs = run.frame && !run.isFixed && !isBack && (await run.do("differs"));
+    const differs = run.frame && !run.isFixed && !isRestored && (await run.do("differs"));
     if (differs) app.notify(differs, true);
   }
 

@@ -49,7 +49,19 @@ export class PageSandbox extends Sandbox {
   }
 
   get memory() {
-    return { isInSandbox: this.isChosen, ...(this.isOpen && { tab: this.tab }) };
+    const { isChosen, isOpen, tab, server, selectedLink, rule, logs, stepper } = this;
+    const shown = { tab, selection: { server, selectedLink, rule, logs }, isStepping: stepper.isStepping };
+    return { isInSandbox: isChosen, ...(isOpen && shown) };
+  }
+
+  /** Shows what the run's memory asks for, once the run is at its first moment. */
+  recall() {
+    const { tab, selection, isStepping } = this.app.run.memory;
+    if (!this.isOpen) return;
+
+    if (tab) this.openTab(tab);
+    if (selection) this.select(selection);
+    if (isStepping) this.stepper.openCard();
   }
 
   /** @returns {import("../sandbox/size.js").Size} */
@@ -59,12 +71,6 @@ export class PageSandbox extends Sandbox {
 
   get caption() {
     return this.app.page.modes.wants.caption ?? super.caption;
-  }
-
-  /** @param {import("../sandbox/sandbox.js").Choice} choice */
-  select(choice) {
-    super.select(choice);
-    this.app.address.onChange();
   }
 
   /** True if the user has taken a story or a mode into the sandbox, and can go back to it. */
@@ -97,7 +103,7 @@ export class PageSandbox extends Sandbox {
       ...situation,
       run: { ...situation.run, kind: kindOf(run) },
       mode: { ...situation.mode, screens: memory.isOnRulesPage ? ["rules"] : [] },
-      choices: { ...situation.choices, sandbox: entry !== "new" && address.has(OPTION) },
+      choices: { ...situation.choices, sandbox: entry === "new" ? memory.isInSandbox : address.has(OPTION) },
     });
     if (picture === "sandbox") await this.loadWith(memory.tab ?? (isManual(frame) ? "hand" : "logs"));
   }
@@ -140,24 +146,16 @@ export class PageSandbox extends Sandbox {
   /**
    * Decides whether an arriving story is shown in the sandbox. It stays there while the user is editing its scenario.
    * @param {import("./router.js").Entry} entry
-   * @param {boolean} isBack true if the user is returning to the run
    */
-  enter(entry, isBack) {
+  enter(entry) {
     const { address, story, run } = this.app;
     const hasOwnPage = run.source.lesson || run.memory.isOnRulesPage || run.isFixed;
     const isEditingStory = this.tab === "text" && this.wasOpen && story.steps.length > 0 && !hasOwnPage;
 
-    if (isBack) this.setChosen(run.memory.isInSandbox);
-    else this.setChosen(entry === "new" ? isEditingStory : address.has(OPTION) && run.frame !== null);
+    const isChosen = entry === "new" ? (run.memory.isInSandbox ?? isEditingStory) : address.has(OPTION);
+    this.setChosen(isChosen && run.frame !== null);
 
     // Without a run, no frame will tell the sandbox that it has closed.
     if (!run.frame) this.followPace();
-  }
-
-  /** @type {Sandbox["onRunOpened"]} */
-  async onRunOpened(cursor) {
-    const { tab } = cursor.run.memory;
-    await super.onRunOpened(cursor);
-    if (tab && this.isOpen) this.openTab(tab);
   }
 }

@@ -4,21 +4,22 @@
 // an error leaves the old screen as it was, and the next navigation simply cancels it. The second half starts when it
 // calls `show`, and always runs to its end while the next navigation waits, so it must never wait for a download.
 //
-// The previous run is then freed, unless the new screen leads back to it. Either way, its unfinished calls reject with
-// `Superseded`, so no view has to check whether its run is still the current one.
+// The previous run is then freed. Its unfinished calls reject with `Superseded`, so no view has to check whether its run
+// is still the current one. A screen that leads back to that run keeps its memory, as a history entry does.
 
 import { Superseded, unlessAborted } from "../../engine/errors.js";
 import { OpenRun } from "../../views/player/open-run.js";
 
 /** @import { Source } from "../../engine/remote-run.js" */
+/** @import { Memory } from "./address.js" */
 
 /**
  * How a run is shown.
  * @typedef {object} Arrival
- * @property {OpenRun | null} [returnTo] the run that the new screen leads back to
+ * @property {Memory | null} [returnTo] the memory of the screen that the new screen leads back to
  * @property {() => unknown} [enter] sets up the screen's mode, right after the previous modes have ended
  * @property {boolean} [plays] true to start playback, unless the story is waiting for the user
- * @property {import("./address.js").Memory} [memory] what to add to the run's memory
+ * @property {Memory} [memory] what to add to the run's memory
  */
 
 /**
@@ -34,8 +35,6 @@ import { OpenRun } from "../../views/player/open-run.js";
  */
 
 export class Router {
-  /** @type {OpenRun | null} the user's run that the screen leads back to. It stays open in the meantime */
-  returnTo = null;
   /** Resolves when the latest navigation is over. */
   idle = Promise.resolve(true);
   /** Resolves when the latest navigation that has changed the screen is over. */
@@ -47,6 +46,11 @@ export class Router {
   /** @param {Host} host */
   constructor(host) {
     this.host = host;
+  }
+
+  /** @returns {Memory | null} the memory of the user's run, if the screen leads back to it */
+  get returnTo() {
+    return this.host.player.run.memory.returnTo ?? null;
   }
 
   /** Aborted by the next navigation. */
@@ -79,13 +83,13 @@ export class Router {
     try {
       await this.arrived;
       to.signal.throwIfAborted();
-      await work(to);
+      await to.follow(work);
       return !to.signal.aborted;
     } catch (error) {
       if (!to.signal.aborted) host.fail(to.failure, error);
       return false;
     } finally {
-      for (const run of to.runs) if (run !== host.player.run && run !== this.returnTo) run.close();
+      for (const run of to.runs) if (run !== host.player.run) run.close();
       if (!to.signal.aborted) host.address.failIfStillOpening();
       if (to.hasEntered) await host.address.arrive();
     }
@@ -105,7 +109,7 @@ export class Router {
 export class Navigation {
   /** What the error message starts with if it fails. */
   failure = "";
-  /** @type {OpenRun[]} the runs that are closed at the end, unless they are on screen or can be returned to */
+  /** @type {OpenRun[]} the runs that are closed at the end, unless they are on screen */
   runs = [];
   /** True once the navigation has changed the screen. */
   hasEntered = false;
@@ -121,6 +125,21 @@ export class Navigation {
     this.signal = router.signal;
     /** What the history entry remembers about its screen. */
     this.memory = entry === "current" ? router.host.address.memory : {};
+  }
+
+  /**
+   * Does the navigation's work. If the entry's memory is the reason that it fails, the link alone still opens.
+   * @param {(to: Navigation) => unknown} work
+   */
+  async follow(work) {
+    try {
+      await work(this);
+    } catch (error) {
+      if (this.signal.aborted || this.entry !== "current" || Object.keys(this.memory).length === 0)
+        throw error;
+      this.memory = {};
+      await work(this);
+    }
   }
 
   /**
@@ -153,19 +172,24 @@ export class Navigation {
    * @param {OpenRun | null} given null for a mode that has no run
    * @param {Arrival} [arrival]
    */
-  async show(given, { returnTo = null, memory, ...arrival } = {}) {
-    const router = this.#router;
-    const { host } = router;
+  async show(given, { returnTo, memory, ...arrival } = {}) {
+    const { entry } = this;
+    const { host } = this.#router;
     const run = given ?? new OpenRun();
-    Object.assign(run.memory, this.memory, memory);
-    const modes = await host.loadScreenFor(run, this.entry);
+    // An entry that is opened again leads back to where it did before, not to the screen that it replaces.
+    Object.assign(run.memory, this.memory, memory, entry === "new" && returnTo && { returnTo });
 
-    await this.#commit(() => {
-      const isBack = run === router.returnTo;
-      if (router.returnTo) this.runs.push(router.returnTo);
-      router.returnTo = returnTo;
-      return host.showRun(run, { ...arrival, returnTo, modes, isBack, entry: this.entry });
-    });
+    const modes = await host.loadScreenFor(run, entry);
+    await this.#commit(() => host.showRun(run, { ...arrival, modes, entry }));
+  }
+
+  /**
+   * Shows a screen again.
+   * @param {Memory} memory
+   * @param {Arrival} [arrival]
+   */
+  restore(memory, arrival) {
+    return this.open(memory.run.source, { ...arrival, memory });
   }
 
   /**
@@ -184,7 +208,7 @@ export class Navigation {
     const router = this.#router;
     const { player, address } = router.host;
     this.signal.throwIfAborted();
-    await player.move(() => {});
+    await player.move(() => {}); // the presses so far belong to the old screen
     await address.save();
     this.signal.throwIfAborted();
 

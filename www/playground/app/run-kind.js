@@ -9,27 +9,17 @@ import { isExperiment } from "../sandbox/experiment-story.js";
 /** The first story's name in a link. Its first screen is the front page, which has no link. */
 export const FIRST_STORY = "first-story";
 
-/**
- * If the user's own run has been reopened from the browser's history, returns the link to the step that they left.
- * @param {OpenRun} run
- */
-export function originOf({ source, memory }) {
-  return String(("link" in source && memory.origin) || "");
-}
-
 /** @param {OpenRun} run */
-export function isFirstStory(run) {
-  const { source } = run;
-  return "text" in source ? source.text === openingScenario() : originOf(run).startsWith(FIRST_STORY);
+export function isFirstStory({ source }) {
+  return "text" in source && source.text === openingScenario();
 }
 
 /**
- * True if the run has steps for the story bar, or has left a story that had them.
+ * True if the run has steps for the story bar.
  * @param {OpenRun} run
  */
-export function isStory(run) {
-  const { info } = run;
-  return (info !== null && stepsOf(info).length > 0 && !isExperiment(info)) || originOf(run) !== "";
+export function isStory({ info }) {
+  return info !== null && stepsOf(info).length > 0 && !isExperiment(info);
 }
 
 /**

@@ -16,7 +16,7 @@ import { FREE } from "../../content/titles.js";
 import { courseUrl } from "../../ui/urls.js";
 import { proceed, toNamedStep } from "../../views/player/controls.js";
 import { lessonPage, questionPage } from "../share/site-address.js";
-import { FIRST_STORY, isFirstStory, originOf } from "./run-kind.js";
+import { FIRST_STORY, isFirstStory } from "./run-kind.js";
 
 /** @import { Page } from "../modes/types" */
 
@@ -44,10 +44,6 @@ export class ShownLesson {
     return this.page.run.source.lesson ?? "";
   }
 
-  get origin() {
-    return originOf(this.page.run);
-  }
-
   get isFirst() {
     return isFirstStory(this.page.run);
   }
@@ -65,7 +61,7 @@ export class ShownLesson {
   get stepLink() {
     const { now } = this.page.story;
     const name = this.isFirst ? FIRST_STORY : (this.page.modes.wants.storyLink ?? this.key);
-    return this.origin || (name && now > 0 ? `${name}/${now + 1}` : name);
+    return name && now > 0 ? `${name}/${now + 1}` : name;
   }
 
   /** The short link to what is on screen, or null if it takes a whole run to describe it. */
@@ -76,7 +72,7 @@ export class ShownLesson {
     if (activity && !modes.registry[activity].link) return `?play=${activity}`;
     if (modes.replacingMode) return modes.replacingMode.fragment ?? null;
 
-    if (!this.stepLink || this.origin) return null;
+    if (!this.stepLink) return null;
     if (firstScreen.invitation && !sandbox.isChosen) return "";
     if (story.onStory && !this.isUsersOwnRun) return this.stepLink;
     const isInvited =
@@ -85,7 +81,7 @@ export class ShownLesson {
   }
 
   get memory() {
-    return { origin: this.stepLink };
+    return { jumpedTo: this.jumpedTo };
   }
 
   /** A key made of the current step and whether the story has ended. */

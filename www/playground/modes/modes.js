@@ -128,10 +128,10 @@ export class Modes {
     return Promise.all(names.map((name) => this.load(name)));
   }
 
-  /** The run that a mode should lead back to, if any. A run that belongs to the quiz or to logs doesn't count. */
+  /** The memory of the run that a mode should lead back to, if any. A run that belongs to the quiz or to logs doesn't count. */
   get usersRun() {
     const { router, run } = this.page;
-    return router.returnTo ?? (run.frame && ["", "rules"].includes(this.activity) ? run : null);
+    return router.returnTo ?? (run.frame && ["", "rules"].includes(this.activity) ? run.memory : null);
   }
 
   /** Opens the modes named in the URL's query, and ends those that it no longer names. */

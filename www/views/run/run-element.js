@@ -365,11 +365,10 @@ export class RunElement extends BaseElement {
    * Replaces the run on screen at once. Nothing is drawn, and no other move is made, until it has been prepared.
    * @param {import("../player/open-run.js").OpenRun} run a run that has been loaded
    * @param {(cursor: Cursor) => Promise<unknown>} prepare moves to the first moment to show
-   * @param {boolean} [keepsPrevious] true if the previous run may be shown again
    */
-  async beginRun(run, prepare, keepsPrevious) {
+  async beginRun(run, prepare) {
     this.isPreparingRun = true;
-    this.player.show(run, keepsPrevious);
+    this.player.show(run);
     this.presenter.reset();
     this.story.begin(run.info ?? { story: [], synthetic: "" });
     this.why?.close();

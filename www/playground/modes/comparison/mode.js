@@ -19,7 +19,6 @@ import { renderChoices } from "./choices.js";
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
 export class ComparisonMode {
-  memory = {};
   /**
    * The user's own run, if it's one of the scenarios on offer.
    * @type {{ title: string, source: Source } | null}
@@ -51,6 +50,11 @@ export class ComparisonMode {
     return this.page.player.info?.comparison;
   }
 
+  get memory() {
+    const { own, branches, showsTables } = this;
+    return { comparison: { own, branches, showsTables } };
+  }
+
   get isOpen() {
     return this.comparison !== undefined;
   }
@@ -77,8 +81,10 @@ export class ComparisonMode {
   }
 
   receive() {
+    const { source, memory } = this.page.run;
     const { title = "" } = this.comparison ?? {};
-    if (!COMPARISONS.some((one) => one.title === title)) this.own = { title, source: this.page.run.source };
+    if (!COMPARISONS.some((one) => one.title === title)) this.own = { title, source };
+    Object.assign(this, memory.comparison);
   }
 
   /**
@@ -87,7 +93,7 @@ export class ComparisonMode {
    * @param {Partial<Pick<ComparisonMode, "own" | "branches">>} state
    */
   async show(to, source, state, returnTo = this.page.router.returnTo) {
-    await to.open(source, { returnTo, enter: () => Object.assign(this, state) });
+    await to.open(source, { returnTo, memory: { comparison: state } });
     this.page.runMode.bar?.focusButton();
   }
 
@@ -98,13 +104,18 @@ export class ComparisonMode {
    * @param {number[]} [shown] the IDs of the two branches
    */
   showBranches(to, all, shown) {
-    const { run, modes } = this.page;
+    const { run, router } = this.page;
     const [here, other] = [...all].sort((a, b) => Number(b.current) - Number(a.current) || b.id - a.id);
     const ids = shown ?? [other.id, here.id];
 
-    const owner = (this.branches && modes.usersRun) || run;
-    const source = { branches: ids.map((id) => all[id]), seen: owner.visited };
-    return this.show(to, source, { branches: { all, shown: ids } }, owner);
+    const seen = "seen" in run.source ? run.source.seen : run.visited;
+    const source = { branches: ids.map((id) => all[id]), seen };
+    return this.show(
+      to,
+      source,
+      { branches: { all, shown: ids } },
+      this.branches ? router.returnTo : run.memory,
+    );
   }
 
   /** @param {string} key the key of a built-in comparison, or "own" */

@@ -94,8 +94,10 @@ export class RuleQuiz {
 
     const view = { ...question, isAnswered: false, picked: "", impact: harm ?? undefined };
     await to.show(run, { memory: { question }, enter: () => Object.assign(this, { view, end: position }) });
-    if (picked === null) this.page.player.playTo((frame) => frame.position >= position);
-    else await this.pick(picked);
+    if (picked !== null) await this.pick(picked);
+
+    const isPlaying = to.memory.run ? to.memory.run.state === "started" : picked === null;
+    if (isPlaying) this.page.player.playTo((frame) => frame.position >= position);
   }
 
   /**

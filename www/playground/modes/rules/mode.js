@@ -112,7 +112,6 @@ export class RulesMode {
     const shortLink = text ? "" : ["rules", protocol, ...(rule ? [rule] : [])].join("/");
     const source = story ? { text: story, step, shortLink } : { text: openingRun(protocol), shortLink };
 
-    // The user's own run is only kept in memory, so a reload can't offer to go back to it.
     const memory = {
       isOnRulesPage: true,
       from: from === "run" ? undefined : from,

@@ -6,7 +6,6 @@ import { lessonAfter, puzzleKeys, START_TITLE } from "../../../content/scenarios
 import { changedRules } from "../../../views/player/captions.js";
 import { move, toStep } from "../../../views/player/controls.js";
 import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js";
-import { stepsOf } from "../../../views/player/story/story.js";
 import { challengeFriend, copySolution } from "./copy-links.js";
 
 /** @import { Move } from "../../../views/player/keys.js" */
@@ -56,9 +55,7 @@ export class RunMode {
     const outcome = modes.isProjected ? story.outcome : "";
     const leadsOn = content.offer.kind === "lesson" && content.tone !== "failure";
     const note = leadsOn && next ? `Next: ${next.title}` : "";
-    const resume =
-      lesson.origin && !player.frame?.storyWaits ? [{ kind: "resume", words: "Back to the story" }] : [];
-    const links = [...resume, ...content.links, ...this.analysisLinks];
+    const links = [...content.links, ...this.analysisLinks];
     const detail = (story.pause?.kind === "goal" && presenter.hint) || content.detail;
 
     // Each stage adjusts the result of the one before, and the open modes have the last word.
@@ -155,9 +152,8 @@ export class RunMode {
    */
   get backLabel() {
     const { router, run } = this.page;
-    const info = router.returnTo?.info;
-    if (!info || run.isFixed || run.info?.struck) return "";
-    return stepsOf(info).length > 0 ? "Back to the story" : "Back to your run";
+    if (!router.returnTo || run.isFixed || run.info?.struck) return "";
+    return router.returnTo.story?.hasSteps ? "Back to the story" : "Back to your run";
   }
 
   /**
@@ -187,7 +183,6 @@ export class RunMode {
     const title = lesson.isFirst ? START_TITLE : (player.info?.title ?? "");
     if (kind === "breaks") await this.showWhatBreaks();
     else if (kind === "cards") await modes.open("drop");
-    else if (kind === "resume") location.hash = lesson.origin;
     else if (kind === "late") await modes.open(kind);
     else if (kind === "lesson") await lesson.pick(lessonAfter(title).next?.key ?? "");
     else if (kind === "challenge") await challengeFriend(this.page, presenter.actionCount);

@@ -127,6 +127,31 @@ export class Story {
     this.presetNote = info.synthetic;
   }
 
+  /** What the user's way through the story has left behind, as JSON. */
+  get memory() {
+    return {
+      hasSteps: this.steps.length > 0,
+      answers: [...this.answers],
+      asked: [...this.asked],
+      filledCaptions: [...this.filledCaptions],
+      now: this.now,
+      length: Number.isFinite(this.length) ? this.length : null,
+      last: this.onStory ? null : this.last,
+    };
+  }
+
+  /**
+   * @param {Story["memory"]} memory
+   * @param {Frame} frame
+   */
+  restore({ answers, asked, filledCaptions, now, length, last }, frame) {
+    this.answers = new Map(answers);
+    this.asked = new Map(asked);
+    this.filledCaptions = new Map(filledCaptions);
+    Object.assign(this, { now, length: length ?? this.length, last });
+    this.update(frame);
+  }
+
   /** @param {Frame} frame */
   update(frame) {
     const wasOver = this.onStory && this.isOver;

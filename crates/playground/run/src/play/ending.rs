@@ -14,7 +14,18 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub(crate) struct TwoRunStory {
     runs: Rc<Runs>,
-    is_restored: bool,
+    pub(super) is_restored: bool,
+}
+
+impl TwoRunStory {
+    pub(super) fn whole(&self) -> &Scenario {
+        &self.runs.whole
+    }
+
+    /// Returns the half that is playing.
+    pub(super) fn half(&self) -> &Scenario {
+        if self.is_restored { &self.runs.restored } else { &self.runs.broken }
+    }
 }
 
 #[derive(Debug)]
@@ -74,16 +85,21 @@ pub(crate) fn without_ending(line: &Line) -> Line {
 impl RunSession {
     /// Sets aside the restored ending of a scenario that has just been opened, if it has one.
     pub(crate) fn split_off_ending(&mut self) {
-        let Some(invitation) = self.scenario.restores_at().filter(|_| self.forks_at.is_none()) else {
-            return;
-        };
-        let runs = Rc::new(Runs::of(&self.cursor, self.scenario.clone(), invitation));
-        self.play_half(TwoRunStory { runs, is_restored: false });
+        if self.forks_at.is_none()
+            && let Some(story) = self.split_story(&self.scenario, false)
+        {
+            self.play_half(story);
+        }
+    }
+
+    /// Splits a scenario into its two runs, if it has a restored ending.
+    pub(super) fn split_story(&self, whole: &Scenario, is_restored: bool) -> Option<TwoRunStory> {
+        let runs = Rc::new(Runs::of(&self.cursor, whole.clone(), whole.restores_at()?));
+        Some(TwoRunStory { runs, is_restored })
     }
 
     fn play_half(&mut self, story: TwoRunStory) {
-        let half = if story.is_restored { &story.runs.restored } else { &story.runs.broken };
-        let other = self.for_scenario(half.clone());
+        let other = self.for_scenario(story.half().clone());
         *self = RunSession { two_runs: Some(story), branches: std::mem::take(&mut self.branches), ..other };
 
         // A frame has to know which messages never arrive.
@@ -92,7 +108,7 @@ impl RunSession {
 
     /// Returns the scenario with both of its halves, if it has two.
     pub(crate) fn whole(&self) -> &Scenario {
-        self.two_runs.as_ref().map_or(&self.scenario, |story| &story.runs.whole)
+        self.two_runs.as_ref().map_or(&self.scenario, TwoRunStory::whole)
     }
 
     fn restored(&self) -> Option<&Runs> {

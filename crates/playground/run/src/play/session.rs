@@ -18,6 +18,7 @@ use crate::play::trace_line::TraceLineWriter;
 use protocol::{ProtocolSpec, RuleId, Time};
 use scenario::{Invitation, Line, Moment, Scenario, limits, print, print_action};
 use sim::{Action, Refusal, Trace, What};
+use std::cell::OnceCell;
 
 /// The maximum number of checkpoints. Beyond this, every other one is dropped and their spacing doubles.
 const MAX_CHECKPOINTS: usize = 64;
@@ -58,6 +59,8 @@ pub(crate) struct Branch {
     pub(crate) forks_at: Option<usize>,
     /// The branch's [`RunSession::two_runs`].
     pub(crate) two_runs: Option<TwoRunStory>,
+    /// The branch as text, once it has been saved. A page saves every branch after every move.
+    pub(super) saved: OnceCell<String>,
 }
 
 /// A run with its past, its computed future and its branches.
@@ -503,6 +506,7 @@ impl RunSession {
             waits_from: self.waits_from,
             forks_at: self.forks_at,
             two_runs: self.two_runs.clone(),
+            saved: OnceCell::new(),
         }
     }
 
