@@ -64,11 +64,15 @@ export async function performOffer(player, kind) {
 }
 
 /**
- * Starts playback at a story goal. The story resumes once the goal is reached or abandoned.
+ * Starts playback at a story goal. What follows it in the story is the author's solution, so an attempt leaves the story.
+ * On any other branch, it is somebody's moves, which are replayed.
  * @param {Player} player
  */
 async function playFromGoal(player) {
-  await player.move((cursor) => cursor.frame.pause && cursor.jump(["leave"], ["proceed"]));
+  await player.move((cursor) => {
+    const { pause, onStory } = cursor.frame;
+    return pause && (onStory ? cursor.jump(["leave"], ["proceed"]) : cursor.proceed());
+  });
   player.play();
 }
 
