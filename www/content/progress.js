@@ -1,6 +1,6 @@
 // Stores the user's progress in each lesson. It never leaves the browser.
 
-import { storedText, storeText } from "../ui/storage.js";
+import { readStorage, storedText, storeText } from "../ui/storage.js";
 
 const KEY = "consensus-playground.lessons";
 /** The version of the stored format. Progress that was stored without a version number has version 1. */
@@ -8,6 +8,8 @@ const VERSION = 1;
 const NEWER =
   "Your progress was saved by a newer version of this site, so it can't be shown or updated here. " +
   "It hasn't been changed. Reload the page to get the latest version.";
+const NOT_STORED =
+  "Your browser's storage is full or blocked, so your progress in the course can't be saved.";
 
 /**
  * @typedef {object} LessonProgress
@@ -32,14 +34,17 @@ function stored() {
   }
 }
 
-/** Returns an error message if the stored progress comes from a newer version, or else an empty string. */
+const isNewer = () => stored().version > VERSION;
+
+/** Returns the reason why progress isn't being saved, or an empty string. */
 export function progressError() {
-  return stored().version > VERSION ? NEWER : "";
+  if (isNewer()) return NEWER;
+  return storedText(KEY) === readStorage(KEY) ? "" : NOT_STORED;
 }
 
 /** @returns {CourseProgress} */
 export function courseProgress() {
-  return sanitiseProgress(progressError() ? {} : stored());
+  return sanitiseProgress(isNewer() ? {} : stored());
 }
 
 /**
@@ -47,7 +52,7 @@ export function courseProgress() {
  * @param {CourseProgress} progress
  */
 function store(progress) {
-  if (!progressError()) storeText(KEY, JSON.stringify({ version: VERSION, ...progress }));
+  if (!isNewer()) storeText(KEY, JSON.stringify({ version: VERSION, ...progress }));
 }
 
 /**

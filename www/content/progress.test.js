@@ -58,3 +58,15 @@ test.each([null, 7, "text", { lessons: 3 }])("corrupt progress (%j) is replaced"
   noteProgress("a", begun);
   expect([progressError(), courseProgress().lessons]).toEqual(["", { a: begun }]);
 });
+
+test("progress that the browser refuses lasts as long as the page, and gets an error", () => {
+  stubStorage({});
+  localStorage.setItem = () => {
+    throw new DOMException("full", "QuotaExceededError");
+  };
+  noteProgress("a", begun);
+  expect([progressError(), courseProgress().lessons]).toEqual([
+    expect.stringContaining("full"),
+    { a: begun },
+  ]);
+});

@@ -35,6 +35,8 @@ export class ShownLesson {
      * count as progress.
      */
     this.jumpedTo = "";
+    /** The problem with saving progress that the user has been told about. Once is enough. */
+    this.reported = "";
     // in case the user leaves right after the last caption
     addEventListener("pagehide", () => this.noteStep());
   }
@@ -105,6 +107,10 @@ export class ShownLesson {
     if (isPuzzle && attempt?.reached) noteProgress(key, { step: of, of, isDone: true, moves: attempt.moves });
     else if (key && onStory && now >= 0)
       noteProgress(key, { step: now + 1, of, isDone: isOver && !isPuzzle });
+
+    const error = key && progressError();
+    if (error && error !== this.reported) this.page.notify(error);
+    this.reported ||= error;
   }
 
   /**
@@ -224,7 +230,5 @@ export class ShownLesson {
 
     const isAhead = step > Math.max(1, courseProgress().lessons[this.key]?.step ?? 0);
     this.jumpedTo = isAhead ? this.progressKey : "";
-    const error = this.key && progressError();
-    if (error) this.page.notify(error);
   }
 }
