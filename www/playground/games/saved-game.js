@@ -1,72 +1,85 @@
-// Stores the player's progress in a game: the furthest point reached in any tab. It never leaves the browser.
-// Someone else's game, opened from a link, doesn't affect it.
+// Stores the player's progress in a game, as its link. It never leaves the browser. A game only replaces the saved
+// one that it continues, so neither somebody else's link nor a tab that has fallen behind can overwrite it.
 
-import { storedText, storeText } from "../../ui/storage.js";
-import { linkOf } from "./link.js";
+import { readStorage, storedText, storeText, writeStorage } from "../../ui/storage.js";
+import { linkOf, triedIn } from "./link.js";
+
+/** @import { Subject } from "./rounds.js" */
 
 /** @param {string} name the game's name */
 const keyOf = (name) => `consensus-playground.${name}`;
 
 /**
- * Returns the link to the player's saved progress, or an empty string if they haven't played.
+ * Returns true if the saved game comes from a newer version. This version can't read it and must leave it as it is.
  * @param {string} name the game's name
  */
-export function savedGame(name) {
-  return storedText(keyOf(name));
-}
-
-/**
- * Returns true if the saved progress comes from a newer version of the game. This version can't read it and
- * must leave it as it is.
- * @param {string} name the game's name
- */
-export function hasNewerGame(name) {
-  return isNewer(name, savedGame(name));
-}
-
-/**
- * @param {string} name the game's name
- * @param {string} stored
- */
-function isNewer(name, stored) {
+function hasNewerGame(name) {
   const editionOf = (/** @type {string} */ link) => Number.parseInt(link.slice(name.length + 1), 10);
-  return editionOf(stored) > editionOf(linkOf(name, []));
+  return editionOf(readStorage(keyOf(name))) > editionOf(linkOf(name, []));
 }
 
 /**
- * Returns true if a link could be the player's own game: it precedes or extends the saved progress, or it was
- * reached in this tab.
+ * Returns the cards of the saved game, or null if there is none that this version can read.
  * @param {string} name the game's name
- * @param {string} link
+ * @param {Parameters<typeof triedIn>[1]} rounds
  */
-export function isOwnGame(name, link) {
-  const saved = savedGame(name);
-  return (
-    saved.startsWith(link) || link.startsWith(saved) || link === storedText(keyOf(name), "sessionStorage")
-  );
+export function savedCards(name, rounds) {
+  const tried = triedIn(readStorage(keyOf(name)), rounds);
+  return tried?.[0] ? tried : null;
 }
 
-/**
- * Saves the player's progress, unless they've got further in another tab or played a newer version.
- * @param {string} name the game's name
- * @param {string} link
- * @param {boolean} isRestart true if they deliberately restarted the game
- */
-export function saveGame(name, link, isRestart) {
-  if (hasNewerGame(name)) return;
-  storeText(keyOf(name), link, "sessionStorage");
-  if (isRestart || progressRankOf(link) >= progressRankOf(savedGame(name))) storeText(keyOf(name), link);
-}
+/** The saved game, as the game on screen sees it. */
+export class SavedGame {
+  /** True if the browser refused the last attempt to save. */
+  isRefused = false;
 
-/**
- * Migrates the saved progress from an earlier edition to the current link format.
- * @param {string} name the game's name
- * @param {(link: string) => string} renewed
- */
-export function migrateGame(name, renewed) {
-  for (const storage of /** @type {const} */ (["localStorage", "sessionStorage"])) {
-    const link = storedText(keyOf(name), storage);
-    if (link && !isNewer(name, link)) storeText(keyOf(name), renewed(link), storage);
+  /**
+   * @param {Pick<Subject, "link" | "rounds">} subject
+   * @param {string} continued the link of the saved game that the game on screen continues, or an empty string
+   */
+  constructor(subject, continued) {
+    this.subject = subject;
+    this.continued = continued;
+  }
+
+  get tried() {
+    return savedCards(this.subject.link, this.subject.rounds);
+  }
+
+  /** The saved game's link in the current edition, or an empty string. */
+  get link() {
+    const { tried } = this;
+    return tried ? linkOf(this.subject.link, tried) : "";
+  }
+
+  /** @returns {"newer" | "differs" | "refused" | null} why the game on screen isn't being saved */
+  get obstacle() {
+    if (hasNewerGame(this.subject.link)) return "newer";
+    if (this.isRefused) return "refused";
+    return ["", this.continued].includes(this.link) ? null : "differs";
+  }
+
+  /**
+   * Follows the game on screen, and saves it if it continues the saved one.
+   * @param {string} link
+   * @param {boolean} isPlayed false until a card has been tried, so that looking at a link or restarting loses nothing
+   * @returns {boolean} true if it was saved just now
+   */
+  follow(link, isPlayed) {
+    if (link === this.link) this.continued = link;
+    else if (isPlayed && ["", this.continued].includes(this.link)) return this.replaceWith(link);
+    return false;
+  }
+
+  /**
+   * @param {string} link
+   * @returns {boolean} false if it couldn't be saved
+   */
+  replaceWith(link) {
+    if (hasNewerGame(this.subject.link)) return false;
+    this.isRefused = !writeStorage(keyOf(this.subject.link), link);
+    if (!this.isRefused) this.continued = link;
+    return !this.isRefused;
   }
 }
 
@@ -83,13 +96,4 @@ export function saveFoundRules(rules) {
 /** Returns the rules that the player found in their last game. */
 export function foundRules() {
   return storedText(RULES).split(" ").filter(Boolean);
-}
-
-/**
- * Ranks a link's progress by solved rounds, and then by cards tried in the next round.
- * @param {string} link
- */
-function progressRankOf(link) {
-  const rounds = link.replace(/^.*=/, "").split(".");
-  return 10 * rounds.length + (rounds.at(-1)?.length ?? 0);
 }

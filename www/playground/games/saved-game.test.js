@@ -1,74 +1,84 @@
 import { beforeEach, expect, test, vi } from "vitest";
-import { hasNewerGame, isOwnGame, migrateGame, savedGame, saveGame } from "./saved-game.js";
+import { stubStorage } from "../../engine/testing/fake-storage.js";
+import { PAXOS } from "./paxos/paxos.js";
+import { SavedGame } from "./saved-game.js";
 
-const NAME = "build-paxos";
-const link = (cards) => `${NAME}-1=${cards}`;
+const KEY = "consensus-playground.build-paxos";
+const link = (cards) => `build-paxos-3=${cards}`;
 
-/** Returns a fake Web Storage object. */
-function storage() {
-  const texts = new Map();
-  return { getItem: (key) => texts.get(key) ?? null, setItem: (key, text) => texts.set(key, text) };
-}
-
-/** Simulates opening another tab in the same browser. */
-const openTab = () => vi.stubGlobal("sessionStorage", storage());
-
+let storage;
 beforeEach(() => {
-  vi.stubGlobal("localStorage", storage());
-  openTab();
+  storage = stubStorage();
 });
 
-/** Saves a game with the given cards and returns the stored link. */
-function play(cards, isRestart = false) {
-  saveGame(NAME, link(cards), isRestart);
-  return savedGame(NAME);
+/** Opens a game in a tab, with what its history entry remembers. */
+function open(cards, continued = "") {
+  const saved = new SavedGame(PAXOS, continued);
+  saved.follow(link(cards), false);
+  return saved;
 }
 
-test("a tab that is behind doesn't overwrite another tab's progress", () => {
-  play("2.3.2.");
-  openTab();
-  expect(play("2.1")).toBe(link("2.3.2."));
-  expect(play("2.13.2.1.")).toBe(link("2.13.2.1."));
+/** Tries a card, and returns what is stored and what the player is told. */
+function play(saved, cards) {
+  saved.follow(link(cards), true);
+  return [storage.getItem(KEY), saved.obstacle];
+}
+
+test("a new player's link is saved once they try a card", () => {
+  const saved = open("2.3.");
+  expect([storage.getItem(KEY), saved.obstacle]).toEqual([null, null]);
+  expect(play(saved, "2.3.1")).toEqual([link("2.3.1"), null]);
 });
 
-test("progress from an earlier edition is migrated and still counts as the player's own", () => {
-  play("13.2.");
-  migrateGame(NAME, (old) => old.replace("-1=", "-2="));
-  expect(savedGame(NAME)).toBe(`${NAME}-2=13.2.`);
-  expect(isOwnGame(NAME, `${NAME}-2=13.`)).toBe(true);
+test.each(["", "32.3.2.", "2.3.2."])("the game %j only replaces another if the player keeps it", (cards) => {
+  storage.setItem(KEY, link("2."));
+  const saved = open(cards);
+  expect(play(saved, `${cards}3`)).toEqual([link("2."), "differs"]);
+
+  saved.replaceWith(link(`${cards}3`));
+  expect(play(saved, `${cards}3${cards ? 1 : 2}.`)).toEqual([link(`${cards}3${cards ? 1 : 2}.`), null]);
 });
 
-test("progress from a newer edition is never migrated or overwritten, even by a restart", () => {
-  const newer = `${NAME}-40=2.x`;
-  localStorage.setItem(`consensus-playground.${NAME}`, newer);
-  expect(hasNewerGame(NAME)).toBe(true);
-  migrateGame(NAME, () => link(""));
-  expect([savedGame(NAME), play("2.3.2."), play("1", true)]).toEqual([newer, newer, newer]);
+test("a tab that has fallen behind doesn't overwrite another tab's progress, and says so", () => {
+  storage.setItem(KEY, link("2."));
+  const [ahead, behind] = [open("2."), open("2.")];
+  play(ahead, "2.3.");
+  expect(play(behind, "2.1")).toEqual([link("2.3."), "differs"]);
 });
 
-test.each(["", `${NAME}-1=2.`, `${NAME}-3=2.`, "rubbish"])("%j isn't from a newer edition", (stored) => {
-  localStorage.setItem(`consensus-playground.${NAME}`, stored);
-  expect(hasNewerGame(NAME)).toBe(false);
+test("a restart replaces the saved game at its first card, also after a reload", () => {
+  storage.setItem(KEY, link("2.3.2."));
+  const before = open("2.3.2.");
+  before.follow(link(""), false);
+
+  const after = open("", before.continued);
+  expect(storage.getItem(KEY)).toBe(link("2.3.2."));
+  expect(play(after, "1")).toEqual([link("1"), null]);
 });
 
-test("a deliberate restart resets the saved progress", () => {
-  play("2.3.2.");
-  expect(play("1", true)).toBe(link("1"));
-  expect(play("12.")).toBe(link("12."));
+test.each([
+  ["build-paxos-1=12.3.", "12.3."],
+  ["rubbish", ""],
+])("the stored text %j is continued", (stored, cards) => {
+  storage.setItem(KEY, stored);
+  expect(play(open(cards), `${cards}1`)).toEqual([link(`${cards}1`), null]);
 });
 
-test("someone else's game is distinguished from the player's own", () => {
-  expect(isOwnGame(NAME, link("2.3.")), "a new player can continue any game").toBe(true);
-  play("13.2.");
-  expect(isOwnGame(NAME, link("2.3.2.1."))).toBe(false);
-  for (const cards of ["", "13", "13.2.", "13.2.2."]) expect(isOwnGame(NAME, link(cards))).toBe(true);
+test("progress from a newer edition is never overwritten", () => {
+  storage.setItem(KEY, "build-paxos-40=2.x");
+  const saved = open("");
+  saved.replaceWith(link(""));
+  expect(play(saved, "2.")).toEqual(["build-paxos-40=2.x", "newer"]);
 });
 
-test("a tab recognises its own game after a reload, even if another tab is ahead", () => {
-  play("13.2.2.");
-  openTab();
-  play("2.");
-  expect(isOwnGame(NAME, link("2."))).toBe(true);
-  openTab();
-  expect(isOwnGame(NAME, link("2."))).toBe(false);
+test("full or blocked storage is reported, and saving resumes when there is room", () => {
+  storage.setItem(KEY, link("2."));
+  const saved = open("2.");
+  storage.isFull = true;
+  expect(play(saved, "2.1")).toEqual([link("2."), "refused"]);
+  storage.isFull = false;
+  expect(play(saved, "2.13.")).toEqual([link("2.13."), null]);
+
+  vi.stubGlobal("localStorage", undefined);
+  expect(play(saved, "2.13.1")[1]).toBe("refused");
 });

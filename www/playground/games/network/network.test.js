@@ -114,6 +114,22 @@ describe.each(PUZZLES)("%s, the puzzle after round %i", (name, after, subject, p
     expect(network.status).toBe("won");
   });
 
+  test("is the same when it is resumed, after every move", async () => {
+    const network = await begin();
+    await network.advance();
+    await network.begin();
+
+    for (const action of SOLUTIONS[`${name} ${after}`]) {
+      if (action === "→") await press(network);
+      else network.toggle(network.messages.find((message) => network.labelOf(message) === action).id);
+
+      const resumed = new Network(subject, puzzle, ask);
+      await resumed.resume(JSON.parse(JSON.stringify(network.attempt)));
+      const shown = ({ turn, held, hint, status }) => [turn.played.text, turn.text, held, hint, status];
+      expect(shown(resumed)).toEqual(shown(network));
+    }
+  });
+
   test("can't be won in any order once its rule is on", { timeout: 120_000 }, async () => {
     const network = await begin((network) => {
       network.without = network.without.filter((rule) => !network.card.rules.includes(rule));
