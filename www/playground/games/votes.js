@@ -5,13 +5,16 @@ import { html } from "../../ui/element.js";
 /** @import { Play } from "./play.js" */
 
 /**
- * Returns the card with the most votes, counting from 1, or 0 if there are no votes or there's a tie.
+ * Returns the cards with the most votes, counting from 1. There are none until somebody has voted.
  * @param {number[]} hands the votes for each card
  */
-export function mostChosen(hands) {
-  const top = Math.max(...hands);
-  return top > 0 && hands.indexOf(top) === hands.lastIndexOf(top) ? hands.indexOf(top) + 1 : 0;
+export function leadingCards(hands) {
+  const top = Math.max(1, ...hands);
+  return hands.flatMap((count, n) => (count === top ? [n + 1] : []));
 }
+
+/** @param {EventTarget} target */
+export const isCounter = (target) => target instanceof Element && target.matches(".vote-counter input");
 
 /**
  * Describes the votes for a card.
@@ -34,18 +37,11 @@ export function renderCounter(play, card) {
   const onInput = (/** @type {Event} */ { target }) =>
     play.setVotes(card, Number(/** @type {HTMLInputElement} */ (target).value));
 
-  const onKey = (/** @type {KeyboardEvent} */ event) => {
-    const top = mostChosen(play.hands);
-    if (event.key !== "Enter" || top === 0) return;
-    event.preventDefault(); // otherwise Enter would also press the next button
-    session.choose(top);
-  };
-
   return html`
     <label class="vote-counter">
       <input type="number" min="0" max="9999" placeholder="0" aria-label="Hands for card ${card}"
         .value=${count ? String(count) : ""} ?disabled=${session.game.hasFailed(card)}
-        @input=${onInput} @keydown=${onKey}>
+        @input=${onInput}>
       hands
       <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
         <rect width=${(100 * count) / Math.max(1, ...hands)} height="10"></rect>
