@@ -98,6 +98,7 @@ function countsOf(cards) {
   return {
     questions: listedQuestions().length,
     claims: claims().length,
+    first: cards[0].key,
     essentials: cards.length,
     minutes: cards.reduce((sum, { minutes }) => sum + minutes, 0),
   };

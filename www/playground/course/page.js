@@ -3,7 +3,6 @@
 
 import { chapters, essentials, moved } from "virtual:course";
 import { courseProgress, moveProgress } from "../../content/progress.js";
-import { seenCards } from "../../content/rule-cards.js";
 import { playgroundUrl } from "../../ui/urls.js";
 import { reloadPicturesWhenBuilt } from "./card-pictures.js";
 import { planLectures } from "./lecture.js";
@@ -11,11 +10,13 @@ import { markLessons } from "./marks.js";
 import { nextStep } from "./next-lesson.js";
 import { enableSearch } from "./search-field.js";
 
-const lessons = chapters.flatMap((chapter) => chapter.lessons);
+const lessons = chapters.flatMap(({ key, lessons }) =>
+  lessons.map((lesson) => ({ ...lesson, isPuzzle: key === "puzzles" })),
+);
 
 function show() {
   const progress = courseProgress();
-  const { words, address, key } = nextStep(seenCards().length > 0, essentials, lessons, progress);
+  const { words, address, key } = nextStep(essentials, lessons, progress);
   markLessons(progress, key);
 
   const button = /** @type {HTMLAnchorElement} */ (document.querySelector("#front .go"));
