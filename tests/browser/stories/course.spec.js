@@ -33,6 +33,8 @@ test("a lecturer can select lessons and play them in sequence", async ({ page })
   await page.getByRole("link", { name: "Plan a lecture" }).click();
   for (const name of ["A split vote elects nobody", "Who will lead?"])
     await page.getByRole("checkbox", { name, exact: true }).check();
+  await page.reload();
+  await expect(page.getByRole("checkbox", { checked: true })).toHaveCount(2);
   await expect(page.getByRole("status")).toHaveText(/^2 lessons, \d+ min to read$/);
   expect(await violations(page)).toEqual([]);
   await page.getByRole("link", { name: "Start", exact: true }).click();

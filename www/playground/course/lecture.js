@@ -1,7 +1,9 @@
-// The lecture planner. A lecturer ticks some lessons and gets one link that plays them in order.
+// The lecture planner. A lecturer ticks some lessons and gets one link that plays them in order. The ticks are
+// in the page's address.
 
 import { copyText } from "../../ui/copy.js";
 import { counted } from "../../ui/format.js";
+import { onNavigate, writeEntry } from "../../ui/history.js";
 import { playgroundUrl } from "../../ui/urls.js";
 
 /** @import { Lesson } from "virtual:course" */
@@ -12,6 +14,9 @@ import { playgroundUrl } from "../../ui/urls.js";
  * A planned lecture. `address` opens the first lesson, and each lesson leads to the next.
  * @typedef {{ count: number, minutes: number, address: string }} Lecture
  */
+
+/** The query parameter that lists the ticked lessons. The planner is open while the address has it. */
+const TICKS = "lessons";
 
 /**
  * @param {Chapter[]} chapters
@@ -49,7 +54,7 @@ export function planLectures(chapters) {
   const summary = /** @type {HTMLElement} */ (bar.querySelector("output"));
 
   /** @type {Set<string>} */
-  const chosen = new Set();
+  let chosen = new Set();
 
   const show = () => {
     const lecture = lectureOf(chapters, chosen);
@@ -69,30 +74,28 @@ export function planLectures(chapters) {
     const { value, checked } = /** @type {HTMLInputElement} */ (target);
     if (checked) chosen.add(value);
     else chosen.delete(value);
-    show();
-  };
-
-  const open = (/** @type {boolean} */ isOpen) => {
-    if (isOpen === !bar.hidden) return;
-    button.setAttribute("aria-expanded", String(isOpen));
-    bar.hidden = !isOpen;
-
-    const links = /** @type {NodeListOf<HTMLElement>} */ (
-      document.querySelectorAll("#lessons [data-lesson]")
-    );
-    for (const link of links)
-      if (isOpen) link.before(checkbox(link, chosen, tick));
-      else link.previousElementSibling?.remove();
+    writeTicks(chosen);
     show();
   };
 
   const follow = () => {
-    if (location.hash === `#${button.id}`) open(true); // the course's front page links here
+    const ticks = new URLSearchParams(location.search).get(TICKS);
+    const isOpen = ticks !== null || location.hash === `#${button.id}`; // Share links here
+    if (ticks !== null) chosen = new Set(ticks.split(",").filter(Boolean));
+    else if (isOpen) writeTicks(chosen);
+
+    button.setAttribute("aria-expanded", String(isOpen));
+    bar.hidden = !isOpen;
+    showCheckboxes(isOpen ? chosen : null, tick);
+    show();
   };
 
   button.hidden = false;
-  button.addEventListener("click", () => open(button.ariaExpanded !== "true"));
-  addEventListener("hashchange", follow);
+  button.addEventListener("click", () => {
+    writeTicks(bar.hidden ? chosen : null);
+    follow();
+  });
+  onNavigate(follow);
   follow();
 
   copy.addEventListener("click", async () => {
@@ -101,19 +104,35 @@ export function planLectures(chapters) {
   });
 }
 
+/** @param {Set<string> | null} chosen null closes the planner */
+function writeTicks(chosen) {
+  const url = new URL(location.href);
+  // Split the raw query, because `searchParams` would escape the commas.
+  const others = url.search.split(/[?&]/).filter((option) => option && option.split("=")[0] !== TICKS);
+  url.search = (chosen ? [...others, `${TICKS}=${[...chosen].join(",")}`] : others).join("&");
+  if (!chosen && url.hash === "#plan") url.hash = "lessons";
+  writeEntry("replaceState", history.state, url.href);
+}
+
 /**
- * @param {HTMLElement} link
- * @param {Set<string>} chosen
+ * @param {Set<string> | null} chosen null removes the checkboxes
  * @param {(event: Event) => void} tick
  */
-function checkbox(link, chosen, tick) {
-  const key = link.dataset.lesson ?? "";
-  const box = Object.assign(document.createElement("input"), {
-    type: "checkbox",
-    value: key,
-    checked: chosen.has(key),
-  });
-  box.setAttribute("aria-label", link.querySelector(".claim")?.textContent ?? key);
-  box.addEventListener("change", tick);
-  return box;
+function showCheckboxes(chosen, tick) {
+  for (const box of document.querySelectorAll("#lessons [type=checkbox]")) box.remove();
+  if (!chosen) return;
+
+  const links = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("#lessons [data-lesson]"));
+  for (const link of links) {
+    const key = link.dataset.lesson ?? "";
+    const box = Object.assign(document.createElement("input"), {
+      type: "checkbox",
+      value: key,
+      checked: chosen.has(key),
+      autocomplete: "off", // or the browser would restore ticks of its own
+    });
+    box.setAttribute("aria-label", link.querySelector(".claim")?.textContent ?? key);
+    box.addEventListener("change", tick);
+    link.before(box);
+  }
 }
