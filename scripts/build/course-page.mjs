@@ -92,9 +92,9 @@ function claimOf({ verdict, label, claim, answer, step }, n) {
 /**
  * Returns the values for placeholders such as `{claims}`.
  * @param {Lesson[]} cards
- * @returns {Record<string, number>}
+ * @returns {Record<string, number | string>}
  */
-function countsOf(cards) {
+function valuesOf(cards) {
   return {
     questions: listedQuestions().length,
     claims: claims().length,
@@ -115,7 +115,7 @@ export const coursePagePlugin = {
     const chapters = course();
     const all = chapters.flatMap(({ lessons }) => lessons);
     const cards = essentialLessons().flatMap(({ key }) => all.filter((one) => one.key === key));
-    const counts = countsOf(cards);
+    const values = valuesOf(cards);
     // The programs follow the built-in protocols.
     const sections = chapters.flatMap((one) => [
       ...(one.key === BUGS ? [programsChapter()] : []),
@@ -125,7 +125,7 @@ export const coursePagePlugin = {
       .replace(ESSENTIALS_PLACEHOLDER, () => cards.map(cardOf).join("\n"))
       .replace(COURSE_PLACEHOLDER, () => sections.join("\n"))
       .replace(CLAIMS_PLACEHOLDER, () => claims().map(claimOf).join("\n"))
-      .replace(/\{(\w+)\}/g, (_, name) => String(counts[name]))
+      .replace(/\{(\w+)\}/g, (_, name) => String(values[name]))
       .replace(PROTOCOLS_PLACEHOLDER, protocolLinks)
       .replace(QUESTIONS_PLACEHOLDER, questionList);
   },

@@ -1,7 +1,8 @@
-// Fills in the parts of the landing pages that come from elsewhere: the shared header, the puzzles, and the
-// links to each protocol's first story. The lessons on the Learn page are added by course-page.mjs.
+// Fills in the parts of the landing pages that come from elsewhere: the shared header, the games' lengths, the
+// puzzles, and the links to each protocol's first story. The lessons on the Learn page are added by course-page.mjs.
 
 import { escaped } from "../../www/ui/escape.js";
+import { at, readText } from "../tools.mjs";
 import { course, protocols } from "./course.mjs";
 import { headerOf } from "./header.mjs";
 
@@ -19,6 +20,11 @@ function puzzles() {
   return items.join("\n");
 }
 
+/** @param {string} game its folder's name */
+function roundCount(game) {
+  return String(JSON.parse(readText(at("www/playground/games", game, "rounds.json"))).length);
+}
+
 /** Lists the protocols other than the front page's, as in “A, B or C”. */
 function otherStories() {
   const links = protocols()
@@ -33,6 +39,7 @@ export const landingPagesPlugin = {
   transformIndexHtml: (/** @type {string} */ html) =>
     html
       .replace(/<!-- header: (\w+) -->/, (_, section) => headerOf({ section }))
+      .replace(/\{rounds of (\w+)\}/g, (_, game) => roundCount(game))
       .replace("<!-- the puzzles -->", puzzles)
       .replace("<!-- the other stories -->", otherStories),
 };

@@ -10,7 +10,10 @@ test("the course resumes an unfinished lesson and marks finished ones", { tag: "
   page,
 }) => {
   await page.goto("./course.html");
-  await expect(page.getByRole("link", { name: "Start here" })).toHaveAttribute("href", "./#the-consensus-problem");
+  await expect(page.getByRole("link", { name: "Start here" })).toHaveAttribute(
+    "href",
+    "./#the-consensus-problem",
+  );
   const lesson = page.getByRole("listitem").getByRole("link", { name: "A split vote elects nobody" });
   await lesson.click();
   await expect(step(page)).toHaveText(/^Step 1 /);

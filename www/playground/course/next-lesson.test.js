@@ -8,7 +8,13 @@ const done = { step: 3, of: 3, isDone: true };
 
 test.each([
   ["a new user starts with the first essential lesson", "", {}, "Start here", "#c"],
-  ["an unsolved puzzle doesn't open on its solution", "p", { p: { step: 3, of: 3 } }, "Continue: The p", "#p"],
+  [
+    "an unsolved puzzle doesn't open on its solution",
+    "p",
+    { p: { step: 3, of: 3 } },
+    "Continue: The p",
+    "#p",
+  ],
   ["a returning user continues the essentials", "c", { c: done }, "Continue: The a", "#a"],
   ["the other lessons follow the essentials", "a", { a: done, c: done }, "Continue: The b", "#b"],
   ["an unfinished lesson resumes at its step", "b", { b: { step: 2, of: 5 } }, "Continue: The b", "#b/2"],

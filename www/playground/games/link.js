@@ -42,19 +42,28 @@ export function linkOf(name, tried) {
 }
 
 /**
- * Returns the cards in a link, up to the first unsolved round. Returns null if the link has no cards or an
- * unknown edition. The last dot is optional, because chat apps treat it as the end of a sentence.
+ * Returns the cards in a link by round, or null if it has no cards or an unknown edition.
+ * @param {string} link
+ */
+export function cardsIn(link) {
+  const [, name, edition, cards] = CARDS.exec(link) ?? [];
+  if (!(Number(edition) >= 1 && Number(edition) <= EDITION)) return null;
+
+  return cards.split(".").map((one, n) => {
+    const [card, since] = REPLACED[name]?.[n + 1] ?? ["", 0];
+    return Number(edition) < since ? one.replaceAll(card, RETIRED) : one;
+  });
+}
+
+/**
+ * Like `cardsIn`, but only up to the first unsolved round. The last dot is optional, because chat apps treat it as the
+ * end of a sentence.
  * @param {string} link
  * @param {Pick<Round, "right">[]} rounds
  */
 export function triedIn(link, rounds) {
-  const [, name, edition, cards] = CARDS.exec(link) ?? [];
-  if (!(Number(edition) >= 1 && Number(edition) <= EDITION)) return null;
-
-  const tried = cards.split(".").map((one, n) => {
-    const [card, since] = REPLACED[name]?.[n + 1] ?? ["", 0];
-    return Number(edition) < since ? one.replaceAll(card, RETIRED) : one;
-  });
+  const tried = cardsIn(link);
+  if (!tried) return null;
 
   const open = rounds.findIndex(({ right }, n) => !tried[n]?.endsWith(String(right)));
   const solved = open < 0 ? rounds.length : open;

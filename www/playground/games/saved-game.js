@@ -2,7 +2,7 @@
 // one that it continues, so neither somebody else's link nor a tab that has fallen behind can overwrite it.
 
 import { readStorage, storedText, storeText, writeStorage } from "../../ui/storage.js";
-import { linkOf, triedIn } from "./link.js";
+import { cardsIn, linkOf, triedIn } from "./link.js";
 
 /** @import { Subject } from "./rounds.js" */
 
@@ -19,13 +19,12 @@ function hasNewerGame(name) {
 }
 
 /**
- * Returns the cards of the saved game, or null if there is none that this version can read.
+ * Returns the number of solved rounds in the saved game, or null if there is none that this version can read.
  * @param {string} name the game's name
- * @param {Parameters<typeof triedIn>[1]} rounds
  */
-export function savedCards(name, rounds) {
-  const tried = triedIn(readStorage(keyOf(name)), rounds);
-  return tried?.[0] ? tried : null;
+export function solvedRounds(name) {
+  const cards = cardsIn(readStorage(keyOf(name)));
+  return cards?.[0] ? cards.length - 1 : null;
 }
 
 /** The saved game, as the game on screen sees it. */
@@ -42,8 +41,10 @@ export class SavedGame {
     this.continued = continued;
   }
 
+  /** The saved game's cards, or null if there is none that this version can read. */
   get tried() {
-    return savedCards(this.subject.link, this.subject.rounds);
+    const tried = triedIn(readStorage(keyOf(this.subject.link)), this.subject.rounds);
+    return tried?.[0] ? tried : null;
   }
 
   /** The saved game's link in the current edition, or an empty string. */
