@@ -130,10 +130,11 @@ export class RunMode {
     const hasKeptTrying = story.endsFree && story.isFree && presenter.actionCount >= TRIES_BEFORE_CHALLENGE;
     if (tone !== "solved" && !hasKeptTrying) return {};
 
+    const handIn = { kind: "hand-in", words: "Copy the link to your solution" };
     // A puzzle that isn't in the course was assigned, so its solution has to be handed in.
     if (tone === "solved" && !lesson.key)
       return {
-        offer: { kind: "hand-in", words: "Copy the link to your solution", lit: true },
+        offer: { ...handIn, lit: true },
         links: [offer, ...links.filter(({ kind }) => kind !== offer.kind)],
       };
 
@@ -142,7 +143,7 @@ export class RunMode {
     return {
       lastAction:
         tone === "solved" ? `${solved} of ${puzzleKeys().length} solved` : `${presenter.actionCount} tries`,
-      links: [...links, { kind: "challenge", words: "Challenge a friend" }],
+      links: [...links, ...(tone === "solved" ? [handIn] : []), { kind: "challenge", words: "Challenge a friend" }],
     };
   }
 
