@@ -154,7 +154,8 @@ export function endOfEssentials(title) {
 export function lessonAfter(title) {
   const lesson = findLesson({ title });
   const next = title === START_TITLE || lesson ? nextLesson(lesson) : null;
-  return { ending: endingOf(lesson), next };
+  const arePuzzles = next && [lesson, next].every((one) => puzzleKeys().includes(one?.key ?? ""));
+  return { ending: endingOf(lesson), next: arePuzzles ? { ...next, words: "Next puzzle" } : next };
 }
 
 /**
