@@ -143,7 +143,11 @@ export class RunMode {
     return {
       lastAction:
         tone === "solved" ? `${solved} of ${puzzleKeys().length} solved` : `${presenter.actionCount} tries`,
-      links: [...links, ...(tone === "solved" ? [handIn] : []), { kind: "challenge", words: "Challenge a friend" }],
+      links: [
+        ...links,
+        ...(tone === "solved" ? [handIn] : []),
+        { kind: "challenge", words: "Challenge a friend" },
+      ],
     };
   }
 
