@@ -31,7 +31,7 @@ test("a stored link with a rival opens its first run, and offers the second as a
 }) => {
   await open(page, `#text=${encodeURIComponent(`${MANUAL_RUN}\nrival\n${machine}`)}`);
   await useTool(page, "Branches…");
-  await menuItem(page, "The story").click();
+  await menuItem(page, "A vote for a log that is behind").click();
 
   const text = () => page.evaluate(() => document.querySelector("consensus-app").run.do("toText"));
   await expect.poll(text).not.toContain("Break it yourself");

@@ -130,7 +130,7 @@ impl RunSession {
             let Some(Line::Caption(text)) = self.scenario.lines.get(line) else { continue };
             replay.play_to_line(&self.scenario, line + 1);
             let filled = replay.filled_captions.iter().rfind(|(caption_line, _)| *caption_line == line);
-            let text = filled.map_or_else(|| text.clone(), |(_, filled)| filled.to_string());
+            let text = filled.map_or_else(|| scenario::words_of(text), |(_, filled)| filled.to_string());
             passed.push((replay.cluster.position(), replay.cluster.now(), text));
         }
         passed

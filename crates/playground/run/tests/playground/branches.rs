@@ -86,11 +86,64 @@ fn an_invalid_action_is_reported_without_a_source_location() {
 #[test]
 fn past_captions_keep_their_positions_and_values() {
     let text = "consensus 1\nprotocol raft\n\ncaption \"Nobody leads.\"\nuntil leader within 2s\n\
-        caption \"{leader} leads.\"\nrun 3s\ncrash leader\ncaption \"It is down.\"\nstop\ncaption \"Later.\"\n";
+        caption \"{leader} leads.\"\nrun 3s\ncrash leader\ncaption \"{{It} is down.\"\nstop\ncaption \"Later.\"\n";
     let mut run = opened(text);
     run.run(Time(60_000_000));
     let said: Vec<_> = run.captions(0).into_iter().map(|one| (one.text, one.position)).collect();
     let words: Vec<&str> = said.iter().map(|(text, _)| text.as_str()).collect();
-    assert_eq!(words, ["Nobody leads.", "n2 leads.", "It is down."]);
+    assert_eq!(words, ["Nobody leads.", "n2 leads.", "{It} is down."]);
     assert!(said.is_sorted_by_key(|(_, position)| *position) && said[2].1 == run.position(), "{said:?}");
+}
+
+fn names(run: &dyn Run) -> Vec<String> {
+    run.named_branches().into_iter().map(|branch| branch.name).collect()
+}
+
+#[test]
+fn a_branch_is_named_after_its_settings_and_then_its_actions() {
+    let mut run = opened("consensus 1\nprotocol raft\n\nat 1s crash n1\n");
+    run.run(Time(2_000_000));
+    run.set_option("pre-vote", "on").expect("the value is valid");
+    assert_eq!(names(&*run), ["pre-vote off", "pre-vote on"]);
+
+    run.seek_time(Time(500_000));
+    run.act("crash n2").expect("a valid action");
+    let expected =
+        ["pre-vote off", "pre-vote on; n1 crashed at 1,000 ms", "pre-vote on; n2 crashed at 500 ms"];
+    assert_eq!(names(&*run), expected);
+}
+
+#[test]
+fn every_rule_and_option_gives_its_branch_a_name_of_its_own() {
+    for protocol in ["raft", "paxos", "multi-paxos", "zab"] {
+        let mut run = opened(&format!("consensus 1\nprotocol {protocol}\n\nat 10ms crash n1\n"));
+        for option in playground::options(&*run) {
+            if let Some(other) = option.choices.iter().find(|choice| **choice != option.value) {
+                run.set_option(option.key, other).expect("the value is valid");
+            }
+        }
+        for rule in run.rules() {
+            run.switch_rule(rule.key, !rule.on).expect("the rule exists");
+        }
+
+        let mut before = names(&*run);
+        assert!(before.len() > 10 && !before.iter().any(|name| name.ends_with("(1)")), "{before:#?}");
+
+        run.switch_branch(0).expect("the branch exists");
+        let mut after = names(&*run);
+        before.sort();
+        after.sort();
+        after.dedup();
+        assert_eq!(after, before, "names are distinct, and don't depend on the order");
+    }
+}
+
+#[test]
+fn a_rival_is_named_after_its_title_or_else_numbered() {
+    let half = |title: &str, caption: &str| {
+        format!("consensus 1\ntitle \"{title}\"\nprotocol raft\n\ncaption \"{caption}\"\n")
+    };
+    let with_rival = |title: &str| opened(&format!("{}\nrival\n{}", half("Mine", "A"), half(title, "B")));
+    assert_eq!(names(&*with_rival("Theirs")), ["Theirs", "Mine"]);
+    assert_eq!(names(&*with_rival("Mine")), ["No actions (2)", "No actions (1)"]);
 }
