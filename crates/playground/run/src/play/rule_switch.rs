@@ -3,7 +3,7 @@
 use crate::play::schedule::{end_where_broken, pause_where_broken, switched, with_config};
 use crate::play::session::{Moments, RunSession};
 use crate::views::Error;
-use protocol::RuleId;
+use protocol::{Pace, ProtocolSpec, RuleId};
 use scenario::{Line, Scenario};
 use sim::Config;
 
@@ -48,6 +48,7 @@ impl RunSession {
         let parsed = scenario::parse(&header, &|_: &str| Some(spec))
             .map_err(|error| format!("{key}: {}", error.said()))?;
         config.options[index] = parsed.config.options[index];
+        check_election_timeouts(spec, &config, index)?;
 
         if config.options != self.scenario.config.options {
             self.replay(self.schedule_with(config));
@@ -92,6 +93,25 @@ impl RunSession {
         other.keep(self.to_branch());
         *self = other;
     }
+}
+
+/// Refuses a change to the option at `changed` that puts the minimum election timeout above the maximum. Every server
+/// would then time out at once, and split the vote for ever.
+fn check_election_timeouts(spec: &ProtocolSpec, config: &Config, changed: usize) -> Result<(), Error> {
+    let index_of = |pace: Pace| spec.option_named(spec.paces.iter().find(|(other, _)| *other == pace)?.1);
+    let (Some(min), Some(max)) = (index_of(Pace::ElectionTimeoutMin), index_of(Pace::ElectionTimeoutMax))
+    else {
+        return Ok(());
+    };
+    if config.options[min] <= config.options[max] || ![min, max].contains(&changed) {
+        return Ok(());
+    }
+
+    let (limit, side, remedy) =
+        if changed == min { (max, "above", "raise") } else { (min, "below", "lower") };
+    let (key, other) = (spec.options[changed].key, &spec.options[limit]);
+    let value = other.kind.say(config.options[limit]);
+    Err(format!("{key}: can't be {side} `{}` ({value}); {remedy} that first", other.key))
 }
 
 /// Whether any action follows a scenario's last caption. A story can be opened again, but the user's own actions may
