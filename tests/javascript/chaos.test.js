@@ -11,12 +11,12 @@ const { setDeadline } = Player.prototype;
 const MINUTE = 60_000_000;
 
 /** Runs a cluster with random faults for one simulated minute, the way the page's player does. */
-async function playWith(protocol, seed) {
+async function playWith(protocol, seed, servers = 3) {
   const text = readFileSync(new URL(`www/content/starts/${protocol}.scenario`, root), "utf8").split(
     "\n\n",
     1,
   )[0];
-  const run = await open(text);
+  const run = await open(`${text}\nservers ${servers}\n`);
   const player = {
     setSpeed() {},
     setDeadline,
@@ -48,6 +48,19 @@ test.each(["raft", "multi-paxos", "zab"])(
     expect((await playWith(protocol, 2)).fingerprint).not.toBe(fingerprint);
   },
 );
+
+test.each(["raft", "multi-paxos", "zab"])("a lone %s server fails and recovers", async (protocol) => {
+  const { frame, faults } = await playWith(protocol, 1, 1);
+  expect([frame.nodes.length, frame.checks.broken]).toEqual([1, []]);
+  expect(faults).toBeGreaterThan(15);
+});
+
+test("ending random faults restores a constant playback rate", () => {
+  const player = new Player(() => {});
+  player.setSpeed(10, true);
+  new Chaos(player, 1).end();
+  expect([player.speed, player.hasEvenSpeed]).toEqual([10, true]);
+});
 
 test("ending chaos mode while a fault is being injected clears the player's deadline", async () => {
   const frame = {

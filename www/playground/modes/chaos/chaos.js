@@ -27,8 +27,8 @@ export class Chaos {
     /** True while a fault is being injected. */
     this.busy = false;
     this.hasEnded = false;
-    /** The playback speed to restore afterwards. */
-    this.speedBefore = player.speed;
+    /** The pace to restore afterwards. */
+    this.before = { speed: player.speed, isEven: player.hasEvenSpeed };
     player.setSpeed(SPEED);
     this.scheduleNextFault();
   }
@@ -49,7 +49,7 @@ export class Chaos {
 
   end() {
     this.hasEnded = true;
-    this.player.setSpeed(this.speedBefore);
+    this.player.setSpeed(this.before.speed, this.before.isEven);
     this.player.setDeadline(Number.POSITIVE_INFINITY);
   }
 
@@ -73,7 +73,7 @@ export class Chaos {
 
 /**
  * Returns the next actions as scenario lines: a client request, then a fault or a recovery. A majority always
- * stays up and is eventually reconnected.
+ * stays up and is eventually reconnected. A lone server can't be partitioned, so it fails and recovers instead.
  * @param {Pick<Frame, "nodes" | "clients" | "cuts">} frame
  * @param {(end: number) => number} draw
  * @returns {string[]}
@@ -86,7 +86,8 @@ export function linesOf({ nodes, clients, cuts }, draw) {
   const isHealthy = (/** @type {NodeFrame} */ { up, paused, disk }) => up && !paused && !disk?.faulty;
   const working = nodes.filter(isHealthy);
   const failed = nodes.filter((node) => !isHealthy(node));
-  const mayLose = working.length - 1 > nodes.length / 2;
+  const isAlone = nodes.length === 1;
+  const mayLose = isAlone ? working.length === 1 : working.length - 1 > nodes.length / 2;
   if (failed.length && (!mayLose || draw(2))) {
     const { name, up, paused } = failed[draw(failed.length)];
     return [...requests, !up ? `restart ${name}` : paused ? `resume ${name}` : `disk ${name} sync`];
@@ -96,7 +97,7 @@ export function linesOf({ nodes, clients, cuts }, draw) {
   const node = pick(working);
   const others = nodes.filter(({ name }) => name !== node).map(({ name }) => name);
   const faults = [
-    `partition ${node} | ${others.join(" ")}`,
+    ...(isAlone ? [] : [`partition ${node} | ${others.join(" ")}`]),
     ...(mayLose ? [`crash ${node}`, `pause ${node}`, `disk ${node} hangs`] : []),
   ];
   return [...requests, faults[draw(faults.length)]];
