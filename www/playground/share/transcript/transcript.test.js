@@ -131,6 +131,42 @@ test("the vector clocks are valid for ShiViz", async () => {
   expect(Object.keys(last).length).toBeGreaterThanOrEqual(4);
 });
 
+test.each(["raft", "paxos", "multi-paxos", "zab"])(
+  "%s's ShiViz log credits each message to its sender",
+  async (protocol) => {
+    const script = "run 1s\nsubmit c1 set x=1\ncrash n2\npartition n3\nrun 1s\nrestart n2\nheal\nrun 1s\n";
+    const scenario = `consensus 1\nprotocol ${protocol}\n${script}`;
+    const log = (await written(scenario, "shiviz")).text;
+    const clocks = [...log.matchAll(/^(\S+) (\{.*\})$/gm)].map(([, place, json]) => ({
+      place,
+      clock: JSON.parse(json),
+    }));
+    const events = (await written(scenario, "jsonl")).text
+      .trimEnd()
+      .split("\n")
+      .map((line) => JSON.parse(line));
+
+    // Each entry of a place is one of its events, or a message that it sent during another place's event.
+    const counts = {};
+    const count = (place) => {
+      counts[place] = (counts[place] ?? 0) + 1;
+      return counts[place];
+    };
+    const sentAt = new Map();
+    for (const { place, received, lost, sent = [] } of events) {
+      const n = place && !lost ? count(place) : 0;
+      if (received && n) {
+        const { clock } = clocks.find((entry) => entry.place === place && entry.clock[place] === n);
+        expect(clock[received.from], JSON.stringify(received)).toBeGreaterThanOrEqual(
+          sentAt.get(received.id),
+        );
+      }
+      for (const { id, from } of sent) sentAt.set(id, n && from === place ? n : count(from));
+    }
+    expect(sentAt.size).toBeGreaterThan(5);
+  },
+);
+
 test("plain text shows each message's sender and receiver", async () => {
   const { text } = await written(BROKEN, "text");
   expect(text).toMatch(/^ *event \d+ {2}n1 -> n2 {4}RequestVote term 1$/m);
