@@ -86,6 +86,11 @@ export class Address {
     return new URLSearchParams(location.search).has(name);
   }
 
+  /** @param {string} name a query parameter */
+  option(name) {
+    return new URLSearchParams(location.search).get(name);
+  }
+
   /** The route named in the URL, without any punctuation after it. Empty if there is none, or if the URL holds a run. */
   get route() {
     return this.fragment ? "" : (new URL(pageAddress()).searchParams.get(ROUTE) ?? "");
@@ -95,12 +100,13 @@ export class Address {
    * Adds or removes a query flag, so that the state survives a reload and is part of shared links.
    * @param {string} name
    * @param {boolean} isOn
+   * @param {number} [value]
    */
-  setOption(name, isOn) {
+  setOption(name, isOn, value) {
     if (this.entry === "opening") return;
 
     const url = addressWithout([name]);
-    if (isOn) url.search += `${url.search && "&"}${name}`;
+    if (isOn) url.search += `${url.search && "&"}${name}${value ? `=${value}` : ""}`;
     url.hash = this.fragment;
     writeEntry("replaceState", history.state, url.href);
   }
