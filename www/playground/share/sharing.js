@@ -46,6 +46,7 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {SharedRun} moment
  * @property {((title: string, sentence: string, names: string[]) => Promise<SharedRun>) | null} reword null if
  *   the run can't have the user's words
+ * @property {string} [onlyBranch] the name of the branch that the link holds, if there are two on screen
  * @property {number} servers
  * @property {{ typed: string, names: string[] }} naming the servers' names
  * @property {import("./story/shared-story.js").StorySource | null} story
