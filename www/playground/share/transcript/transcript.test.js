@@ -146,7 +146,7 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
       .split("\n")
       .map((line) => JSON.parse(line));
 
-    // Each entry of a place is one of its events, or a message that it sent during another place's event.
+    // A server has an entry for each of its events, and for each message that it sent during someone else's.
     const counts = {};
     const count = (place) => {
       counts[place] = (counts[place] ?? 0) + 1;

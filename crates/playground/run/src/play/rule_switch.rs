@@ -96,7 +96,7 @@ impl RunSession {
 }
 
 /// Refuses a change to the option at `changed` that puts the minimum election timeout above the maximum. Every server
-/// would then time out at once, and split the vote for ever.
+/// would then time out at once, and split the vote forever.
 fn check_election_timeouts(spec: &ProtocolSpec, config: &Config, changed: usize) -> Result<(), Error> {
     let index_of = |pace: Pace| spec.option_named(spec.paces.iter().find(|(other, _)| *other == pace)?.1);
     let (Some(min), Some(max)) = (index_of(Pace::ElectionTimeoutMin), index_of(Pace::ElectionTimeoutMax))
