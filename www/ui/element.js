@@ -1,6 +1,7 @@
 // The base class of the page's elements, and the parts of Lit that they use.
 
 import { css, LitElement, unsafeCSS } from "lit";
+import { clearFieldError, showFieldError } from "./field-error.js";
 import { noteActivity } from "./pending.js";
 import { TranslationGuard } from "./translation-guard.js";
 
@@ -78,8 +79,13 @@ export function stopKeysExceptEscape(event) {
  */
 export const onSend = (send) => (/** @type {Event} */ event) => {
   event.preventDefault();
-  const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);
-  if (form?.reportValidity()) send(form);
+  const form = /** @type {HTMLFormElement} */ (/** @type {HTMLButtonElement} */ (event.currentTarget).form);
+  const fields = [...form.querySelectorAll("input")];
+  fields.forEach(clearFieldError); // what was refused before may be possible now
+
+  const invalid = fields.find(({ validity }) => !validity.valid);
+  if (invalid) showFieldError(invalid, invalid.validationMessage);
+  else send(form);
 };
 
 /** A Lit element that can react to its size, and that keeps working when the browser translates the page. */

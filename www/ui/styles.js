@@ -116,6 +116,9 @@ export const controls = css`
     min-height: 34px;
     padding: 4px 12px;
   }
+  input[aria-invalid="true"] {
+    outline: 2.5px solid var(--red);
+  }
   button {
     cursor: pointer;
   }

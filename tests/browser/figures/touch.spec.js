@@ -1,7 +1,14 @@
 // Tests touch gestures on a phone. A swipe scrolls the page if it can scroll, and cuts network links
 // otherwise. The browser makes that decision, so this needs a real one. It also decides what stays in view above a keyboard.
 
-import { chooseOption, halt, openSandbox, server, stepUntilLeader } from "../support/cluster.js";
+import {
+  chooseOption,
+  expectRefusal,
+  halt,
+  openSandbox,
+  server,
+  stepUntilLeader,
+} from "../support/cluster.js";
 import { controlledContext, settled } from "../support/playback.js";
 import { test as base, callFigure, expect, figureWith, three } from "./article.js";
 
@@ -185,12 +192,9 @@ test("a cut may start in the blank space above the ring, but a long headline the
   await expect(text).toHaveAttribute("data-scrolled");
 });
 
-test("a mistyped command's error, its field and Send are all in view, and the error covers neither", async ({
-  page,
-}) => {
+test("a mistyped command's field and Send stay in view", async ({ page }) => {
   const field = page.getByRole("textbox", { name: "Command", exact: true });
   const send = page.getByRole("button", { name: "Send", exact: true });
-  const error = page.getByRole("alert").filter({ hasText: "Unknown operation" });
   await openSandbox(page);
   await halt(page);
   await chooseOption(page, "Type a command");
@@ -206,12 +210,7 @@ test("a mistyped command's error, its field and Send are all in view, and the er
     await field.pressSequentially("Hello");
     await field.press("Enter");
     await settled(page);
-    for (const part of [error, field, send]) await expect(part).toBeInViewport({ ratio: 0.99 });
-
-    const box = await error.boundingBox();
-    for (const control of [field, send]) {
-      const { x, y } = await control.boundingBox();
-      expect(box.y + box.height <= y || box.x + box.width <= x, `${width} × ${height}`).toBe(true);
-    }
+    await expectRefusal(field, "Unknown operation");
+    for (const part of [field, send]) await expect(part).toBeInViewport({ ratio: 0.99 });
   }
 });

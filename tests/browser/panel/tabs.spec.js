@@ -1,5 +1,6 @@
 import {
   clock,
+  expectRefusal,
   leaders,
   open,
   openAtStart,
@@ -72,6 +73,41 @@ test("message loss can be set for all links or for a single link", async ({ page
   await expect(loss).toHaveValue("12.5");
   await links.selectOption("n1-n3");
   await expect(loss).toHaveValue("7");
+});
+
+test("the link form shows the settings in force after a refusal, and after going back", async ({ page }) => {
+  await openTab(page, "Network");
+  const loss = page.getByLabel("Lost (%)");
+  await loss.fill("30");
+  await loss.press("Enter");
+  await settled(page);
+  await playbackButton(page, "Back").click();
+  await expect(loss).toHaveValue("0");
+
+  for (const [field, value, message] of [
+    [loss, "150", "100"],
+    [page.getByLabel("Minimum latency"), "900", /range|latency/],
+  ]) {
+    const before = await field.inputValue();
+    await field.fill(value);
+    await field.press("Enter");
+    await expectRefusal(field, message);
+    await playbackButton(page, "Back").click();
+    await expect(field).toHaveValue(before);
+  }
+});
+
+test("a refused option is marked at its field, which then shows the value in force", async ({ page }) => {
+  await openTab(page, "Rules");
+  await page.locator("summary", { hasText: /^\s*Options/ }).click();
+  const field = page.getByLabel("Option: heartbeat-interval");
+  await field.fill("abc");
+  await field.press("Tab");
+  await expectRefusal(field, /^heartbeat-interval: /);
+
+  await playbackButton(page, "Step").click();
+  await expect(field).toHaveValue("100ms");
+  await expect(field).not.toHaveAttribute("aria-invalid");
 });
 
 test("an election can be won in manual mode using the list and the main button", async ({ page }) => {

@@ -3,11 +3,13 @@ import {
   choose,
   client,
   clock,
+  expectRefusal,
   menuItem,
   openSandbox,
   playbackButton,
   server,
   setServers,
+  share,
   stepUntilLeader,
   stepUntilVisible,
   submitCommand,
@@ -44,9 +46,10 @@ test("an invalid command shows an error, and a valid one gets a response", async
   await stepUntilLeader(page);
   await submitCommand(page, "sett y=2");
   // A typed command has no line number.
-  await expect(page.getByRole("alert").locator("p")).toContainText(/^Unknown operation sett/);
+  const field = page.getByRole("textbox", { name: "Command", exact: true });
+  await expectRefusal(field, /^Unknown operation “sett”/);
   await submitCommand(page, "set y=2");
-  await expect(page.getByRole("alert")).toBeHidden();
+  await expect(field).not.toHaveAttribute("aria-invalid");
   await stepUntilVisible(page, client(page, "y=2.* saved"));
 });
 
@@ -81,6 +84,11 @@ test("two branches can be compared and are named after their actions", async ({ 
   );
   await expect(both.getByRole("heading", { name: /^[AB]: n\d (crashed|paused)/ })).toHaveCount(2);
   expect(await violations(page)).toEqual([]);
+  await share(page);
+  await expect(page.getByRole("dialog")).toContainText(
+    /only hold one of the two runs on screen\.\s+B: n\d paused/,
+  );
+  await page.keyboard.press("Escape");
   await both.getByRole("button", { name: "Continue with this branch" }).click();
   await expect(both).toBeHidden();
   await useTool(page, "Branches…");

@@ -295,3 +295,10 @@ export async function frameDigest(page) {
     return `${frame.at} ${frame.position} ${await app.run.do("fingerprint")} ${digest.join(" ")}`;
   });
 }
+
+/** Expects a field to have the focus, to be marked as invalid and to say why. */
+export async function expectRefusal(field, message) {
+  await expect(field).toHaveAttribute("aria-invalid", "true");
+  await expect(field).toBeFocused();
+  expect(await field.evaluate(({ validationMessage }) => validationMessage)).toMatch(message);
+}

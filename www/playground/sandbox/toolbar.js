@@ -90,17 +90,24 @@ export class Toolbar extends BaseElement {
    */
   async submit(server, command = this.typed?.trim()) {
     const { typed } = this;
-    if (command && command === typed?.trim())
+    const isTyped = typed !== null && command === typed.trim();
+    if (command && isTyped)
       this.typed = command.replace(NUMERIC_WRITE, (_, key, value) => key + (Number(value) + 1));
     const offered = this.typed;
 
-    const isDone = await this.owner?.actOn((frame) => {
+    /** @param {Frame} frame */
+    const decide = (frame) => {
       const chosen = typeof server === "function" ? server(frame) : server;
       const target = chosen ?? this.leaderIn(frame) ?? reachableServer(frame);
       const client = clientFor(frame, target);
-      const text = command || `set x=${nextValue(frame)}`;
+      const text = command ?? `set x=${nextValue(frame)}`;
       return client ? [submitCall(this.owner?.player.info, client, target, text)] : [];
-    });
+    };
+    const isDone = await this.owner?.actOn(
+      decide,
+      false,
+      isTyped ? this.renderRoot.querySelector("input") : null,
+    );
     if (!isDone && this.typed === offered) this.typed = typed;
   }
 

@@ -163,9 +163,6 @@ export const layoutStyles = css`
   .heading .name {
     margin-top: 0;
   }
-  #names[aria-invalid="true"] {
-    border-color: var(--red);
-  }
   #names-problem:not(:empty) {
     margin-top: 4px;
     color: var(--red);

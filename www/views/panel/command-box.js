@@ -74,16 +74,9 @@ export class CommandBox extends BaseElement {
   }
 
   send() {
-    /** @param {string} id */
-    const read = (id) =>
-      /** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)).value.trim();
-    const detail = {
-      client: this.client,
-      target: read("target") || null,
-      command: read("command"),
-    };
-
-    if (detail.command) this.bubble("command", detail);
+    const field = this.renderRoot.querySelector("input");
+    const target = this.renderRoot.querySelector("select")?.value || null;
+    this.bubble("command", { field, client: this.client, target });
   }
 }
 

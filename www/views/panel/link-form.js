@@ -8,16 +8,16 @@ import { formatTime } from "../../ui/format.js";
 /** @import { PanelView, Sender } from "./panel.js" */
 
 /**
- * The form's fields: the setting's name, its label, and the number of engine units per displayed unit.
- * @type {[keyof LinkSettings, string, number][]}
+ * The form's fields: the setting's name, its label, the number of engine units per displayed unit, and any maximum.
+ * @type {[keyof LinkSettings, string, number, number?][]}
  */
 const FIELDS = [
   ["least", "Minimum latency (ms)", 1_000],
   ["most", "Maximum latency (ms)", 1_000],
   ["jitter", "Maximum jitter (ms)", 1_000],
-  ["loss", "Lost (%)", 10_000],
-  ["duplicate", "Duplicated (%)", 10_000],
-  ["reorder", "Reordered (%)", 10_000],
+  ["loss", "Lost (%)", 10_000, 100],
+  ["duplicate", "Duplicated (%)", 10_000, 100],
+  ["reorder", "Reordered (%)", 10_000, 100],
 ];
 
 /**
@@ -45,11 +45,15 @@ export function linkForm({ frame, links: [usual, ...own], selectedLink }, send) 
   };
   /** @param {HTMLFormElement} form */
   const apply = (form) => {
-    const fields = new FormData(form);
+    const fields = [...form.querySelectorAll("input")];
     const link = { ...settings };
-    for (const [name, , unit] of FIELDS)
-      link[name] = Math.round(Math.max(0, Number(fields.get(name))) * unit);
-    send("do", ["act", [networkLine(chosen?.join("<->") ?? "all", link)]])();
+    for (const [n, [name, , unit]] of FIELDS.entries())
+      link[name] = Math.round(fields[n].valueAsNumber * unit);
+
+    // The browser has checked each rate, so the engine can only object to a new delay: too long, or in the wrong order.
+    const newDelays = fields.filter(({ max, value, defaultValue }) => !max && value !== defaultValue);
+    const [field] = newDelays.sort((a, b) => b.valueAsNumber - a.valueAsNumber);
+    send("setting", { field, call: ["act", [networkLine(chosen?.join("<->") ?? "all", link)]] })();
   };
 
   const options = pairs.map((pair) => {
@@ -57,12 +61,13 @@ export function linkForm({ frame, links: [usual, ...own], selectedLink }, send) 
     const label = `${pair.join(" ↔ ")}${own ? `: ${describeLink(own)}` : ""}`;
     return html`<option value=${pair.join("-")} ?selected=${pair === chosen}>${label}</option>`;
   });
-  const inputs = FIELDS.map(
-    ([name, label, unit]) => html`
+  const inputs = FIELDS.map(([name, label, unit, max]) => {
+    const value = String(settings[name] / unit);
+    return html`
       <label for=${name}>${label}</label>
-      <input id=${name} name=${name} type="number" min="0" step="any" required
-        .defaultValue=${String(settings[name] / unit)}>`,
-  );
+      <input id=${name} type="number" min="0" max=${max ?? nothing} step="any" required
+        data-setting value=${value} .value=${value}>`;
+  });
 
   return html`
     <form class="link" @keydown=${stopKeyPropagation}>

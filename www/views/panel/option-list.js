@@ -46,7 +46,10 @@ function renderCode(text) {
 function renderControl({ key, value, choices, values, default: standard }, send) {
   const label = `Option: ${key}`;
   /** @param {Event} event */
-  const onChange = (event) => optionSetter(send, key, /** @type {HTMLInputElement} */ (event.target).value)();
+  const onChange = (event) => {
+    const field = /** @type {HTMLInputElement} */ (event.target);
+    send("setting", { field, call: ["setOption", [key, field.value]] })();
+  };
 
   if (choices.join() === "off,on") {
     const isOn = value === "on";
@@ -66,6 +69,6 @@ function renderControl({ key, value, choices, values, default: standard }, send)
       </select>`;
 
   return html`
-    <input type="text" aria-label=${label} title=${values} .value=${value} maxlength="20"
-      autocomplete="off" spellcheck="false" @change=${onChange}>`;
+    <input type="text" aria-label=${label} title=${values} data-setting value=${value} .value=${value}
+      maxlength="20" autocomplete="off" spellcheck="false" @change=${onChange}>`;
 }

@@ -9,6 +9,7 @@ import { Connection } from "../../engine/connection.js";
 import { EngineDied, Superseded } from "../../engine/errors.js";
 import { BaseElement, css, html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
+import { showFieldError } from "../../ui/field-error.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { withNames } from "../../ui/names.js";
 import { idle, noteActivity, settled, track } from "../../ui/pending.js";
@@ -456,9 +457,10 @@ export class RunElement extends BaseElement {
    * Decides on the user's actions in turn, and performs them. If they succeed, any earlier error notice is cleared.
    * @param {(frame: Frame, cursor: Cursor) => Call[] | Promise<Call[]>} decide
    * @param {boolean} [isStale] true if an earlier press may make them impossible, which isn't the user's mistake
+   * @param {HTMLInputElement | null} [field] where the user typed them, which is where a refusal is shown
    * @returns {Promise<boolean>} whether they succeeded
    */
-  async actOn(decide, isStale = false) {
+  async actOn(decide, isStale = false, field = null) {
     const acting = this.player.press(async (cursor) => {
       const calls = await decide(cursor.frame, cursor);
       if (calls.length === 0) return false;
@@ -471,7 +473,10 @@ export class RunElement extends BaseElement {
     const isDone = acting.catch(() => false);
     await this.reportErrors(
       acting.catch((error) => {
-        if (!isStale || error.cause instanceof EngineDied) throw error;
+        if (error.cause instanceof EngineDied || error instanceof Superseded) throw error;
+        if (field?.offsetParent)
+          showFieldError(field, withNames(String(errorMessage(error)), this.player.info));
+        else if (!isStale) throw error;
       }),
     );
     return isDone;
