@@ -62,6 +62,19 @@ export class Cursor {
   }
 
   /**
+   * Counts the run as visited up to a time, without moving the playhead.
+   * @param {number} time
+   */
+  async showFuture(time) {
+    const { position, at } = this.frame;
+    const [, end, , back] = /** @type {Frame[]} */ (
+      await this.run.all([["seekTime", [Math.max(at, time)]], ["frame"], ["seekTime", [at]], ["frame"]])
+    );
+    if (back.position > position) await this.run.all([["seek", [position]]]); // later events share this time
+    await this.run.setVisited({ time: end.at, steps: end.position });
+  }
+
+  /**
    * Stops playback, and puts another scenario or branch in the engine. Nothing is shown until the next move.
    * @param {Call} call
    */

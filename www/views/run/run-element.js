@@ -32,6 +32,7 @@ import { MAX_FRAME_MS } from "../player/time/playback.js";
  * @property {(calls: Call[]) => Call[]} placeClients
  * @property {(target: string) => import("./action-menus.js").OwnItem[]} itemsFor
  * @property {(calls: Call[]) => boolean} wouldBranch
+ * @property {(calls: Call[]) => boolean} wouldReplay
  * @property {(hasBranched: boolean) => void} noteBranch
  * @property {{ marked: (frame: Frame) => Frame }} stepper
  */
@@ -491,7 +492,9 @@ export class RunElement extends BaseElement {
     const { presenter, sandbox } = this;
     // This must be asked first, because acting changes the answer.
     const isBranching = sandbox?.wouldBranch(calls) ?? false;
+    const seenUntil = cursor.run.visited.time;
     await presenter.actAndPlay(cursor, ...(sandbox?.placeClients(calls) ?? calls));
+    if (sandbox?.wouldReplay(calls)) await cursor.showFuture(seenUntil);
     sandbox?.noteBranch(isBranching);
   }
 
