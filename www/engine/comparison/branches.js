@@ -6,6 +6,8 @@
 const EXTENSION = { time: 2_000_000, steps: 20 };
 /** The number of events compared at a time. */
 const CHUNK = 500;
+/** How many events past that point to look for a difference. An option may never make one. */
+const HORIZON = 10_000;
 
 const LETTERS = ["A", "B"];
 
@@ -74,16 +76,16 @@ export class BranchSides {
     };
   }
 
-  /** Returns the last frame that the branches have in common. */
+  /** Returns the last frame that the branches have in common, or the last one seen if they don't differ. */
   fork() {
-    const { runs } = this;
+    const { runs, seen } = this;
     for (let from = 0; ; from += CHUNK) {
       for (const run of runs) run.seek(from + CHUNK);
       const [one, other] = runs.map((run) => run.lines(from, CHUNK));
       const mismatch = one.findIndex((line, n) => line !== other[n]);
-      if (mismatch < 0 && one.length === CHUNK) continue;
+      if (mismatch < 0 && one.length === CHUNK && from < seen.steps + HORIZON) continue;
 
-      runs[0].seek(Math.max(1, from + (mismatch < 0 ? one.length : mismatch)));
+      runs[0].seek(Math.max(1, mismatch < 0 ? seen.steps : from + mismatch));
       return runs[0].frame();
     }
   }
