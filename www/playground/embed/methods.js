@@ -12,7 +12,7 @@ import { CURSOR_MOVES, QUERIES } from "../../engine/remote-run.js";
  * The methods that may change the run. The type checker reports any method that is missing from both this
  * table and the lists in engine.js.
  * @type {Record<Exclude<keyof Run, "free" | "frameDelta" | "cutAt" | "diagramEvents" | "skipRepeats" |
- *   "skipBroadcast" | "broadcastCard" | "saveBranches" | "restoreBranches" |
+ *   "skipBroadcast" | "broadcastCard" | "checkOption" | "saveBranches" | "restoreBranches" |
  *   "lines" | (typeof QUERIES)[number] | (typeof CURSOR_MOVES)[number]>, "jump" | "act">}
  */
 const CHANGES = {

@@ -35,6 +35,22 @@ impl RunSession {
 
     /// Replays the schedule with another value for an option, keeping the current run as a branch.
     pub(crate) fn set_option(&mut self, key: &str, value: &str) -> Result<(), Error> {
+        let (config, _) = self.config_with(key, value)?;
+        if config.options != self.scenario.config.options {
+            self.replay(self.schedule_with(config));
+        }
+        Ok(())
+    }
+
+    /// Checks that a value also makes sense beside the other options. A program may pass through values that don't,
+    /// on its way to raising both ends of a range.
+    pub(crate) fn check_option(&self, key: &str, value: &str) -> Result<(), Error> {
+        let (config, changed) = self.config_with(key, value)?;
+        check_election_timeouts(self.spec(), &config, changed)
+    }
+
+    /// Returns the settings with another value for an option, and that option's index.
+    fn config_with(&self, key: &str, value: &str) -> Result<(Config, usize), Error> {
         let spec = self.spec();
         let Some(index) = spec.option_named(key) else {
             return Err(format!("{} has no option “{key}”", spec.name));
@@ -48,12 +64,7 @@ impl RunSession {
         let parsed = scenario::parse(&header, &|_: &str| Some(spec))
             .map_err(|error| format!("{key}: {}", error.said()))?;
         config.options[index] = parsed.config.options[index];
-        check_election_timeouts(spec, &config, index)?;
-
-        if config.options != self.scenario.config.options {
-            self.replay(self.schedule_with(config));
-        }
-        Ok(())
+        Ok((config, index))
     }
 
     fn unswitched(&self) -> &Scenario {

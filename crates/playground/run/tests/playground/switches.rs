@@ -44,12 +44,12 @@ fn an_invalid_option_or_value_is_refused_and_changes_nothing() {
 fn the_minimum_election_timeout_cannot_pass_the_maximum() {
     for protocol in ["raft", "multi-paxos"] {
         let mut run = played(&format!("{protocol}\nservers 3"), SCRIPT);
-        let error = run.set_option("election-timeout-min", "2s").expect_err("the maximum is lower");
+        let error = run.check_option("election-timeout-min", "2s").expect_err("the maximum is lower");
         assert!(error.contains("above `election-timeout-max`"), "{error}");
 
-        run.set_option("election-timeout-max", "2s").expect("the maximum can be raised");
-        run.set_option("election-timeout-min", "2s").expect("the two can be equal");
-        let error = run.set_option("election-timeout-max", "1s").expect_err("the minimum is higher");
+        run.set_option("election-timeout-min", "2s").expect("a program may raise the minimum first");
+        run.check_option("election-timeout-max", "2s").expect("the two can be equal");
+        let error = run.check_option("election-timeout-max", "1s").expect_err("the minimum is higher");
         assert!(error.contains("below `election-timeout-min` (2"), "{error}");
     }
 }
