@@ -25,6 +25,7 @@ import { STAGES } from "../program/stages.js";
 
 const PREFIX = "consensus-playground.program.";
 const PASSED = "consensus-playground.workshop";
+const HAS_ASKED = "consensus-playground.asked-to-persist";
 
 /**
  * The drafts that the browser refused to store, by ID. Unlike other texts, they must outlast another tab's write.
@@ -108,7 +109,32 @@ export function saveDraft(draft) {
     unsaved.set(edited.id, edited);
     return { draft: edited, outcome: "failed" };
   }
+
+  askToPersist();
   return { draft: saved, outcome: isForked ? "forked" : "saved" };
+}
+
+/**
+ * Changes a saved draft's details. That isn't a new version, so it doesn't conflict with another tab's edits.
+ * @param {string} id
+ * @param {Partial<Draft>} fields
+ */
+export function amendDraft(id, fields) {
+  const refused = unsaved.get(id);
+  if (refused) unsaved.set(id, { ...refused, ...fields });
+
+  const stored = readStored(id);
+  if (stored) writeStorage(PREFIX + id, JSON.stringify({ ...stored, ...fields }));
+}
+
+/**
+ * Asks the browser not to evict the drafts when it runs short of space. It only asks once, because Firefox passes the
+ * question on to the user. The API needs HTTPS or localhost, and the drafts are saved whatever the answer is.
+ */
+function askToPersist() {
+  if (storedText(HAS_ASKED)) return;
+  storeText(HAS_ASKED, "yes");
+  globalThis.navigator?.storage?.persist().catch(() => {});
 }
 
 /**

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { stubStorage } from "../../engine/testing/fake-storage.js";
 import { deleteDraft, isUnsaved, newDraft, saveDraft, savedDrafts } from "./drafts.js";
 
@@ -31,6 +31,20 @@ test("a draft that doesn't fit stays available, and is saved once there is room"
   storage.isFull = false;
   expect(saveDraft({ ...draft, source: "c" }).outcome).toBe("saved");
   expect([isUnsaved(), listed()]).toEqual([false, ["Mine: c"]]);
+});
+
+test("persistent storage is requested once, when the first draft has been stored", () => {
+  const persist = vi.fn(() => Promise.reject(new TypeError("storage is disabled")));
+  vi.stubGlobal("navigator", { storage: { persist } });
+  const storage = stubStorage();
+  storage.isFull = true;
+  deleteDraft(create("refused").id);
+  expect(persist).not.toHaveBeenCalled();
+
+  storage.isFull = false;
+  saveDraft({ ...create("a"), source: "b" });
+  create("c");
+  expect(persist).toHaveBeenCalledOnce();
 });
 
 test("damaged and deleted drafts aren't listed", () => {

@@ -4,7 +4,7 @@
 
 import { DEFAULT_SCHEDULES } from "../program/coordinator.js";
 import { ProgramError } from "../program/mistake.js";
-import { isUnsaved, markStage, saveDraft } from "./drafts.js";
+import { amendDraft, isUnsaved, markStage, saveDraft } from "./drafts.js";
 import { findUndefinedNames } from "./undefined-names.js";
 
 /** @import { AttackOptions, AttackResult, Inspection, Mistake, Program, ProgramLink, StageKey } from "../program/types" */
@@ -246,7 +246,7 @@ export class Workbench {
   amend(fields) {
     if (!this.draft) return;
     this.draft = { ...this.draft, ...fields };
-    if (this.saving) this.save(this.draft);
+    if (this.saving) amendDraft(this.draft.id, fields);
     this.services.onchange();
   }
 

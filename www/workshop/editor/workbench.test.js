@@ -58,6 +58,19 @@ test.each([
   expect(workbench.mistakes).toEqual([]);
 });
 
+test("attacking or changing stage in a second tab doesn't conflict with edits in the first", async () => {
+  const first = await setUp("a");
+  await first.type("b");
+  const second = await setUp("b", first.workbench.draft);
+  await second.workbench.attack();
+  await first.type("c");
+  await second.workbench.setStage("crashes");
+  expect(savedDrafts()).toMatchObject([{ source: "c", stage: "crashes" }]);
+
+  await first.type("d");
+  expect([first.workbench.saving, savedDrafts().length]).toEqual(["saved", 1]);
+});
+
 test("a program from a link doesn't run until the user agrees, even if they edit it", async () => {
   const { workbench, loaded, type } = await setUp("theirs", { isTrusted: false });
   await type("theirs, edited");
