@@ -106,8 +106,9 @@ export class ProgramCluster extends RunElement {
    * Opens a run. A fresh cluster starts playing, and a link opens at the moment that it names.
    * @param {Program} program
    * @param {Start} start
+   * @param {boolean} [isFailure] whether to show it as a failing run. By default, a link with a violation is one
    */
-  async open(program, start) {
+  async open(program, start, isFailure) {
     const { player, sandbox } = this;
     const source = { program, ...(start ?? { text: freshProgramCluster(program.stage) }) };
 
@@ -117,7 +118,7 @@ export class ProgramCluster extends RunElement {
       const review = start && "link" in start && stepsOf(info).length === 0 ? await reviewRun(run) : null;
       if (review) await run.do("seek", 0);
 
-      await this.show(run, review?.violation ? review : null, async (cursor) => {
+      await this.show(run, (isFailure ?? review?.violation) ? review : null, async (cursor) => {
         if (info.openAt) await cursor.seekMoment({ at, position });
         else if (review?.violation) await cursor.seekMoment(review.lastWorking ?? review.sign ?? review.end);
         else await toFirstStep(cursor);
@@ -127,6 +128,19 @@ export class ProgramCluster extends RunElement {
     });
 
     if (!start && !prefersReducedMotion()) await performOffer(player, "play");
+    return review;
+  }
+
+  /**
+   * Opens a run that the user has made out of a failing one, and returns the review of the failing one.
+   * @param {Program} program
+   * @param {Start} start
+   * @param {string} link the failing run
+   */
+  async openChanged(program, start, link) {
+    const review = await this.withNewRun({ program, link }, (run) => reviewRun(run));
+    await this.open(program, start, false);
+    Object.assign(this, { script: "", isChanged: true });
     return review;
   }
 
@@ -257,6 +271,11 @@ export class ProgramCluster extends RunElement {
 
     this.followEvent(frame);
     if (this.compared !== this.run.revision) this.compareScript();
+  }
+
+  /** @type {RunElement["onScreenChange"]} */
+  onScreenChange(change) {
+    this.emit("screen-change", change);
   }
 
   /**

@@ -15,6 +15,8 @@ import { STAGES } from "../program/stages.js";
  * @property {StageKey} stage
  * @property {string} example the key of the example that it started from, if any
  * @property {boolean} isWorkshop
+ * @property {{ stage: StageKey, returnsTo: string } | null} solution the stage whose solution it started from, and the
+ *   ID of the draft that the user left to see it
  * @property {boolean} isTrusted false for code from a link, until the user agrees to run it
  * @property {StageKey[]} starters the workshop stages whose starter code has been added
  * @property {number} savedAt when it was last edited, in milliseconds since 1970
@@ -43,6 +45,7 @@ export function newDraft(fields) {
     id: "",
     example: "",
     isWorkshop: false,
+    solution: null,
     isTrusted: true,
     starters: [],
     savedAt: 0,
@@ -62,16 +65,46 @@ export function readDraft(id) {
 /** @param {string} id */
 function readStored(id) {
   try {
-    const stored = JSON.parse(readStorage(PREFIX + id));
-    const isValid = [stored.name, stored.source, stored.stage].every((field) => typeof field === "string");
-    if (!isValid) return null;
-
-    // An unknown stage mustn't cost the user their program.
-    const hasStage = STAGES.some(({ key }) => key === stored.stage);
-    return newDraft({ ...stored, id, ...(hasStage ? {} : { stage: "retries", isWorkshop: false }) });
+    return draftFrom({ ...JSON.parse(readStorage(PREFIX + id)), id });
   } catch {
     return null;
   }
+}
+
+/** @param {any} stored */
+function draftFrom(stored) {
+  const texts = [stored?.id, stored?.name, stored?.source, stored?.stage];
+  if (texts.some((field) => typeof field !== "string")) return null;
+
+  // An unknown stage mustn't cost the user their program.
+  const hasStage = STAGES.some(({ key }) => key === stored.stage);
+  const starters = Array.isArray(stored.starters) ? stored.starters : [];
+  return newDraft({ ...stored, starters, ...(hasStage ? {} : { stage: "retries", isWorkshop: false }) });
+}
+
+/**
+ * Returns the newest version of a draft that a history entry remembers, at the entry's stage. Null if it is damaged.
+ * @param {unknown} remembered
+ * @returns {Draft | null}
+ */
+export function recallDraft(remembered) {
+  const draft = draftFrom(remembered);
+  if (!draft?.id) return draft;
+
+  const saved = readDraft(draft.id);
+  if (saved && saved.savedAt >= draft.savedAt) return { ...saved, stage: draft.stage };
+  if (draft.savedAt === draft.storedAt) return { ...draft, id: "" }; // it has been deleted
+
+  unsaved.set(draft.id, draft);
+  return draft;
+}
+
+/**
+ * True for a workshop solution. It becomes the user's own file once they have edited it and taken it to another stage.
+ * @param {Draft} draft
+ */
+export function isSolution({ id, stage, solution }) {
+  return solution !== null && (!id || solution.stage === stage);
 }
 
 /** Returns the saved drafts, most recently edited first. */

@@ -4,6 +4,8 @@
 
 import "../../ui/menu.js";
 import { render } from "lit";
+import { Superseded } from "../../engine/errors.js";
+import { Address } from "../../playground/app/address.js";
 import { iconStyles } from "../../playground/sandbox/icons.js";
 import { setupStyles } from "../../playground/sandbox/setup.js";
 import { pageAddress } from "../../playground/share/site-address.js";
@@ -16,17 +18,18 @@ import { base, controls } from "../../ui/styles.js";
 import { chipStyles } from "../../views/player/chips.js";
 import { answerKey, isHandledByTarget, moveOf } from "../../views/player/keys.js";
 import { VIOLATION } from "../../views/player/story/content.js";
+import { isProgramLink } from "../program/address.js";
 import { attack } from "../program/attack.js";
 import { checkSyntax } from "../program/compile.js";
 import { encodeProgramLink } from "../program/link.js";
 import { renderActions } from "./actions.js";
-import { AddressBar } from "./address-bar.js";
 import { ProgramCluster } from "./cluster.js";
 import { ProgramConsole } from "./console.js";
-import { isUnsaved, newDraft } from "./drafts.js";
+import { isUnsaved, newDraft, readDraft } from "./drafts.js";
 import { sideBySide } from "./editor-sandbox.js";
 import { readProgram, watchDrops } from "./files.js";
 import { isFindKey } from "./find.js";
+import { memoryOf } from "./memory.js";
 import { renderClusterStatus, renderCodePane } from "./panes.js";
 import { defaultOpening, openingAt } from "./routes.js";
 import { pageStyles } from "./styles.js";
@@ -36,7 +39,9 @@ import { Workbench } from "./workbench.js";
 
 /** @import { MenuView } from "../../ui/menu.js" */
 /** @import { StoryBar } from "../../views/player/story/story-bar.js" */
+/** @import { Draft } from "./drafts.js" */
 /** @import { ProgramEditor } from "./editor.js" */
+/** @import { View } from "./memory.js" */
 /** @import { Item } from "./menus.js" */
 /** @import { RunPosition } from "./review.js" */
 /** @import { Opening } from "./routes.js" */
@@ -48,6 +53,8 @@ import { Workbench } from "./workbench.js";
 
 /** How long the Copy link button says that it has copied, in milliseconds. */
 const COPIED_MS = 2_000;
+/** Every press starts with one of these. A screen reader may only send the click. */
+const INPUT_EVENTS = ["pointerdown", "keydown", "click"];
 
 /** <cluster-control> puts the sandbox's choice of cluster size in the site's header, which is outside this page. */
 class ClusterControl extends BaseElement {
@@ -84,16 +91,20 @@ export class WritePage extends BaseElement {
     onchange: () => this.onChange(),
     onerror: (what, error) => this.fail(what, error),
   });
-  address = new AddressBar(
-    () => this.link(),
+  address = new Address(
+    () => this.describe(),
     () => this.openAddress(),
   );
-  /** @type {Opening | null} */
-  opening = null;
-  /** The ID of the draft that was open before this program, to which a workshop solution leads back. */
-  previousId = "";
+  /** @type {string | null} the short address that was opened, such as `example/raft`, if there was one */
+  route = null;
+  /** @type {Draft | null} the draft as it was opened */
+  opened = null;
   /** False until the user does something that the address they opened doesn't describe. */
   isTouched = false;
+  /** True if the user's latest input was an edit. */
+  isTyping = false;
+  /** @type {View | null} the view to return to once the run has opened */
+  wantedView = null;
   /** The task's heading at the last update, so that a new one can be scrolled into view. */
   heading = "";
 
@@ -112,11 +123,17 @@ export class WritePage extends BaseElement {
     /** @type {MenuView | null} */
     this.menu = null;
 
-    this.cluster.addEventListener("change", () => this.onChange(this.cluster.player.isTicking));
+    this.cluster.addEventListener("change", () => this.requestUpdate());
+    this.cluster.addEventListener("screen-change", (event) =>
+      this.remember(/** @type {CustomEvent} */ (event).detail.isContinuous),
+    );
     this.cluster.addEventListener("restart", () => this.workbench.forgetFailure());
     this.cluster.addEventListener("render", () => this.control.requestUpdate());
     // The task is slotted into the cluster, but pressing it doesn't change the run.
-    this.cluster.addEventListener("pointerdown", ({ target }) => target === this.cluster && this.touch());
+    for (const type of INPUT_EVENTS) {
+      this.cluster.addEventListener(type, ({ target }) => target === this.cluster && this.touch(), true);
+      addEventListener(type, () => (this.isTyping = false), true);
+    }
     this.control.addEventListener("click", () => this.showCluster());
     this.console.addEventListener("visit", () => this.touch());
     this.console.addEventListener("close", () => this.closeConsole());
@@ -124,6 +141,7 @@ export class WritePage extends BaseElement {
     sideBySide.addEventListener("change", () => this.onResize());
     addEventListener("keydown", (event) => this.onKey(event));
     addEventListener("beforeunload", (event) => isUnsaved() && event.preventDefault());
+    addEventListener("pageshow", ({ persisted }) => persisted && this.onReturn());
     watchDrops((file) => this.openFile(file));
     watchLoadFailures((error) => this.fail("", error));
   }
@@ -165,50 +183,74 @@ export class WritePage extends BaseElement {
     this.openAddress();
   }
 
-  /** Opens what the address bar names. If that fails, the user's own program stays or is opened instead. */
+  /** Opens what the history entry holds. If that fails, the user's own program stays or is opened instead. */
   openAddress() {
-    const { address } = this;
+    const { address, workbench } = this;
+    const { fragment, memory } = address;
+    address.release();
     try {
-      this.open(openingAt(address.fragment, address.draftId));
+      this.open(openingAt(fragment, memory), "current", isProgramLink(fragment) ? null : fragment);
     } catch (error) {
-      if (!this.opening) this.open(defaultOpening());
-      address.cancel();
-      address.isProtected = true;
-      this.isTouched = false;
+      if (!workbench.draft) this.open(defaultOpening(), "none", null);
+      Object.assign(this, { opened: workbench.draft, isTouched: false });
+      address.failIfStillOpening();
       this.fail("This link can't be opened", error);
     }
   }
 
-  /** @param {string} fragment */
-  navigate(fragment) {
-    this.address.push(fragment);
-    this.openAddress();
+  /** Catches up with any edits that were made while the page was in the back/forward cache. */
+  onReturn() {
+    const { id = "", savedAt = 0 } = this.workbench.draft ?? {};
+    if ((readDraft(id)?.savedAt ?? 0) > savedAt) this.openAddress();
+  }
+
+  /** @param {string} route */
+  navigate(route) {
+    this.open(openingAt(route), "new", route);
   }
 
   /**
-   * Opens a program that has no address of its own yet.
+   * Opens a program that has no short address.
    * @param {Opening} opening
    */
   switchTo(opening) {
-    this.address.push("", opening.draft.id);
-    this.open(opening);
-    this.touch();
+    this.open(opening, "new", null);
   }
 
-  /** @param {Opening} opening */
-  open(opening) {
-    const { workbench } = this;
-    const { draft, start, claim } = opening;
+  /**
+   * @param {Opening} opening
+   * @param {import("../../playground/app/router.js").Entry} entry
+   * @param {string | null} route
+   */
+  open({ draft, start, claim, result, view }, entry, route) {
+    const { address, workbench } = this;
+    address.enter(entry);
 
-    this.opening = opening;
-    this.previousId = workbench.draft?.id ?? "";
+    Object.assign(this, { route, opened: draft, isTouched: view !== undefined, wantedView: view ?? null });
     this.notice = "";
-    this.isTouched = false;
-    this.pane = start && "text" in start ? "cluster" : "code"; // a lesson is about the picture
+    this.pane = view?.pane ?? (start && "text" in start ? "cluster" : "code"); // a lesson is about the picture
 
     this.editor.open(draft.source);
     this.showTask();
-    workbench.open(draft, start, claim);
+    workbench.open(draft, start, claim, result).then(() => view === this.wantedView && this.restoreView());
+    address.arrive();
+  }
+
+  /** @returns {View} */
+  get view() {
+    const { pane, cluster, workbench } = this;
+    const visited = workbench.running && { ...cluster.player.visited };
+    return this.wantedView ?? { pane, tab: cluster.sandbox.tab, visited };
+  }
+
+  restoreView() {
+    const { cluster, workbench, view } = this;
+    const { tab, visited } = view;
+    this.wantedView = null;
+    if (!workbench.running) return;
+
+    cluster.sandbox.openTab(tab);
+    if (visited) cluster.reportErrors(cluster.player.move(({ run }) => run.setVisited(visited)));
   }
 
   /** @param {File} file */
@@ -223,41 +265,86 @@ export class WritePage extends BaseElement {
   }
 
   touch() {
+    if (this.isTouched) return;
     this.isTouched = true;
-    this.onChange();
+    this.address.onAct();
+    this.remember();
   }
 
-  /** @param {boolean} [isPlayback] true if only time has passed */
-  onChange(isPlayback = false) {
-    const { workbench, address, cluster } = this;
+  /** @param {string} source the editor's new text */
+  onEdit(source) {
+    const { workbench } = this;
+    const id = workbench.draft?.id;
+    this.isTyping = true;
+    workbench.edit(source);
+
+    // The entry has to know which draft it shows, and is the only copy of one that the browser won't store.
+    if (workbench.draft?.id !== id) this.address.save();
+    else if (workbench.saving === "failed") this.address.onChange();
+  }
+
+  onChange() {
+    const { draft, attacking } = this.workbench;
     this.requestUpdate();
-    if (!workbench.draft) return;
-
-    const isOnLesson = cluster.hasStoryBar && cluster.story.onStory && !workbench.saving;
-    const isOwn = workbench.draft.id !== "" && !address.isProtected;
-    if (isOnLesson || !(this.isTouched || isOwn)) return;
-
-    address.draftId = workbench.draft.id;
-    address.writeSoon(isPlayback);
+    if (draft !== this.opened) this.touch();
+    this.remember(Boolean(attacking?.progress));
   }
 
-  /** Returns the fragment of a link to the program and the moment on screen. */
-  async link() {
-    const { workbench, cluster } = this;
-    await workbench.queue;
-    const { program, running, start, passed, claim } = workbench;
-    if (!program) return "";
+  /**
+   * Updates the history entry. Typing isn't urgent, because each edit is in the stored draft already.
+   * @param {boolean} [isContinuous]
+   */
+  remember(isContinuous = false) {
+    this.address.onChange(isContinuous || this.isTyping);
+  }
 
-    const waiting = start && "link" in start ? start.link : "";
-    const run = running ? await cluster.run.do("toLink", true) : waiting;
-    return encodeProgramLink({ ...program, run, passed: passed ?? claim });
+  /**
+   * Describes the screen for its history entry. A short address stays for as long as it says what is on screen.
+   * @returns {Promise<import("../../playground/app/address.js").Description>}
+   */
+  async describe() {
+    const { workbench, cluster, route } = this;
+    const isNamed = route !== null && !workbench.saving;
+    if (isNamed && !this.isTouched) return { link: route, memory: {} };
+
+    // A run that is too long for a link mustn't cost the user their program. One that was replaced is described again.
+    const run = await this.runLink().catch((error) => (error instanceof Superseded ? null : ""));
+    if (run === null) return { link: null, memory: this.address.memory };
+
+    const isOnStory = !workbench.running || (cluster.hasStoryBar && cluster.story.onStory);
+    const isOnLesson = isNamed && route.startsWith("lesson/") && isOnStory;
+    const memory = memoryOf(this, run);
+    try {
+      return { link: isOnLesson ? route : this.linkTo(run), memory };
+    } catch {
+      return { link: "", memory }; // the program is too long, and no link is better than one to an older version
+    }
+  }
+
+  /** Returns the link of the moment on screen, or of the one that is waiting for the program to load. */
+  async runLink() {
+    const { running, start } = this.workbench;
+    if (running) return this.cluster.run.do("toLink", true);
+    return start && "link" in start ? start.link : "";
+  }
+
+  /**
+   * Returns the fragment of a link to the program and one of its runs.
+   * @param {string} run
+   */
+  linkTo(run) {
+    const { program, passed, claim } = this.workbench;
+    return program ? encodeProgramLink({ ...program, run, passed: passed ?? claim }) : "";
   }
 
   async copyLink() {
     try {
-      const fragment = await this.link();
+      await this.workbench.queue;
+      const fragment = this.linkTo(await this.runLink());
       if (!(await copyText(pageAddress(fragment)))) {
-        this.address.write(fragment, this.address.draftId);
+        this.route = null;
+        this.touch();
+        await this.address.save();
         throw new Error("the browser didn't allow it. Copy the link from the address bar instead.");
       }
 
@@ -278,7 +365,6 @@ export class WritePage extends BaseElement {
     const { workbench } = this;
     if (!workbench.draft?.isTrusted) return;
 
-    this.touch();
     this.showTask();
     await workbench.attack();
 
@@ -428,8 +514,11 @@ export class WritePage extends BaseElement {
       </div>`;
   }
 
-  /** The cluster is created before the page renders, so its slotted content is rendered separately. */
-  updated() {
+  /**
+   * The cluster is created before the page renders, so its slotted content is rendered separately.
+   * @param {import("lit").PropertyValues} changed
+   */
+  updated(changed) {
     const slotted = html`${renderClusterStatus(this)}${this.showsCluster ? renderTask(this) : nothing}`;
     this.texts.during(() => render(slotted, this.cluster));
 
@@ -437,6 +526,7 @@ export class WritePage extends BaseElement {
     const heading = task?.querySelector("h1")?.textContent ?? "";
     if (heading !== this.heading) task?.firstElementChild?.scrollIntoView({ block: "nearest" });
     this.heading = heading;
+    if (changed.has("pane")) this.remember();
   }
 
   /** What screen readers are told about the attack and the link. */

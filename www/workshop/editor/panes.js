@@ -34,10 +34,7 @@ export function renderCodePane(page) {
   const isStepping = cluster.sandbox.stepper.isInCharge && getComputedStyle(cluster).visibility === "visible";
   const isClusterSpeaking = isStepping || cluster.player.state === "started";
 
-  const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
-    workbench.edit(detail);
-    page.touch();
-  };
+  const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => page.onEdit(detail);
   const onStep = (/** @type {CustomEvent<number>} */ { detail }) => {
     page.touch();
     cluster.reportErrors(move(cluster.player, detail > 0 ? "step" : "stepBack"));

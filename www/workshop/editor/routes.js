@@ -7,25 +7,31 @@ import { EXAMPLES } from "../program/examples.js";
 import { LESSONS } from "../program/lessons.js";
 import { decodeProgramLink } from "../program/link.js";
 import { WORKSHOP } from "../program/workshop.js";
-import { newDraft, readDraft, savedDrafts } from "./drafts.js";
+import { isSolution, newDraft, readDraft, savedDrafts } from "./drafts.js";
+import { recall } from "./memory.js";
 
 /** @import { ProgramLink, StageKey } from "../program/types" */
 /** @import { Draft } from "./drafts.js" */
+/** @import { Result, View } from "./memory.js" */
 /** @import { Pass, Start } from "./workbench.js" */
 
 /**
- * What to open. `isSolution` marks a workshop solution.
- * @typedef {{ draft: Draft, start?: Start, claim?: Pass | null, isSolution?: boolean }} Opening
+ * What to open. Only a history entry's memory has a `result` and a `view`.
+ * @typedef {{ draft: Draft, start?: Start, claim?: Pass | null, result?: Result, view?: View }} Opening
  */
 
 /**
  * Returns what an address opens. Throws if it's a damaged link or names something that doesn't exist.
  * @param {string} fragment the part after the #
- * @param {string} [draftId] the draft that this history entry was showing, which may be newer than its link
+ * @param {import("../../playground/app/address.js").Memory} [memory]
  * @returns {Opening}
  */
-export function openingAt(fragment, draftId = "") {
-  const own = draftId ? readDraft(draftId) : null;
+export function openingAt(fragment, memory = {}) {
+  const remembered = recall(memory);
+  if (remembered) return remembered;
+
+  // An entry from an earlier release only names its draft, which may be newer than its link.
+  const own = readDraft(String(memory.draftId ?? ""));
   if (isProgramLink(fragment)) return openLink(decodeProgramLink(fragment), own);
   if (own) return { draft: own };
   if (!fragment) return defaultOpening();
@@ -39,7 +45,7 @@ export function openingAt(fragment, draftId = "") {
 
   const step = kind === "workshop" && WORKSHOP.find(({ stage }) => !key || stage === key);
   if (!step) throw new Error("there is no such example, lesson or workshop stage");
-  const draft = savedDrafts().find(({ isWorkshop }) => isWorkshop) ?? workshopDraft(step.stage);
+  const draft = ownWorkshopDraft() ?? savedDrafts().find(isSolution) ?? workshopDraft(step.stage);
   return { draft: key ? { ...draft, stage: step.stage } : draft };
 }
 
@@ -95,6 +101,11 @@ function lessonDraft({ title, program }) {
   });
 }
 
+/** Returns the user's own workshop file that was edited last, if they have one. */
+export function ownWorkshopDraft() {
+  return savedDrafts().find((draft) => draft.isWorkshop && !isSolution(draft));
+}
+
 /**
  * Returns a new workshop file. Someone who joins at a later stage starts from the previous stage's solution.
  * @param {StageKey} stage
@@ -111,12 +122,16 @@ export function workshopDraft(stage) {
   });
 }
 
-/** @param {StageKey} stage */
-export function solutionDraft(stage) {
+/**
+ * @param {StageKey} stage
+ * @param {string} [returnsTo] the ID of the user's own draft
+ */
+export function solutionDraft(stage, returnsTo = "") {
   const index = WORKSHOP.findIndex((step) => step.stage === stage);
   const { solution: source } = WORKSHOP[index];
   const name = `Solution to stage ${index + 1}`;
-  return newDraft({ name, source, stage, isWorkshop: true, starters: stagesBefore(index + 1) });
+  const starters = stagesBefore(index + 1);
+  return newDraft({ name, source, stage, isWorkshop: true, solution: { stage, returnsTo }, starters });
 }
 
 /** @param {number} index */

@@ -108,8 +108,9 @@ function renderWarning(page) {
  */
 export function renderClaim({ workbench }, claim) {
   const stage = workbench.draft?.stage ?? "retries";
+  const claimant = workbench.saving ? "This link says your" : "The sender says this";
   return html`
-    <h1 class="long">The sender says this program passed ${groupDigits(claim.schedules)} schedules.</h1>
+    <h1 class="long">${claimant} program passed ${groupDigits(claim.schedules)} schedules.</h1>
     <p>
       That was at stage <b>${stage}</b> (${STAGE_NAMES[stage]}), with seed ${claim.seed}. A link can claim anything, so
       repeat the attack to check it.

@@ -9,6 +9,7 @@ import { findUndefinedNames } from "./undefined-names.js";
 
 /** @import { AttackOptions, AttackResult, Inspection, Mistake, Program, ProgramLink, StageKey } from "../program/types" */
 /** @import { Draft, SaveOutcome } from "./drafts.js" */
+/** @import { Result } from "./memory.js" */
 /** @import { Review } from "./review.js" */
 
 /**
@@ -20,7 +21,9 @@ import { findUndefinedNames } from "./undefined-names.js";
  * What the workbench needs from the cluster. `open` and `replay` reject if the program doesn't load, and
  * leave the previous one running. They resolve to null if there was nothing to review.
  * @typedef {object} Runner
- * @property {(program: Program, start: Start) => Promise<Review | null>} open
+ * @property {(program: Program, start: Start, isFailure?: boolean) => Promise<Review | null>} open
+ * @property {(program: Program, start: Start, link: string) => Promise<Review | null>} openChanged opens a run that
+ *   the user has made out of the failing run at `link`, and reviews the failing one
  * @property {(program: Program, isWhole: boolean) => Promise<Review | null>} replay shows the same moment of
  *   the same scenario, and reviews either the whole script or the part up to that moment
  * @property {() => Promise<Inspection>} inspect
@@ -79,6 +82,12 @@ export class Workbench {
    * @type {Start}
    */
   start = null;
+  /**
+   * The failure that the history entry remembers, until the program has loaded. It's undefined for a run from
+   * anywhere else, which counts as a failure if it has a violation.
+   * @type {Result["failure"] | undefined}
+   */
+  remembered = undefined;
   /**
    * Why the text in the editor doesn't load.
    * @type {Mistake[]}
@@ -163,17 +172,28 @@ export class Workbench {
     return [...this.undefinedNames, ...fromRunning];
   }
 
+  /** @returns {Result} */
+  get result() {
+    const { passed, reported, running, start, isReplayed } = this;
+    if (!running) return { passed, reported, failure: this.remembered };
+
+    const link = this.services.runner.isChanged && start && "link" in start ? start.link : "";
+    return { passed, reported, failure: this.failure && { link, isReplayed } };
+  }
+
   /**
    * Opens a program. Nothing is saved until the user edits it, and nothing runs unless it is trusted.
    * @param {Draft} draft
    * @param {Start} [start]
    * @param {Pass | null} [claim]
+   * @param {Result} [result]
    */
-  open(draft, start = null, claim = null) {
+  open(draft, start = null, claim = null, result = undefined) {
     this.draft = draft;
     this.saving = isUnsaved(draft) ? "failed" : draft.id ? "saved" : null;
     this.restart(start);
     this.claim = claim;
+    if (result) Object.assign(this, { passed: result.passed, reported: result.reported, remembered: result.failure });
     return this.reload();
   }
 
@@ -229,6 +249,7 @@ export class Workbench {
   restart(start) {
     this.withdraw();
     this.generation += 1;
+    this.remembered = undefined;
     Object.assign(this, { start, running: null, mistakes: [], exceptions: [], failure: null, earlier: [] });
     this.services.onchange();
   }
@@ -295,11 +316,13 @@ export class Workbench {
       const inspection = await services.runner.inspect();
       if (!isWanted()) return;
 
-      const isFailing = !running && this.start !== null && Boolean(review?.violation);
+      const remembered = running ? null : this.remembered;
+      const isFailing = this.start !== null && Boolean(remembered === undefined ? review?.violation : remembered);
+      if (isFailing && remembered?.link) this.start = { link: remembered.link };
       this.inspection = inspection;
       this.running = program;
       this.exceptions = review?.exception ? [review.exception] : [];
-      this.isReplayed = tracksFailure;
+      this.isReplayed = tracksFailure || Boolean(remembered?.isReplayed);
       this.failure = tracksFailure || isFailing ? review : null;
     });
   }
@@ -310,8 +333,10 @@ export class Workbench {
    */
   async begin(program) {
     const { runner, onerror } = this.services;
+    const { start, remembered } = this;
     try {
-      return await runner.open(program, this.start);
+      if (remembered?.link) return await runner.openChanged(program, start, remembered.link);
+      return await runner.open(program, start, remembered === undefined ? undefined : remembered !== null);
     } catch (error) {
       if (error instanceof ProgramError || !this.start) throw error;
       onerror("This link's run can't be opened, so a fresh cluster is running instead", error);

@@ -6,9 +6,9 @@ import { html, nothing } from "../../ui/element.js";
 import { capitalise, groupDigits } from "../../ui/format.js";
 import { withStarter } from "../program/starter.js";
 import { WORKSHOP } from "../program/workshop.js";
-import { passedStages, savedDrafts } from "./drafts.js";
+import { isSolution, passedStages, readDraft } from "./drafts.js";
 import { prose } from "./prose.js";
-import { solutionDraft, workshopDraft } from "./routes.js";
+import { ownWorkshopDraft, solutionDraft, workshopDraft } from "./routes.js";
 
 /** @import { StageKey } from "../program/types" */
 /** @import { Draft } from "./drafts.js" */
@@ -92,15 +92,15 @@ export function renderSetback({ workbench }) {
  * @param {WritePage} page
  * @param {Draft} draft
  */
-function renderSolutionButton(page, { stage }) {
-  const open = () => page.switchTo({ draft: solutionDraft(stage), isSolution: true });
+function renderSolutionButton(page, draft) {
+  const { id, stage, solution } = draft;
+  const open = () => page.switchTo({ draft: solutionDraft(stage, id) });
   const goBack = () => {
-    const own = savedDrafts().filter(({ isWorkshop }) => isWorkshop);
-    const draft = own.find(({ id }) => id === page.previousId) ?? own[0] ?? workshopDraft(stage);
-    page.switchTo({ draft: { ...draft, stage } });
+    const own = readDraft(solution?.returnsTo ?? "") ?? ownWorkshopDraft() ?? workshopDraft(stage);
+    page.switchTo({ draft: { ...own, stage } });
   };
 
-  const isOpen = page.opening?.isSolution && !page.workbench.saving;
+  const isOpen = isSolution(draft);
   return html`
     <button class="plain" title=${isOpen ? nothing : "Your own code stays saved"}
       @click=${isOpen ? goBack : open}>${isOpen ? "Back to my code" : "Solution"}</button>`;
