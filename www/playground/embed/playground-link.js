@@ -1,6 +1,8 @@
 // The link from a figure to its run in the playground.
 
+import { Superseded } from "../../engine/errors.js";
 import { html, nothing } from "../../ui/element.js";
+import { Saver } from "../../ui/saver.js";
 import { onSite } from "../../ui/site-root.js";
 import { playgroundUrl } from "../../ui/urls.js";
 
@@ -13,6 +15,9 @@ const isFramed = () => parent !== globalThis.self;
 export class PlaygroundLink {
   /** The run's link fragment, or an empty string if it has none. */
   fragment = "";
+  /** Identifies the moment for which the link was made. */
+  #moment = "";
+  #saver = new Saver(() => this.#refresh());
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -47,14 +52,31 @@ export class PlaygroundLink {
       );
   };
 
-  /** Makes the link open at the moment on screen. A run that is too long for a link has none. */
-  async refresh() {
-    const { run, player, program } = this.figure;
-    if (!this.isPossible) return;
+  /** @param {boolean} isContinuous */
+  onScreenChange(isContinuous) {
+    if (this.isPossible && this.figure.opener.isOpen) this.#saver.onChange(isContinuous);
+  }
 
-    const link = program ? null : run.all([["toLink", player.isFixed ? [] : [true]]]);
-    this.fragment = (await link?.then(String, () => "")) ?? "";
+  /** Makes the link open at the moment on screen. A run that is too long for a link has none. */
+  async #refresh() {
+    const { run, player, program, shown, isRemoved } = this.figure;
+    const moment = [run.revision, run.at, run.frame?.position].join();
+    const isShown = !isRemoved && (shown.parts.has("link") || program);
+    // A move that is still being made will end with another change.
+    if (!isShown || player.isBusy || moment === this.#moment) return false;
+
+    try {
+      const [link] = await run.all([["toLink", player.isFixed ? [] : [true]]]);
+      this.fragment = program ? "" : String(link);
+      if (program) program.link = program.withProgram("toLink", link);
+    } catch (error) {
+      if (error instanceof Superseded) return false;
+      this.fragment = ""; // a program keeps the last link that worked
+    }
+
+    this.#moment = moment;
     this.figure.requestUpdate();
+    return true;
   }
 
   /** @param {boolean} keepsRoom true to hold the link's place while there is none, so that its neighbours stay still */
@@ -65,9 +87,8 @@ export class PlaygroundLink {
         : nothing;
 
     const href = onSite(playgroundUrl(`#${this.fragment}`));
-    const refresh = () => this.refresh();
     return html`<a class="out" slot="out" href=${href} target="_blank" rel="noopener" aria-label=${LABEL}
-      title=${LABEL} @pointerenter=${refresh} @focus=${refresh} @click=${this.follow}>
+      title=${LABEL} @click=${this.follow}>
       <span>${LABEL}</span>
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 12l8-8M5.5 4H12v6.5"></path></svg>
     </a>`;

@@ -212,21 +212,11 @@ export class FigureProgram {
     return method === "shared" ? { ...result, here: wrap(result.here), whole: wrap(result.whole) } : result;
   }
 
-  /** Points the editor link at the current moment, just before the user is likely to follow it. */
-  async refreshLink() {
-    if (this.state !== "running") return;
-    // If the run has grown too long for a link, keep the last one that worked.
-    this.link = await this.figure.call("ask", "toLink", [true]).then(String, () => this.link);
-    this.figure.requestUpdate();
-  }
-
   renderLink() {
     if (!this.figure.playgroundLink.isPossible) return;
 
     const href = onSite(writePageUrl(this.link));
-    const refresh = () => this.refreshLink();
     return html`<a class="editor" slot="tools" href=${href} target="_blank" rel="noopener"
-      @pointerenter=${refresh} @focus=${refresh}
       @click=${this.figure.playgroundLink.follow}>Open in the editor</a>`;
   }
 
