@@ -136,6 +136,56 @@ test("a link waits for Run and leaves the user's draft alone", async ({ page }) 
   await expect(code(page)).toContainText("let mine = ;");
 });
 
+/** Reloads without `settled`, which would write any link that is still waiting. */
+async function reload(page) {
+  await page.reload();
+  await expect(page.locator("playground-stage")).toBeAttached();
+  await settled(page);
+}
+
+test("a reload keeps a failure, also once its run has been changed by keyboard", async ({ page }) => {
+  await page.goto("./write.html");
+  await page.getByRole("group", { name: "Lines to delete" }).getByRole("button").last().click();
+  await button(page, "Attack").click();
+  await settled(page);
+  const verdict = await headline(page).textContent();
+
+  await button(page, "Start").click();
+  await page.getByRole("button", { name: /^n2 / }).press("Enter");
+  await page.getByRole("menuitem", { name: /^Crash/ }).press("Enter");
+  await settled(page);
+  await reload(page);
+  await expect(headline(page)).toHaveText(verdict);
+  await expect(page.getByRole("button", { name: /^n2 .*down/ })).toBeVisible();
+
+  await button(page, "Failure").click();
+  await expect(strip(page)).toContainText(/Event (\d+) of \1/);
+  await button(page, "Put the line back").click();
+  await expect(headline(page)).toHaveText("This run no longer fails.");
+  await reload(page);
+  await expect(headline(page)).toHaveText("This run no longer fails.");
+});
+
+test("a reload keeps a run made by keyboard, the latest keystroke and the way back from a solution", async ({
+  page,
+}) => {
+  await page.goto("./write.html#workshop");
+  await page.getByRole("button", { name: /^n2 / }).press("Enter");
+  await page.getByRole("menuitem", { name: /^Crash/ }).press("Enter");
+  await settled(page);
+  await code(page).focus();
+  await page.keyboard.type("// mine ");
+  await reload(page);
+  await expect(code(page)).toContainText("// mine");
+  await expect(page.getByRole("button", { name: /^n2 .*down/ })).toBeVisible();
+
+  await button(page, "Solution").click();
+  await code(page).press("Space");
+  await reload(page);
+  await button(page, "Back to my code").click();
+  await expect(code(page)).toContainText("// mine");
+});
+
 /** Opens a program as if it were a file. */
 async function openProgram(page, source) {
   await page.goto("./write.html");

@@ -47,7 +47,12 @@ export function recall(memory) {
 
   // The draft has been edited since. As after any edit, the run is replayed and a pass no longer applies.
   const failure = result.failure?.link === "" ? { link: "", isReplayed: true } : null;
-  return { draft, start, result: { passed: null, reported: null, failure }, view: { ...view, visited: null } };
+  return {
+    draft,
+    start,
+    result: { passed: null, reported: null, failure },
+    view: { ...view, visited: null },
+  };
 }
 
 /** @param {any} pass may be null */

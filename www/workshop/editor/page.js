@@ -337,10 +337,15 @@ export class WritePage extends BaseElement {
     return program ? encodeProgramLink({ ...program, run, passed: passed ?? claim }) : "";
   }
 
+  /** Returns the fragment of a link to the program and the moment on screen. */
+  async link() {
+    await this.workbench.queue;
+    return this.linkTo(await this.runLink());
+  }
+
   async copyLink() {
     try {
-      await this.workbench.queue;
-      const fragment = this.linkTo(await this.runLink());
+      const fragment = await this.link();
       if (!(await copyText(pageAddress(fragment)))) {
         this.route = null;
         this.touch();

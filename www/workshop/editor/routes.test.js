@@ -4,11 +4,21 @@ import { stubStorage } from "../../engine/testing/fake-storage.js";
 import { EXAMPLES } from "../program/examples.js";
 import { encodeProgramLink } from "../program/link.js";
 import { WORKSHOP } from "../program/workshop.js";
-import { newDraft, saveDraft } from "./drafts.js";
-import { openingAt } from "./routes.js";
+import { deleteDraft, isUnsaved, newDraft, saveDraft } from "./drafts.js";
+import { memoryOf } from "./memory.js";
+import { openingAt, solutionDraft } from "./routes.js";
 
 const linkTo = (source) => encodeProgramLink({ source, stage: "elect", run: "", passed: null });
 const save = (fields) => saveDraft(newDraft({ name: "Mine", stage: "elect", ...fields })).draft;
+
+const PASS = { seed: 1, schedules: 500 };
+
+/** Returns what a history entry holds for a draft. */
+function remember(draft, found = {}) {
+  const result = { passed: null, reported: null, failure: null, ...found };
+  const view = { pane: "code", tab: "task", visited: null };
+  return JSON.parse(JSON.stringify(memoryOf({ workbench: { draft, claim: null, result }, view }, "run")));
+}
 
 beforeEach(() => void stubStorage());
 
@@ -43,9 +53,54 @@ test("a link to an earlier edition of an example opens today's, without waiting 
   });
 });
 
-test("a reload shows the saved draft even if the address is a keystroke behind", () => {
+test("an entry from an earlier release shows its draft, even if the address is a keystroke behind", () => {
   const { id } = save({ source: "newer" });
-  expect(openingAt(linkTo("older"), id).draft).toMatchObject({ id, source: "newer" });
+  expect(openingAt(linkTo("older"), { draftId: id }).draft).toMatchObject({ id, source: "newer" });
+});
+
+test("an opened file and its pass come back as the user's own, although neither is stored", () => {
+  const draft = newDraft({ name: "mine.js", source: "mine", stage: "elect" });
+  const opening = openingAt(linkTo("mine"), remember(draft, { passed: PASS }));
+  expect(opening).toMatchObject({ draft, claim: null, result: { passed: PASS } });
+});
+
+test("edits that are newer than the entry keep its run and its failure, but not its pass", () => {
+  const draft = save({ source: "older" });
+  const memory = remember(draft, { passed: PASS, failure: { link: "", isReplayed: false } });
+  saveDraft({ ...draft, source: "newer" });
+  expect(openingAt(linkTo("older"), memory)).toMatchObject({
+    draft: { source: "newer" },
+    start: { link: "run" },
+    result: { passed: null, failure: { isReplayed: true } },
+  });
+});
+
+test("edits that the browser refused to store come back from the entry, and are still unsaved", () => {
+  const draft = save({ source: "stored" });
+  const refused = { ...draft, source: "refused", savedAt: draft.savedAt + 1 };
+  expect(openingAt("", remember(refused)).draft).toEqual(refused);
+  expect(isUnsaved(refused)).toBe(true);
+  deleteDraft(refused.id);
+});
+
+test("a deleted draft's entry still shows it as the user's, without saving it again", () => {
+  const draft = save({ source: "mine" });
+  deleteDraft(draft.id);
+  expect(openingAt(linkTo("mine"), remember(draft)).draft).toEqual({ ...draft, id: "" });
+});
+
+test.each(["draft", "run", "claim", "result", "view"])("a memory with an unreadable %s is ignored", (key) => {
+  const memory = remember(newDraft({ name: "mine.js", source: "mine", stage: "elect" }));
+  for (const junk of [undefined, 7, [], { failure: 7 }])
+    expect(openingAt(linkTo("linked"), { ...memory, [key]: junk }).draft.source).toBe("linked");
+});
+
+test("an edited solution only takes over the workshop once it has gone on to another stage", () => {
+  save({ source: "mine", isWorkshop: true });
+  const edited = save({ ...solutionDraft("elect"), source: "edited" });
+  expect(openingAt("workshop").draft.source).toBe("mine");
+  saveDraft({ ...edited, stage: "replicate" });
+  expect(openingAt("workshop").draft.source).toBe("edited");
 });
 
 test("a workshop stage continues the user's file, or starts from the previous solution", () => {

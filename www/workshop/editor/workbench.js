@@ -193,7 +193,8 @@ export class Workbench {
     this.saving = isUnsaved(draft) ? "failed" : draft.id ? "saved" : null;
     this.restart(start);
     this.claim = claim;
-    if (result) Object.assign(this, { passed: result.passed, reported: result.reported, remembered: result.failure });
+    if (result)
+      Object.assign(this, { passed: result.passed, reported: result.reported, remembered: result.failure });
     return this.reload();
   }
 
@@ -317,7 +318,8 @@ export class Workbench {
       if (!isWanted()) return;
 
       const remembered = running ? null : this.remembered;
-      const isFailing = this.start !== null && Boolean(remembered === undefined ? review?.violation : remembered);
+      const isFailing =
+        this.start !== null && Boolean(remembered === undefined ? review?.violation : remembered);
       if (isFailing && remembered?.link) this.start = { link: remembered.link };
       this.inspection = inspection;
       this.running = program;
