@@ -108,7 +108,7 @@ async function callInEveryWay(figure, { method, args, text, placeholder }) {
   const pending = outcome(call());
   figure.remove();
   const removed = await pending;
-  parent.append(figure); // which opens its story again
+  parent.append(figure);
   return { awaited, queued, removed };
 }
 

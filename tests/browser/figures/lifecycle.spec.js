@@ -37,6 +37,8 @@ test("removed figures are garbage-collected whether or not they were opened", as
       const opened = new Promise((resolve) => figure.addEventListener("open", resolve, { once: true }));
       main.prepend(figure);
       await opened;
+      // This starts a branch in the story, whose engine is kept for as long as the figure is.
+      if (scenario.includes("caption")) await figure.crash("n1");
       await figure.play();
       made.push(figure);
     }
@@ -53,7 +55,7 @@ test("removed figures are garbage-collected whether or not they were opened", as
     );
   };
   await expect.poll(alive).toBe("");
-  expect(page.workers()).toHaveLength(0);
+  await expect.poll(() => page.workers().length).toBe(0);
 });
 
 test("a removed figure doesn't start an engine, and plays again when reinserted", async ({ page, show }) => {
@@ -72,6 +74,48 @@ test("a removed figure doesn't start an engine, and plays again when reinserted"
   await page.evaluate(() => document.querySelector("main").append(globalThis.removed));
   await proceed(page);
   await playUntil(page, caption(page), /election|leads/);
+});
+
+const LESSON = '<consensus-playground link="a-split-vote-elects-nobody/3"></consensus-playground>';
+const reinsert = (page) => page.evaluate(() => document.querySelector("main").append(globalThis.removed));
+
+test("a reinserted figure keeps its run, and follows the attributes that changed meanwhile", async ({
+  page,
+  show,
+}) => {
+  await show(figureWith(three));
+  await callFigure(page, "run", 1_000_000);
+  await callFigure(page, "crash", "n2");
+  const before = await callFigure(page, "frame");
+  await remove(page);
+  await expect.poll(() => page.workers().length).toBe(0);
+  await reinsert(page);
+  expect(await callFigure(page, "frame")).toEqual(before);
+
+  await remove(page);
+  await page.evaluate((text) => (globalThis.removed.text = text), three.replace("servers 3", "servers 5"));
+  await reinsert(page);
+  await expect(servers(page)).toHaveCount(5);
+});
+
+test("a reinserted figure keeps its other branches", async ({ page, show }) => {
+  await show(LESSON);
+  await callFigure(page, "crash", "n2");
+  const before = await callFigure(page, "branches");
+  expect(before).toHaveLength(2);
+  await remove(page);
+  await reinsert(page);
+  expect(await callFigure(page, "branches")).toEqual(before);
+});
+
+test("the link to the playground follows the keyboard", async ({ page, show }) => {
+  await show(LESSON);
+  const link = page.getByRole("link", { name: "Open in the playground" });
+  await link.focus();
+  const before = await link.getAttribute("href");
+  await page.keyboard.press("ArrowLeft");
+  await expect(link).not.toHaveAttribute("href", before);
+  expect(await link.getAttribute("href")).toContain(await callFigure(page, "toLink", true));
 });
 
 test("a figure that is removed while opening doesn't start an engine or emit events", async ({

@@ -1,0 +1,76 @@
+// Lets a figure that is removed from the page come back with its run, as it does in a tab component. Most removed
+// figures never come back, so nothing outside the element may refer to one.
+
+import { GONE } from "./opener.js";
+import { preparePrint, stopPrinting } from "./printing.js";
+
+/** @import { Host } from "../../engine/worker-host.js" */
+/** @import { Figure } from "./figure.js" */
+
+/** @type {FinalizationRegistry<Host>} closes a host once the page can no longer put its figure back */
+const keptHosts = new FinalizationRegistry((host) => host.close());
+
+export class FigureRemoval {
+  /** @type {{ wasAutoplaying: boolean } | null} null unless a removed figure's run is being kept */
+  #kept = null;
+  /** @type {Set<string>} the attributes that have changed since the figure was removed */
+  missed = new Set();
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.figure = figure;
+  }
+
+  /** Stops the figure, and releases its engine if the run can be restored in another. */
+  onRemoved() {
+    const { figure } = this;
+    const { run, connection, opener } = figure;
+    if (this.#kept) return;
+
+    const wasAutoplaying =
+      figure.canPause && figure.host.hasAttribute("autoplay") && !figure.live.results.latest;
+    stopPrinting(figure);
+    figure.stopTime();
+    run.suspend(GONE);
+    figure.host.failureNotice.hide();
+
+    if (opener.isSettled) this.#kept = { wasAutoplaying };
+    else {
+      connection.close();
+      figure.player.show();
+      opener.close();
+      return;
+    }
+
+    // A run's other branches only exist in its engine.
+    if (!run.hasBranches) return connection.close();
+    for (const host of new Set([connection.hostOf(run), connection.host]))
+      if (host) keptHosts.register(figure, host, figure);
+  }
+
+  onAttached() {
+    const { figure } = this;
+    if (this.#kept) this.#resume(this.#kept.wasAutoplaying);
+    this.#kept = null;
+
+    for (const name of this.missed) figure.follow(name);
+    this.missed.clear();
+  }
+
+  /** @param {boolean} wasAutoplaying */
+  #resume(wasAutoplaying) {
+    const { figure } = this;
+    const { pause, outcome } = figure.player.frame ?? {};
+    keptHosts.unregister(figure);
+    figure.run.resume();
+
+    figure.redrawAfter(async (cursor) => {
+      // A new engine only restores the time, which several of a story's steps may share.
+      await (outcome ? cursor.go(["narrate"]) : cursor.go());
+      if (pause && cursor.frame.pause?.line !== pause.line) await cursor.go(["seekLine", [pause.line]]);
+      if (wasAutoplaying) figure.followAutoplay();
+    });
+    figure.opener.onContent();
+    preparePrint(figure).catch(() => {}); // if this fails, the figure is printed as it appears on screen
+  }
+}
