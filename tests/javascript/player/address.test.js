@@ -48,6 +48,22 @@ test("a key that is held down stays within Safari's limit, and its last move is 
   expect(written.at(-1)).toBe("step-900");
 });
 
+test("the address doesn't change during a reload, unless the user has stayed after all", async () => {
+  const window = new EventTarget();
+  vi.stubGlobal("addEventListener", window.addEventListener.bind(window));
+  const address = addressOf({ link: "late" });
+
+  for (const [type, expected] of [
+    ["beforeunload", []],
+    ["keydown", ["late"]],
+  ]) {
+    window.dispatchEvent(new Event(type));
+    address.onChange();
+    await vi.advanceTimersByTimeAsync(10);
+    expect(written).toEqual(expected);
+  }
+});
+
 test("playback is written now and then, even if links are slow to make", async () => {
   const screen = {};
   const address = addressOf(screen, 500);
