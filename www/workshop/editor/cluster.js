@@ -141,6 +141,7 @@ export class ProgramCluster extends RunElement {
     const review = await this.withNewRun({ program, link }, (run) => reviewRun(run));
     await this.open(program, start, false);
     Object.assign(this, { script: "", isChanged: true });
+    if (review.end.position <= MAX_BY_EVENT) await this.player.move(({ run }) => run.countInEvents());
     return review;
   }
 

@@ -69,8 +69,10 @@ export function renderLesson(page) {
   const { program, next } = LESSONS.find((lesson) => lesson.title === title) ?? {};
   const content = presenter.content({ title, next: next ? { key: next, title: "" } : null });
 
-  const on = (/** @type {(detail: any) => unknown} */ handler) => (/** @type {CustomEvent} */ event) =>
+  const on = (/** @type {(detail: any) => unknown} */ handler) => (/** @type {CustomEvent} */ event) => {
+    page.touch();
     cluster.reportErrors(Promise.resolve(handler(event.detail)));
+  };
   const go = (/** @type {string} */ kind) =>
     kind === "lesson" ? page.navigate(`lesson/${next}`) : presenter.performOffer(kind);
 

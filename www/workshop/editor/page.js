@@ -14,6 +14,7 @@ import { copyText } from "../../ui/copy.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
 import { errorMessage, watchLoadFailures } from "../../ui/failure.js";
 import { capitalise, groupDigits } from "../../ui/format.js";
+import { writeEntry } from "../../ui/history.js";
 import { base, controls } from "../../ui/styles.js";
 import { chipStyles } from "../../views/player/chips.js";
 import { answerKey, isHandledByTarget, moveOf } from "../../views/player/keys.js";
@@ -273,14 +274,14 @@ export class WritePage extends BaseElement {
 
   /** @param {string} source the editor's new text */
   onEdit(source) {
-    const { workbench } = this;
+    const { workbench, address } = this;
     const id = workbench.draft?.id;
     this.isTyping = true;
     workbench.edit(source);
 
-    // The entry has to know which draft it shows, and is the only copy of one that the browser won't store.
-    if (workbench.draft?.id !== id) this.address.save();
-    else if (workbench.saving === "failed") this.address.onChange();
+    // The entry must name a new draft at once. It can't wait for a link, because the program may keep the engine busy.
+    if (workbench.draft?.id !== id) writeEntry("replaceState", memoryOf(this, address.memory.run ?? ""));
+    if (workbench.saving === "failed") address.onChange(); // the entry has the only copy
   }
 
   onChange() {
