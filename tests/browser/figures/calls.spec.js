@@ -94,6 +94,7 @@ async function callInEveryWay(figure, { method, args, text, placeholder }) {
     return { ...result, run: await figure.fingerprint(), position: (await figure.frame()).position };
   };
 
+  await figure.fromText(text);
   await figure.goToStep(2);
   const { messages, nodes } = await figure.frame();
   const { id } = messages.find(({ to }) => nodes.some(({ name, up }) => name === to && up));
