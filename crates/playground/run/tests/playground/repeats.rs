@@ -91,11 +91,17 @@ fn a_heal_shows_the_entries_that_a_follower_sets_aside_but_only_one_refusal() {
 }
 
 #[test]
-fn an_idle_cluster_shows_one_round_of_heartbeats_at_a_time() {
+fn an_idle_cluster_shows_one_whole_round_of_heartbeats_and_then_moves_by_rounds() {
     let mut run = sandbox("raft", "run 2s");
-    let (first, second) = (step(&mut *run), step(&mut *run));
-    assert_eq!([&first.title, &second.title], ["n5's heartbeat timer expires."; 2]);
-    assert_eq!(second.position - first.position, 9);
+    let cards: Vec<_> = (0..11).map(|_| step(&mut *run)).collect();
+    let events: Vec<u32> = cards.iter().map(|card| card.position - cards[0].position).collect();
+    assert_eq!(events, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 18]);
+    assert_eq!([0, 9, 10].map(|n| &cards[n].title), ["n5's heartbeat timer expires."; 3]);
+
+    for card in cards.iter().rev().skip(1) {
+        assert!(run.skip_repeats(false));
+        assert_eq!(run.position(), card.position);
+    }
 }
 
 #[test]

@@ -44,7 +44,7 @@ struct Scan {
 
 impl RunSession {
     /// Moves to the next or previous event that shows something new, or to where the story waits. If there is none
-    /// nearby, it moves by one round of heartbeats, or by one timer if nothing is sent. Returns false at either end of
+    /// nearby, it shows a round of heartbeats and then moves by whole rounds, or by one timer if nothing is sent. Returns false at either end of
     /// the run. With `combines`, it only stops at the last of several events that differ only in the server.
     pub(crate) fn skip_repeats(&mut self, forward: bool, combines: bool) -> bool {
         if !forward {
@@ -101,7 +101,26 @@ impl RunSession {
             end += 1;
         }
 
-        self.first_repeat(here..end)
+        if self.is_in_first_round() && here < end { Some(here) } else { self.first_repeat(here..end) }
+    }
+
+    /// Whether the previous step was within the first round of heartbeats that has been shown since the last action.
+    fn is_in_first_round(&self) -> bool {
+        let here = self.position();
+        let acted =
+            self.past_actions.iter().rfind(|past| past.position < here).map_or(0, |past| past.position);
+        let shown = self.stops.shown.iter().filter(|position| (acted + 1..=here).contains(position));
+        self.stops.shown.contains(&here)
+            && shown.filter(|position| self.starts_round(**position - 1)).count() == 1
+    }
+
+    /// Whether an event is a timer that sends messages.
+    fn starts_round(&self, event: u32) -> bool {
+        self.is_timer(event) && self.trace.messages.binary_search_by_key(&event, |sent| sent.sent_in).is_ok()
+    }
+
+    fn is_timer(&self, event: u32) -> bool {
+        matches!(self.trace.records[event as usize].what, What::Timer(..))
     }
 
     fn previous_stop(&mut self, combines: bool) -> Option<u32> {
@@ -117,13 +136,8 @@ impl RunSession {
     /// Returns where to stop among events that show nothing new: at the first timer that sends messages, or else at the
     /// first timer, or else at the last event.
     fn first_repeat(&self, events: impl Iterator<Item = u32> + Clone) -> Option<u32> {
-        let mut timers = events
-            .clone()
-            .filter(|event| matches!(self.trace.records[*event as usize].what, What::Timer(..)));
-        let sends =
-            |event: &u32| self.trace.messages.binary_search_by_key(event, |sent| sent.sent_in).is_ok();
-
-        timers.clone().find(sends).or_else(|| timers.next()).or_else(|| events.last())
+        let round = events.clone().find(|event| self.starts_round(*event));
+        round.or_else(|| events.clone().find(|event| self.is_timer(*event))).or_else(|| events.last())
     }
 
     /// Whether stepping stops after an event, which must have been computed.
