@@ -1,6 +1,14 @@
 // Tests what a first-time visitor sees: at first, little more than three servers and one button.
 
-import { caption, choose, playAndPress, playToOffer, server, storyButton } from "../support/cluster.js";
+import {
+  caption,
+  choose,
+  currentTime,
+  playAndPress,
+  playToOffer,
+  server,
+  storyButton,
+} from "../support/cluster.js";
 import { playFor, playUntil } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -78,12 +86,16 @@ for (const isFirstVisit of [true, false])
   test.describe(isFirstVisit ? "on a first visit" : "on a later visit", () => {
     test.use({ isFirstVisit });
 
-    test("Pause ends the opening replay without starting the story", async ({ page }) => {
+    test("the opening plays once and holds, without a Pause link", async ({ page }) => {
       await begin(page);
-      const pause = page.getByRole("button", { name: "Pause" });
-      await pause.click();
-      await playFor(page, 5_000);
-      await expect(pause).toHaveCount(0);
+      await expect(page.getByRole("button", { name: "Pause" })).toHaveCount(0);
+      await playFor(page, 8_000);
+      const savedAt = await currentTime(page);
+
+      for (let second = 0; second < 5; second += 1) {
+        await playFor(page, 1_000);
+        expect(await currentTime(page)).toBe(savedAt);
+      }
       await expect(storyButton(page)).toHaveText("Crash n1");
     });
   });

@@ -135,10 +135,9 @@ test("while paused, actions happen at the current moment without advancing time"
   await choose(page, server(page, "n1"), /^Crash/);
   await playToOffer(page, /^Crash n\d too$/);
   await page.keyboard.press("Space");
-  await expect(storyButton(page)).toHaveText("Let time run");
   await settled(page);
   const pausedAt = await currentTime(page);
-  await choose(page, server(page, "n2"), /^Crash/);
+  await storyButton(page).click();
   await playFor(page, 1_000);
   expect(await currentTime(page)).toBe(pausedAt);
   await playAndPress(page, "Let time run");

@@ -252,8 +252,7 @@ export async function halt(page) {
   // Not every screen has a pause button.
   await page.evaluate(async () => {
     const { player, page } = document.querySelector("consensus-app");
-    page.firstScreen.end(); // otherwise the first screen would loop
-    await page.firstScreen.ended;
+    page.firstScreen.end();
     player.pause();
   });
   await settled(page);
@@ -289,7 +288,7 @@ export async function frameDigest(page) {
     const frame = await app.run.do("frame");
     // The story to return to and the outcome of the user's actions belong to the visit, so links don't carry
     // them.
-    const ofRun = { ...frame, storyWaits: undefined, outcome: undefined };
+    const ofRun = { ...frame, storyWaits: undefined, userActions: undefined, outcome: undefined };
     const bytes = new TextEncoder().encode(JSON.stringify(ofRun));
     const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
     return `${frame.at} ${frame.position} ${await app.run.do("fingerprint")} ${digest.join(" ")}`;

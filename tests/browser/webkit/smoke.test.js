@@ -58,7 +58,6 @@ function playButton() {
 
 test("the page opens and the cluster starts automatically", async () => {
   const first = await waitFor(() => webkit.run(playbackState), "the page to be drawn");
-  // The first scene rests between its replays, so it may not be playing at this very moment.
   await waitFor(async () => (await webkit.run(playbackState)).isPlaying, "it to play");
   await waitFor(async () => (await webkit.run(playbackState)).clock !== first.clock, "time to pass");
   const leads = () =>

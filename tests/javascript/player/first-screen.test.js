@@ -1,11 +1,8 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { FirstScreen } from "../../../www/playground/app/first-screen.js";
 
-beforeEach(() => vi.useFakeTimers());
-afterEach(() => vi.useRealTimers());
-
-/** Returns a first screen whose story is paused at its invitation. */
-function waiting() {
+/** Returns a first screen whose story is on its way to its invitation. */
+function playing() {
   const invitation = { kind: "invite", line: 9, text: "Crash n1" };
   const player = {
     info: { story: [invitation] },
@@ -13,7 +10,7 @@ function waiting() {
     seekLine: vi.fn(async () => {}),
     runTo: vi.fn(async () => {}),
     move: (make) => make(player),
-    playTo: async () => true,
+    playTo: () => new Promise(() => {}),
   };
   const story = { onStory: true, line: 9, steps: [{ line: 3 }] };
   const reportErrors = vi.fn(async (doing) => doing);
@@ -23,21 +20,10 @@ function waiting() {
   return { firstScreen, player };
 }
 
-test("the first screen loops after a pause until the user acts", async () => {
-  const { firstScreen, player } = waiting();
+test("a user who interrupts the opening starts from the moment at which the value is saved", async () => {
+  const { firstScreen, player } = playing();
   await firstScreen.begin(player);
-  await vi.advanceTimersByTimeAsync(2_500);
-  expect(player.seekLine.mock.calls).toEqual([[3], [3]]);
   firstScreen.end();
-  await vi.runAllTimersAsync();
-  expect(player.seekLine).toHaveBeenCalledTimes(2);
+  firstScreen.end();
   expect(player.runTo).toHaveBeenCalledExactlyOnceWith(5_000_000);
-});
-
-test("the first screen doesn't loop once another run has been opened", async () => {
-  const { firstScreen, player } = waiting();
-  await firstScreen.begin(player);
-  firstScreen.stop();
-  await vi.runAllTimersAsync();
-  expect(player.seekLine).toHaveBeenCalledTimes(1);
 });

@@ -16,7 +16,7 @@ test("a new run doesn't inherit the previous run's failure", () => {
 
 test("the previous action isn't reported as having no effect while a new one is in flight", async () => {
   const player = /** @type {any} */ ({
-    frame: { ...frame, checks: { broken: [] } },
+    frame: { ...frame, checks: { broken: [] }, outcome: {} },
     info: {},
     run: {},
     state: "paused",
@@ -24,7 +24,7 @@ test("the previous action isn't reported as having no effect while a new one is 
   });
   const presenter = new Presenter(player, new Story(), () => {});
   const follow = vi.fn();
-  presenter.reaction = /** @type {any} */ ({ phase: "waiting", follow, begin: () => {}, actions: [] });
+  presenter.reaction = /** @type {any} */ ({ phase: "waiting", follow, begin: () => {} });
   const act = async () => {
     player.isActing = true;
     presenter.follow(player.frame, 16);

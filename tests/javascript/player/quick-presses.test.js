@@ -84,5 +84,5 @@ test("presses wait for an expected run, and are dropped if it doesn't open", asy
 test("the story's button only offers to heal a partition if there is one", async () => {
   const screen = await open();
   await screen.wait(screen.act(["act", ["cut n1<->n2"]]));
-  expect(screen.presenter.reaction.next.words).toBe("Restore all links");
+  expect(screen.player.frame.outcome.next.words).toBe("Restore all links");
 });

@@ -1,6 +1,7 @@
 // Checks that the page promptly describes the result of each user action, in real runs of every protocol.
 
 import { expect, test } from "vitest";
+import { resultOf } from "../../../www/views/player/consequences.js";
 import { Reaction } from "../../../www/views/player/reaction.js";
 import { Run } from "../engines.js";
 import { connectTo, openPlayer } from "./open-player.js";
@@ -49,16 +50,15 @@ function lineOf(act, { nodes }) {
 /** Performs an action and advances screen time until it has a result. */
 async function react({ player, reaction }, act) {
   const line = lineOf(act, player.frame);
-  const before = player.frame;
   await player.move((cursor) => cursor.act(["narrate"], ["act", [line]]));
-  reaction.begin(before, [["act", [line]]]);
+  reaction.begin();
   let ms = 0;
   for (; reaction.phase === "waiting" && ms < 2 * MAX_MS; ms += FRAME_MS) {
     await player.tick(FRAME_MS);
     reaction.lastFrameAt = 0;
     reaction.follow(player.frame, FRAME_MS);
   }
-  return { line, ms, text: reaction.text, harm: player.frame.harm };
+  return { line, ms, text: player.frame.outcome.watch, harm: player.frame.harm };
 }
 
 test("every action's result is described within 8 seconds, and usually within 6", async () => {
@@ -84,10 +84,9 @@ test("skipping ahead reaches the action's result, and pausing interrupts the ski
   const run = await begin("raft");
   const { player, reaction } = run;
   const crash = async () => {
-    const before = player.frame;
-    const line = lineOf("crash $", before);
+    const line = lineOf("crash $", player.frame);
     await player.move((cursor) => cursor.act(["narrate"], ["act", [line]]));
-    reaction.begin(before, [["act", [line]]]);
+    reaction.begin();
   };
   await crash();
   const skipping = reaction.skip();
@@ -96,6 +95,12 @@ test("skipping ahead reaches the action's result, and pausing interrupts the ski
   expect(reaction.phase).toBe("waiting");
   expect(player.isPlaying).toBe(false);
   await reaction.skip();
-  expect(reaction.text).toMatch(/^n\d was elected leader of term 2/);
+  expect(resultOf(player.frame).text).toMatch(/^n\d was elected leader of term 2/);
   expect(player.isPlaying).toBe(true);
+
+  await crash();
+  await crash();
+  const stalledAt = player.at;
+  await reaction.skip();
+  expect(player.at - stalledAt, "a stalled cluster has no result to skip to").toBeLessThan(4_000_000);
 });

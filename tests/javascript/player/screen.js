@@ -18,11 +18,11 @@ const RESPONSE_MS = 25;
 export class Screen {
   hasStoryBar = true;
 
-  /** @param {string} text a scenario */
-  static async open(text) {
+  /** @param {string | { link: string }} source a scenario or a link */
+  static async open(source) {
     vi.useFakeTimers();
     const screen = new this(Run);
-    await screen.wait(openPlayer(screen.connection, text, screen.player));
+    await screen.wait(openPlayer(screen.connection, source, screen.player));
     screen.presenter.reset();
     screen.story.begin(screen.player.info);
     screen.draw();

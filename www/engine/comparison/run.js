@@ -32,6 +32,7 @@ const NONE = {
   told: null,
   attempt: null,
   harm: undefined,
+  userActions: undefined,
   outcome: undefined,
   onStory: true,
   storyWaits: false,

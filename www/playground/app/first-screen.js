@@ -1,6 +1,5 @@
-// The first screen: a challenge and a single button. It replays how the value that must not be lost was
-// saved, until the user interacts or has seen it a few times. The user's actions start from the moment the
-// value is saved.
+// The first screen: a challenge and a single button. It plays once how the value that must not be lost was saved, and
+// holds there. The user's actions start from that moment.
 
 import { html } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
@@ -12,11 +11,6 @@ import { follow } from "./section-link.js";
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Page } from "../modes/types" */
 
-/**
- * How long the last frame is held before the replay restarts, in milliseconds, and how many times it plays.
- */
-const REST_MS = 2_000;
-const ROUNDS = 3;
 /** The storage key that records that the user has cut a link. */
 const CUT = "consensus-playground.cut";
 /** A time after the story's first pause, in microseconds. */
@@ -28,9 +22,8 @@ export class FirstScreen {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    this.round = 0;
-    /** @type {ReturnType<typeof setTimeout> | undefined} */
-    this.timer = undefined;
+    /** True until the replay has finished or the user has ended it. */
+    this.isReplaying = false;
   }
 
   /** The invitation shown on the first screen's button, or null once the user has moved on. */
@@ -55,14 +48,14 @@ export class FirstScreen {
   get isRuleOff() {
     const { player, story, lesson, presenter } = this.page;
     const isInvited = lesson.isFirst && story.last?.pause?.does === "without";
-    return isInvited && player.isWithoutRule && !presenter.reaction.text;
+    return isInvited && player.isWithoutRule && presenter.actionCount === 0;
   }
 
   /** The headline of the user's own run, if there is one. In the first story, it answers the challenge. */
   get headline() {
-    const { player, lesson, presenter } = this.page;
+    const { lesson, presenter } = this.page;
     const headline = presenter.feed?.headline;
-    return headline && player.frame && lesson.isFirst ? withChallenge(headline, player.frame) : headline;
+    return headline && lesson.isFirst ? withChallenge(headline) : headline;
   }
 
   /** Remembers that the user has cut a link in the first story, and no longer needs the hint. */
@@ -71,48 +64,36 @@ export class FirstScreen {
     if (lesson.isFirst && player.frame?.cuts.length && !storedText(CUT)) storeText(CUT, "yes");
   }
 
-  /** True until the replay has finished or the user has ended it. */
-  get isReplaying() {
-    return this.round > 0;
-  }
-
   /**
-   * Plays from the first caption until the value is saved, waits briefly and starts again.
+   * Plays from the first caption until the value is saved.
    * @param {import("../../views/player/cursor.js").Cursor} cursor
    * @param {boolean} [skips] true to go straight to that moment, for a user who has come back
    */
   async begin(cursor, skips = false) {
-    const { player, story, reportErrors } = this.page;
+    const { player, story } = this.page;
     if (skips || prefersReducedMotion()) {
       await cursor.runTo(LATER);
       return;
     }
 
-    this.round += 1;
+    this.isReplaying = true;
     await cursor.seekLine(story.steps[0].line);
-    if (!this.round) return; // the user interacted in the meantime
+    if (!this.isReplaying) return; // the user interacted in the meantime
 
-    player
-      .playTo(({ pause }) => pause !== null)
-      .then((isThere) => {
-        if (!isThere || !this.round) return;
-        if (this.round >= ROUNDS) return this.stop();
-        this.timer = setTimeout(() => reportErrors(player.move((next) => this.begin(next))), REST_MS);
-      });
+    player.playTo(({ pause }) => pause !== null).then((isThere) => isThere && this.stop());
   }
 
   /** Ends the replay at the moment the value is saved, so that the user's actions start from there. */
   end() {
-    if (!this.round) return;
+    if (!this.isReplaying) return;
     const { player, reportErrors } = this.page;
     this.stop();
     if (this.invitation) reportErrors(player.move((cursor) => cursor.runTo(LATER)));
   }
 
-  /** Cancels any further rounds of the replay. */
+  /** Notes that the replay is over. */
   stop() {
-    clearTimeout(this.timer);
-    this.round = 0;
+    this.isReplaying = false;
   }
 
   /**

@@ -166,15 +166,18 @@ export class Cursor {
     return runsDue ? this.jump(["proceed"], ["run", [at]]) : this.proceed();
   }
 
-  /**
-   * Returns to just before an action, and continues without it on a new branch.
-   * @param {{ position: number, at?: number }} before
-   * @param {Call[]} inverse what else it takes to undo the action, such as switching a rule back
-   */
-  undo({ position, at }, inverse = []) {
+  /** Returns to the moment before the user's last action. The run with that action is kept as a branch. */
+  async undo() {
+    const { userActions: last, storyWaits } = this.frame;
+    if (!last) return;
+    if (last.hasLeftStory && storyWaits) return this.toStory();
+
+    // If the action directly followed an event, running up to its time could play others that share that time.
+    this.#playback.interrupt();
+    const [, before] = await this.run.all([["seek", [last.position]], ["frame"]]);
     /** @type {Call[]} */
-    const wait = at === undefined ? [] : [["run", [at]]];
-    return this.jump(...inverse, ["seek", [position]], ["leave"], ...wait);
+    const wait = /** @type {Frame} */ (before).at < last.at ? [["run", [last.at]]] : [];
+    await this.jump(["leave"], ...wait);
   }
 
   /** @param {boolean} turning */

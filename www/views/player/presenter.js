@@ -1,5 +1,5 @@
 // Connects the user to a run. It decides what the story bar says, follows up on the user's actions and
-// handles the story's buttons.
+// handles the story's buttons. What the bar says only depends on the run, never on the last press.
 //
 // After an action, playback continues until there is a result (see reaction.js): a new leader, a reply to a
 // client, a violated invariant, or a cluster in which nothing more can happen. The bar shows the headline
@@ -34,7 +34,7 @@ export class Presenter {
     this.reportErrors = reportErrors;
 
     this.captions = new Captions();
-    /** Follows the results of the user's actions. */
+    /** Paces playback after the user's actions. */
     this.reaction = new Reaction(player);
 
     /**
@@ -57,6 +57,9 @@ export class Presenter {
      * so landing on one of its pauses must not start playback.
      */
     this.isReviewing = false;
+
+    /** @type {Frame | null} the last frame whose outcome was asked for */
+    this.narrated = null;
 
     /** How many times the user has restarted an unsolved puzzle. A hint appears after the second time. */
     this.restarts = 0;
@@ -111,21 +114,51 @@ export class Presenter {
     this.followImpact(frame);
     captions.follow(player);
 
+    const isReplay = player.isWithoutRule && this.actionCount === 0;
     if (!isFree || player.hasTarget) this.reaction.reset();
-    else if (!player.isActing && (this.reaction.phase || !player.isWithoutRule))
-      this.reaction.follow(frame, now);
+    else if (!player.isActing && (this.reaction.phase || !isReplay)) this.reaction.follow(frame, now);
+
+    if (isFree && !isReplay && !this.isBareScript) this.narrate(frame);
     if (this.isNarrating) this.refreshHeadline();
   }
 
   /**
-   * True if the headline describes the user's own run. A puzzle, a switched rule and a violation have their
-   * own text.
+   * Fetches a frame again with its outcome, which the engine only works out once it has been asked to.
+   * @param {Frame} frame
    */
+  narrate(frame) {
+    const { player } = this;
+    if (frame.outcome || frame === this.narrated) return;
+
+    this.narrated = frame;
+    player.hold("outcome");
+    const fetching = player.move((cursor) => cursor.run.request(["narrate"]));
+    // The player uses the same engine and reports its failures.
+    track(fetching.catch(() => {}).then(() => player.release("outcome")));
+  }
+
+  /** True if the run has no story and never had one, so nothing tells its author's actions from the user's. */
+  get isBareScript() {
+    return this.player.frame?.onStory === true && this.story.steps.length === 0;
+  }
+
+  /** The number of actions that the user has taken up to the moment on screen. */
+  get actionCount() {
+    return this.isBareScript ? 0 : (this.player.frame?.userActions?.count ?? 0);
+  }
+
+  /** True if the user controls the run, so that no story's caption applies to it. */
+  get isUsersRun() {
+    const { frame, isFixed, isWithoutRule } = this.player;
+    if (!frame || isFixed || !this.story.isFree) return false;
+    if (this.isBareScript) return Boolean(frame.outcome && (frame.userActions || !frame.caption?.authored));
+    return this.actionCount > 0 || !(frame.onStory || isWithoutRule);
+  }
+
+  /** True if the headline describes the user's own run. A puzzle and a violation have their own text. */
   get isNarrating() {
-    const { player, story, reaction } = this;
-    const { frame } = player;
-    if (!frame || frame.attempt || frame.harm || player.isFixed) return false;
-    return story.isFree && reaction.text !== "" && !reaction.seeksHarm;
+    const { attempt, harm } = this.player.frame ?? {};
+    return this.isUsersRun && !attempt && !harm;
   }
 
   /** The feed whose headline the story bar shows, if any. */
@@ -199,7 +232,9 @@ export class Presenter {
       frame,
       isPlaying,
       paused,
-      reaction: context.offer ? null : this.shownReaction,
+      isUsersRun: Boolean(frame.attempt) || (!context.offer && this.isUsersRun),
+      hasActed: this.actionCount > 0 && story.isFree && !context.offer,
+      isReacting: this.reaction.phase === "waiting" && ["started", "seeking"].includes(player.state),
     };
 
     const offer = context.offer ?? offerOf({ ...here, byHand: isManual(frame) });
@@ -214,24 +249,11 @@ export class Presenter {
     });
   }
 
-  /** The reaction to display. If the user has rewound to before it, this omits the result's caption. */
-  get shownReaction() {
-    const { reaction } = this;
-    if (reaction.hasReachedCaption) return reaction;
-    const { phase, next, did, seeksHarm } = reaction;
-    return { phase, next, did, seeksHarm, text: "", about: "", captionPosition: 0 };
-  }
-
   /** The server changed by the event that solved the puzzle. */
   get solvingServer() {
     const { frame } = this.player;
     if (!frame?.attempt?.reached) return null;
     return frame.attempt.place;
-  }
-
-  /** The number of actions the user has taken in this run. */
-  get actionCount() {
-    return this.reaction.actions.length;
   }
 
   /**
@@ -251,7 +273,7 @@ export class Presenter {
       ...(isAct && player.state !== "paused" ? timerReleaseCalls(before) : []),
     );
 
-    if (isAct) this.reaction.begin(before, calls);
+    if (isAct) this.reaction.begin();
   }
 
   /**
@@ -260,14 +282,16 @@ export class Presenter {
    */
   async performOffer(kind) {
     const { player, reaction } = this;
-    const act = reaction.next;
+    const act = player.frame?.outcome?.next;
     if (kind === "return" && player.frame?.attempt?.reached === false) this.restarts += 1;
 
     if (kind === "act" && act) {
       /** @type {Call} */
       const call = act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]];
       // An earlier press may already have taken up the offer.
-      await player.move(async (cursor) => reaction.next?.line === act.line && this.actAndPlay(cursor, call));
+      await player.move(
+        async (cursor) => cursor.frame.outcome?.next?.line === act.line && this.actAndPlay(cursor, call),
+      );
     } else if (kind === "rewatch") {
       await player.seek(this.without ?? 0);
       player.play();
@@ -280,8 +304,10 @@ export class Presenter {
     const { player, story, reaction } = this;
     return player.move(async (cursor) => {
       story.update(cursor.frame); // the previous press may not have been drawn yet
-      const isUndone = story.isFree && (await reaction.undo(cursor));
-      if (!isUndone) await goBack(cursor, story);
+      if (!story.isFree || this.actionCount === 0) return goBack(cursor, story);
+
+      reaction.reset();
+      await cursor.undo();
     });
   }
 }

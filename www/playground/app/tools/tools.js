@@ -13,7 +13,7 @@ import { renderSmallPlayback } from "../bar.js";
  * @param {import("../screens.js").Screen} screen
  */
 export function renderTools(page, { name, bar, hasTools }) {
-  const { player, runMode, firstScreen } = page;
+  const { player, runMode } = page;
   if (!player.frame) return nothing;
   if (!hasTools) return html`<span slot="tools">${renderPause(page)}${renderResume(page)}</span>`;
 
@@ -26,7 +26,6 @@ export function renderTools(page, { name, bar, hasTools }) {
       ${offersWrite ? renderWrite(page, player.frame) : nothing}
       ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
       ${bar === "none" ? renderSmallPlayback(page) : nothing}
-      ${firstScreen.isReplaying ? renderPause(page) : nothing}
     </span>`;
 }
 
@@ -39,15 +38,14 @@ function isAtGoal({ attempt, pause }) {
 }
 
 /**
- * Renders Pause while the run advances by itself.
+ * Renders Pause while the run advances by itself. The first screen's opening is too short to need it.
  * @param {Page} page
  */
 function renderPause({ player, story, runMode, firstScreen, reportErrors }) {
-  const isAdvancing = firstScreen.isReplaying || player.isPlaying || story.waiting !== "";
+  const isAdvancing = !firstScreen.isReplaying && (player.isPlaying || story.waiting !== "");
   if (!isAdvancing || runMode.content?.offer.kind === "halt") return nothing;
 
   const pause = () => {
-    if (firstScreen.invitation) return firstScreen.end();
     story.stopAutoplay();
     return reportErrors(runMode.do("halt"));
   };

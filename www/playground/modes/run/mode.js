@@ -55,11 +55,11 @@ export class RunMode {
     const outcome = modes.isProjected ? story.outcome : "";
     const leadsOn = content.offer.kind === "lesson" && content.tone !== "failure";
     const note = leadsOn && next ? `Next: ${next.title}` : "";
-    const links = [...content.links, ...this.analysisLinks];
     const detail = (story.pause?.kind === "goal" && presenter.hint) || content.detail;
 
     // Each stage adjusts the result of the one before, and the open modes have the last word.
-    const scored = { ...content, links, detail, outcome, note, ...this.scoreContent(content) };
+    const linked = { ...content, links: [...links, ...this.analysisLinks], detail, outcome, note };
+    const scored = { ...linked, ...this.scoreContent({ ...content, links }) };
     const guided = { ...scored, ...this.towardsCourse(scored) };
     return modes.barContent(firstScreen.content({ ...guided, ...this.whilePresenting(guided) }));
   }
@@ -78,6 +78,7 @@ export class RunMode {
     const cards = { kind: "cards", words: "Switch off another rule" };
     const isLost = tone === "failure" && !story.onStory;
     if (isLost && offer.kind === "return") return { offer: course, links: [offer, cards] };
+    if (presenter.impact?.lost && offer.isDestructive) return { offer: course };
     if (!isLost && !(story.onStory && story.isOver)) return {};
     if (isLost || presenter.actionCount < TRIES_BEFORE_CHALLENGE) return { links: [...links, course] };
     return offer.isDestructive ? { offer: course, links: [...links, cards] } : {};

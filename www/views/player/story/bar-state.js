@@ -1,12 +1,14 @@
 // Decides which state the story bar is in. content.js supplies the text for each state.
 
+import { actedAt, resultOf } from "../consequences.js";
+
 /** @import { Context } from "./content.js" */
 
 /**
  * When the user controls the run, and the headline doesn't apply:
  * - `solved`: they have reached a puzzle's goal.
  * - `result`: the bar reports what their last action led to.
- * - `latest-event`: there is no result to report, or they have stepped past it.
+ * - `latest-event`: the run has stopped at a later event.
  *
  * When a story is replayed with a rule off:
  * - `rule-off`: nothing has been violated.
@@ -17,7 +19,7 @@
  * - `step`: the run is at one of the steps.
  * - `between-steps`: the run is playing from one step to the next.
  *
- * When the user controls the run, unless it is a puzzle or they have switched a rule, and in a figure without a story:
+ * When the user controls the run, unless it is a puzzle, and in a figure without a story:
  * - `headline`: the bar shows the same headline as the sandbox.
  *
  * In any run:
@@ -45,30 +47,31 @@ export function barStateOf(context) {
  */
 function stateOfRun(context) {
   const { story, frame, impact, showsViolation } = context;
-  if (isUsersRun(context)) return stateInUsersRun(context);
+  if (context.isUsersRun) return stateInUsersRun(context);
   if (impact && showsViolation) return "violation";
   if (story.onStory) return stateInStory(context);
   return frame.storyWaits && frame.off.length > 0 ? stateWithRuleOff(context) : "caption";
 }
 
 /**
- * True if the user has acted, or is trying to solve a puzzle.
+ * True if the run is stopped at the very moment of its latest event, as it is after a step.
  * @param {Context} context
  */
-export function isUsersRun({ story, frame, reaction }) {
-  return story.isFree && Boolean(reaction?.text || frame.attempt);
+export function isOnEvent({ frame: { told: latest, position, at }, isPlaying }) {
+  return !isPlaying && latest?.position === position && latest.at === at;
 }
 
 /**
  * @param {Context} context
  * @returns {BarState}
  */
-function stateInUsersRun({ frame: { attempt, told: latest }, impact, reaction, isStepped }) {
-  if (attempt?.reached) return "solved";
+function stateInUsersRun(context) {
+  const { frame, impact } = context;
+  if (frame.attempt?.reached) return "solved";
   if (impact) return "violation";
-  if (!latest) return "result";
-  const isPastResult = !reaction?.text || (isStepped && latest.position > reaction.captionPosition);
-  return isPastResult ? "latest-event" : "result";
+
+  const isPastResult = isOnEvent(context) && frame.position > (resultOf(frame)?.since || actedAt(frame));
+  return isPastResult || !frame.outcome ? "latest-event" : "result";
 }
 
 /**

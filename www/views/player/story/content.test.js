@@ -113,18 +113,18 @@ test("a run that continues from the story with a rule off also ends with the eng
 });
 
 test("a user-controlled run shows the headline, and a solved puzzle says so first", () => {
-  const place = ended({ off: [], told: { text: "n2 leads term 2, because …" } });
-  const reaction = /** @type {any} */ ({
-    phase: "reporting",
-    text: "n2 was elected.",
-    about: "n2.role",
-    did: "n1 crashed",
+  const place = ended({
+    off: [],
+    told: { text: "n2 leads term 2, because …", position: 20 },
+    userActions: { summary: "n1 crashed", position: 10 },
+    outcome: { leader: { text: "n2 was elected.", about: "n2.role", since: 20 } },
   });
+  const own = { isUsersRun: true, hasActed: true };
   const headline = /** @type {any} */ ({
     titleParts: [{ kind: "plain", text: "n2 is the leader of term 2." }],
     body: [{ kind: "entry", text: "x=1", state: "committed" }],
   });
-  expect(contentOf({ ...place, reaction, headline })).toMatchObject({
+  expect(contentOf({ ...place, ...own, headline })).toMatchObject({
     heading: "Your own run",
     lastAction: "n1 crashed",
     links: [{ kind: "return", words: "Back to the story" }],
@@ -134,7 +134,7 @@ test("a user-controlled run shows the headline, and a solved puzzle says so firs
   });
   const attempt = { text: "Make n2 lead.", moves: 1, of: 3, reached: true };
   const solved = ended({ off: [], attempt, told: { text: "n2 leads." } });
-  expect(contentOf({ ...solved, reaction })).toMatchObject({
+  expect(contentOf({ ...solved, ...own })).toMatchObject({
     tone: "solved",
     headline: "Solved in 1 move.",
     detail: "n2 leads.",

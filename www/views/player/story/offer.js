@@ -1,8 +1,9 @@
 // Decides what the story's main button does. It always offers something: the next step, an action to try or
 // another lesson.
 
+import { awaitsGoal, awaitsResult } from "../consequences.js";
+
 /** @import { Frame } from "../../../engine/types" */
-/** @import { Reaction } from "../reaction.js" */
 /** @import { Story } from "./story.js" */
 
 /**
@@ -23,14 +24,13 @@
  * The state that determines the offer.
  * @typedef {object} OfferContext
  * @property {Story} story
- * @property {Pick<Frame, "storyWaits" | "attempt" | "off" | "ended" | "scriptDone">} frame
+ * @property {Frame} frame
  * @property {boolean} [byHand] true in manual mode
  * @property {boolean} isPlaying true during playback
- * @property {boolean} [paused] true if the user has paused playback
  * @property {string} [away] the label of the back button, if the user came here from another run
  * @property {NextLesson | null} [next]
- * @property {Pick<Reaction, "phase" | "next" | "seeksHarm"> | null} [reaction] the results of the user's
- *   actions
+ * @property {boolean} [hasActed] true if the user has acted in the run
+ * @property {boolean} [isReacting] true if playback is heading for an action's result, even if it is held
  * @property {boolean} [searches] true if a search for violations is available
  */
 
@@ -48,7 +48,7 @@ export function offerOf(context) {
 
   if (!away && frame.attempt) return offerInPuzzle(context, frame.attempt);
   if (away) return offer("return", away, !isPlaying);
-  if (!onStory && frame.storyWaits && frame.off.length > 0 && !context.reaction?.phase)
+  if (!onStory && frame.storyWaits && frame.off.length > 0 && !context.hasActed)
     return offerWithoutRule(context);
 
   if (isOver && next && !story.isFree)
@@ -75,9 +75,9 @@ export function offerAt({ kind, text }) {
  * @param {OfferContext} context
  * @returns {Offer}
  */
-function offerWithoutRule({ frame, isPlaying, paused }) {
+function offerWithoutRule({ frame, isPlaying }) {
   if (isPlaying) return offer("ahead", WITHOUT_RULE.skip, false);
-  if (paused && !frame.scriptDone) return offer("play", "Resume", true);
+  if (!frame.scriptDone && !frame.pause) return offer("play", "Resume", true);
   return offer("return", WITHOUT_RULE.restore, true);
 }
 
@@ -86,15 +86,15 @@ function offerWithoutRule({ frame, isPlaying, paused }) {
  * @param {OfferContext} context
  * @returns {Offer}
  */
-function offerInOwnRun({ frame, isPlaying, byHand, paused, reaction, searches }) {
+function offerInOwnRun({ frame, isPlaying, byHand, isReacting, searches }) {
   if (frame.ended) return offer("again", "Start again", true);
   if (byHand) return isPlaying ? offer("halt", "Pause", false) : offer("moment", "Next", true);
 
-  const act = reaction?.phase ? reaction.next : null;
-  if (!act || paused) return isPlaying ? offer("halt", "Pause", false) : offer("play", "Let time run", true);
+  const { next: act, seeksHarm } = frame.outcome ?? {};
+  if (act && isReacting) return offer("ahead", seeksHarm ? WITHOUT_RULE.skip : "Skip ahead", false);
+  if (!isPlaying && (!act || awaitsResult(frame))) return offer("play", "Let time run", true);
+  if (!act) return offer("halt", "Pause", false);
 
-  const { phase, seeksHarm } = reaction ?? {};
-  if (phase === "waiting") return offer("ahead", seeksHarm ? WITHOUT_RULE.skip : "Skip ahead", false);
   if (seeksHarm && searches) return offer("breaks", "What breaks?", true);
   return { ...offer("act", act.words, true), isDestructive: act.harms };
 }
@@ -105,13 +105,13 @@ function offerInOwnRun({ frame, isPlaying, byHand, paused, reaction, searches })
  * @param {NonNullable<Frame["attempt"]>} attempt
  * @returns {Offer}
  */
-function offerInPuzzle({ isPlaying, byHand, next }, { reached, moves, of }) {
+function offerInPuzzle({ frame, isPlaying, byHand, next }, { reached, moves, of }) {
   if (reached)
     return next
       ? offer("lesson", next.words ?? "Next puzzle", true)
       : offer("return", "Back to the puzzle", true);
   if (isPlaying) return offer("ahead", "Skip ahead", false);
-  if (moves >= of) return offer("return", "Try again", true);
+  if (moves >= of && !awaitsGoal(frame)) return offer("return", "Try again", true);
   return byHand ? offer("moment", "Next", true) : offer("play", "Let time run", true);
 }
 

@@ -2,6 +2,7 @@
 
 use crate::play::schedule::{end_where_broken, pause_where_broken, switched, with_config};
 use crate::play::session::{Moments, RunSession};
+use crate::play::user_actions::line_in_replay;
 use crate::views::Error;
 use protocol::{Pace, ProtocolSpec, RuleId};
 use scenario::{Line, Scenario};
@@ -29,7 +30,6 @@ impl RunSession {
         }
 
         self.replay(variant);
-        self.switched = Some((rule, on));
         Ok(())
     }
 
@@ -81,7 +81,10 @@ impl RunSession {
     /// there. In that case it moves to the last turning point before they diverge.
     fn replay(&mut self, variant: Scenario) {
         let here = self.position();
-        let line = self.cursor.line;
+        let source = self.unswitched();
+        let users_line = source.left.unwrap_or_else(|| self.users_first_line());
+        let fork_line = line_in_replay(source, users_line, &variant);
+        let unswitched = Scenario { left: Some(users_line), ..source.clone() };
 
         self.ahead_to_script_end();
         let mut other = self.for_scenario(variant);
@@ -98,8 +101,8 @@ impl RunSession {
             None => other.seek(here),
         }
 
-        other.forks_at = Some(self.forks_at.map_or(line, |fork| fork.min(line)));
-        other.unswitched = Some(self.unswitched().clone());
+        other.forks_at = Some(fork_line);
+        other.unswitched = Some(unswitched);
         other.branches = std::mem::take(&mut self.branches);
         other.keep(self.to_branch());
         *self = other;

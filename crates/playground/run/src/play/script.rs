@@ -14,7 +14,7 @@ use crate::play::past_messages::{PastMessages, looked_kinds};
 use crate::play::recorder::RecordTo;
 use check::history::BUDGET;
 use check::{Checker, Meter};
-use protocol::{ProtocolSpec, Time};
+use protocol::{ProtocolSpec, Span, Time};
 use scenario::{
     Expr, Invitation, Line, Moment, Monitor, Scenario, fill, has_values, holds, parse_caption, report,
 };
@@ -23,6 +23,9 @@ use std::sync::Arc;
 
 /// The maximum number of messages that one `deliver all` delivers.
 const MAX_DELIVERIES: usize = 10_000;
+
+/// How long a move towards a goal has to take effect. This is enough for several elections.
+const MOVE_TAKES: Span = Span::ms(5_000);
 
 /// A failed expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,6 +84,17 @@ impl Attempt {
         let cost = Cost::of(condition);
         let max_moves = u32::from(max_moves);
         Attempt { line, condition: condition.clone(), cost, max_moves, moves: 0, reached: false }
+    }
+
+    /// Returns when a move at this time should have had its effect, including any stall that the goal asks for.
+    pub(crate) fn deadline_after(&self, moved_at: Time) -> Time {
+        let mut stall = Span::ms(0);
+        self.condition.each(&mut |part| {
+            if let Expr::Stalled(span) = part {
+                stall = stall.max(*span);
+            }
+        });
+        moved_at + MOVE_TAKES + stall
     }
 }
 

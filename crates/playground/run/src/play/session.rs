@@ -15,7 +15,7 @@ use crate::play::recorder::RecordTo;
 use crate::play::repeats::Stops;
 use crate::play::script::{Progress, ScriptRunner, waits};
 use crate::play::trace_line::TraceLineWriter;
-use protocol::{ProtocolSpec, RuleId, Time};
+use protocol::{ProtocolSpec, Time};
 use scenario::{Invitation, Line, Moment, Scenario, limits, print, print_action};
 use sim::{Action, Refusal, Trace, What};
 use std::cell::OnceCell;
@@ -85,8 +85,6 @@ pub(crate) struct RunSession {
     /// The whole story, while `scenario` is one half of a story with a restored ending.
     pub(crate) two_runs: Option<TwoRunStory>,
     pub(crate) branches: Vec<Branch>,
-    /// The rule that the user last switched and its new state. Cleared by the next action.
-    pub(crate) switched: Option<(RuleId, bool)>,
     /// The scenario from before the user switched any rules or options, until they next act. A replay bends its waits
     /// to fit, so every switch starts from this one.
     pub(super) unswitched: Option<Scenario>,
@@ -116,7 +114,6 @@ impl RunSession {
             forks_at,
             two_runs: None,
             branches: Vec::new(),
-            switched: None,
             unswitched: None,
             narrates: false,
             scenario,
@@ -207,6 +204,7 @@ impl RunSession {
         self.past_actions.push(PastAction {
             position,
             at: self.head.cluster.now(),
+            line: self.head.line - 1,
             action: action.clone(),
             text: print_action(action, self.spec()),
             refused: self.head.refusal.clone(),
@@ -462,7 +460,6 @@ impl RunSession {
         self.check_size(&lines)?;
 
         self.keep_branch();
-        self.switched = None;
 
         let target = self.position() + 1;
         self.replace_script(lines);
@@ -474,10 +471,15 @@ impl RunSession {
     pub(crate) fn keep_branch(&mut self) {
         let line = self.cursor.line;
         let matters = |line: &Line| matches!(line, Line::Act { .. } | Line::Caption(_)) || waits(line);
+        // The deliveries of an unfinished `deliver all` become lines, but they aren't the user's actions.
+        let fork = self.users_first_line().min(line + self.cursor.progress.delivered.len());
+
         if self.two_runs.is_some() || self.scenario.lines[line..].iter().any(matters) {
             self.keep(self.to_branch());
             self.two_runs = None;
-            self.forks_at = Some(self.forks_at.map_or(line, |fork| fork.min(line)));
+            self.forks_at = Some(fork);
+        } else if self.forks_at.is_some() {
+            self.forks_at = Some(fork);
         }
     }
 

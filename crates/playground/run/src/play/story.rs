@@ -5,6 +5,7 @@ use crate::play::recorder::RecordTo;
 use crate::play::schedule::without_rule;
 use crate::play::script::{Progress, waits};
 use crate::play::session::{Branch, Moments, RunSession};
+use crate::play::user_actions::line_in_replay;
 use protocol::{RuleId, Time};
 use scenario::{Invitation, Line, Moment, Scenario};
 
@@ -84,7 +85,7 @@ impl RunSession {
             other.seek(self.position());
         }
 
-        other.forks_at = Some(self.forks_at.map_or(line, |fork| fork.min(line)));
+        other.forks_at = Some(line_in_replay(&self.scenario, self.users_first_line(), &other.scenario));
         other.branches = std::mem::take(&mut self.branches);
         other.keep(Branch { waits_from: line + 1, ..self.to_branch() });
         *self = other;

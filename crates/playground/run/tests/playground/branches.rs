@@ -16,6 +16,45 @@ fn opened(text: &str) -> Box<dyn Run> {
 }
 
 #[test]
+fn the_users_actions_are_the_same_in_a_link_and_in_a_replay() {
+    let story = "consensus 1\nprotocol raft\n\nrun 1s\nhold timers\ncaption \"One.\"\nstop\ncrash n1\ncaption \"Two.\"\n";
+    let count = |run: &dyn Run| run.frame().user_actions.map_or(0, |actions| actions.count);
+
+    for acts_at_end in [false, true] {
+        let mut run = opened(story);
+        run.run(Time(1_000_000));
+        if acts_at_end {
+            run.proceed();
+            run.run(Time(1_000_000));
+        }
+        assert_eq!(count(&*run), 0);
+
+        run.act("pause n2").expect("a valid action");
+        let first = run.frame().user_actions.expect("the user has acted");
+        assert_eq!((first.summary.as_str(), first.has_left_story), ("n2 paused", !acts_at_end));
+        run.run(Time(1_234_567));
+        let position = run.position();
+        run.act("crash n3").expect("a valid action");
+        run.act("release timers").expect("a valid action");
+
+        let actions = run.frame().user_actions.expect("the user has acted");
+        assert_eq!((actions.count, actions.position, actions.at), (2, position, 1_234_567));
+        let link = run.link(true).expect("every run has a link");
+        let reopened = PROTOCOLS.open_link(&link).expect("the link is valid").run;
+        assert_eq!(reopened.frame().user_actions, Some(actions));
+
+        for is_on in [false, true] {
+            run.switch_rule("one-vote-per-term", is_on).expect("the rule exists");
+            run.seek_time(Time(2_000_000));
+            assert_eq!(count(&*run), 2);
+        }
+        run.seek(position);
+        run.leave();
+        assert_eq!(count(&*run), 1);
+    }
+}
+
+#[test]
 fn a_branch_continues_where_it_was_left() {
     let mut run = opened(RUN);
     run.act("submit c1 -> n5 append x 2").expect("a valid action");

@@ -37,6 +37,8 @@ pub(super) fn whereabouts(session: &RunSession, violation: &Violation) -> Option
     let write = stored(subject);
     Some(if disks.servers.is_empty() {
         format!("{write} isn't on any disk now.")
+    } else if violation.promise == "quorum-durability" && disks.is_quorum() {
+        format!("{write} survived and is back {}.", disks.on_disks())
     } else {
         format!("{write} is now {}.", disks.on_disks())
     })

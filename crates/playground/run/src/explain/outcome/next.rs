@@ -1,6 +1,5 @@
 //! Suggests the user's next action: break something if the cluster is healthy, or repair it if it has stalled.
 
-use super::actions;
 use super::health::ClusterHealth;
 use crate::frame::{Frame, NextAct, NodeFrame};
 use crate::play::session::RunSession;
@@ -23,7 +22,7 @@ pub(super) fn next_action(session: &RunSession, health: &ClusterHealth<'_>) -> O
     };
 
     let down: Vec<Target> = frame.nodes.iter().filter(|node| !node.up).map(target).collect();
-    let tried: Vec<&Action> = actions(session).collect();
+    let tried: Vec<&Action> = session.user_actions().map(|past| &past.action).collect();
     let breaks =
         |action: &&&Action| matches!(action, Action::Crash(_) | Action::Cut { .. } | Action::Partition(_));
     let crashed = if let Some(Action::Crash(node)) = tried.iter().rfind(breaks) { Some(*node) } else { None };

@@ -12,13 +12,15 @@ fn after_write(settings: &str, script: &str) -> String {
 #[test]
 fn a_violation_says_what_happened_and_then_where_the_write_is_now() {
     let erased = "run 1500ms\ncrash n3\nfire n1 election\nrun 1s\nsubmit c1 -> n1 set x=1\nrun 1s\nwipe n1";
-    for (next, now) in [("", "on only 1 of 3"), ("restart n1\nrestart n3\nrun 3s", "on 3 of 3")] {
+    for (next, now) in
+        [("", "is now on only 1 of 3"), ("restart n1\nrestart n3\nrun 3s", "survived and is back on 3 of 3")]
+    {
         let mut run = played("raft", &format!("{erased}\n{next}"));
         let said = headline(run.as_mut());
 
         assert_eq!(run.feed(0, 0).headline.kind, HeadlineKind::Violation);
         let wanted = format!(
-            "n1 lost x=1, which was committed. x=1 is now {now} disks. Raft assumes that disks survive, but n1's was \
+            "n1 lost x=1, which was committed. x=1 {now} disks. Raft assumes that disks survive, but n1's was \
              erased."
         );
         assert!(said.starts_with(&wanted), "{said}");

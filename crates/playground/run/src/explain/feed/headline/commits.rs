@@ -27,13 +27,16 @@ impl<'a> Draft<'a> {
         self.latest.iter().copied().filter_map(Commit::of)
     }
 
-    /// Returns the last committed write that is known to have taken effect. Any command but a `set` can be refused,
-    /// which only its reply shows.
+    /// Returns the last committed write that is known to have taken effect.
     pub(super) fn last_write(&self) -> Option<Commit<'a>> {
-        self.commits().find(|Commit { write, .. }| {
-            let is_answered = matches!(self.outcome_of(write), Some(Outcome::Done(_)));
-            matches!(write.op(), Op::Set { .. }) || is_answered && !self.is_refused(write)
-        })
+        self.commits().find(|commit| self.has_taken_effect(commit.write))
+    }
+
+    /// Whether a committed write is known to have taken effect. Any command but a `set` can be refused, which only its
+    /// reply shows.
+    pub(super) fn has_taken_effect(&self, write: &Command) -> bool {
+        let is_answered = || matches!(self.outcome_of(write), Some(Outcome::Done(_)));
+        matches!(write.op(), Op::Set { .. }) || is_answered() && !self.is_refused(write)
     }
 
     pub(super) fn commit_of(&self, request: &Command) -> Option<Commit<'a>> {

@@ -20,10 +20,21 @@ impl Draft<'_> {
         self.body.push((self.disks_sentence(entry, self.submitted_write()), true));
     }
 
-    /// Says how many disks have the run's first committed write. The sentence is empty if there is none.
+    /// Says that the run's first committed write has been replaced, or else how many disks have it. The sentence is
+    /// empty if there is no such write.
     pub(super) fn first_write(&self) -> Sentence {
-        let first = self.narrator.journal.events.iter().take(super::MAX_EVENTS).find_map(Commit::of);
-        first.map(|first| self.disks_sentence(first.entry, None)).unwrap_or_default()
+        let events = &self.narrator.journal.events;
+        let Some(first) = events.iter().take(super::MAX_EVENTS).find_map(Commit::of) else {
+            return Sentence::new();
+        };
+
+        let mut writes = events.iter().rev().filter_map(Commit::of).map(|commit| commit.write);
+        let latest =
+            writes.find(|write| write.op().key() == first.write.op().key() && self.has_taken_effect(write));
+        if latest.is_some_and(|latest| latest.op() != first.write.op()) {
+            return say("{0} was replaced by a later write, not lost.", &[&self.narrator.chip(first.entry)]);
+        }
+        self.disks_sentence(first.entry, None)
     }
 
     /// Counts the disks that have a committed entry.
