@@ -58,8 +58,8 @@ export class RunMode {
     const detail = (story.pause?.kind === "goal" && presenter.hint) || content.detail;
 
     // Each stage adjusts the result of the one before, and the open modes have the last word.
-    const linked = { ...content, links: [...links, ...this.analysisLinks], detail, outcome, note };
-    const scored = { ...linked, ...this.scoreContent({ ...content, links }) };
+    const linked = { ...content, links: [...content.links, ...this.analysisLinks], detail, outcome, note };
+    const scored = { ...linked, ...this.scoreContent(content) };
     const guided = { ...scored, ...this.towardsCourse(scored) };
     return modes.barContent(firstScreen.content({ ...guided, ...this.whilePresenting(guided) }));
   }
