@@ -13,9 +13,8 @@ import { restoreRun, saveRun } from "../../views/player/saved-run.js";
 export async function describeScreen({ page, activity }) {
   const { run, player, story, presenter, lesson, modes, sandbox, router } = page;
   const { memory } = run;
-  const { restarts, hint } = presenter;
-  Object.assign(memory, { story: story.memory, puzzle: { restarts, hint } }, lesson.memory);
-  Object.assign(memory, sandbox.memory, modes.memory);
+  Object.assign(memory, { story: story.memory, presenter: presenter.memory });
+  Object.assign(memory, lesson.memory, sandbox.memory, modes.memory);
 
   // A run that has only played by itself starts again after a reload.
   const isUsers = activity.acted || lesson.key || modes.activity || router.entry === "new";
@@ -40,7 +39,7 @@ export async function restoreScreen({ page, activity }, cursor) {
 
   await restoreRun(cursor, memory.run);
   story.restore(memory.story, cursor.frame);
-  Object.assign(presenter, { restarts: memory.puzzle.restarts, hint: memory.puzzle.hint });
+  Object.assign(presenter, memory.presenter);
   lesson.jumpedTo = memory.jumpedTo;
 
   // A story goes on to its next step. A cluster of the user's own waits for them, as it does in a link.

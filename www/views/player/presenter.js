@@ -66,6 +66,11 @@ export class Presenter {
     this.hint = "";
   }
 
+  get memory() {
+    const { without, restarts, hint } = this;
+    return { without, restarts, hint };
+  }
+
   /** Resets the state for a new run. */
   reset() {
     const { player, story, reportErrors, reaction } = this;

@@ -32,7 +32,7 @@ import { MAX_FRAME_MS } from "../player/time/playback.js";
  * @property {(calls: Call[]) => Call[]} placeClients
  * @property {(target: string) => import("./action-menus.js").OwnItem[]} itemsFor
  * @property {(calls: Call[]) => boolean} wouldBranch
- * @property {(calls: Call[]) => boolean} wouldReplay
+ * @property {(cursor: Cursor, calls: Call[], seenUntil: number) => Promise<void>} keepActionsInView
  * @property {(hasBranched: boolean) => void} noteBranch
  * @property {{ marked: (frame: Frame) => Frame }} stepper
  */
@@ -494,7 +494,7 @@ export class RunElement extends BaseElement {
     const isBranching = sandbox?.wouldBranch(calls) ?? false;
     const seenUntil = cursor.run.visited.time;
     await presenter.actAndPlay(cursor, ...(sandbox?.placeClients(calls) ?? calls));
-    if (sandbox?.wouldReplay(calls)) await cursor.showFuture(seenUntil);
+    await sandbox?.keepActionsInView(cursor, calls, seenUntil);
     sandbox?.noteBranch(isBranching);
   }
 

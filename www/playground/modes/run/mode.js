@@ -131,6 +131,9 @@ export class RunMode {
     const hasKeptTrying = story.endsFree && story.isFree && presenter.actionCount >= TRIES_BEFORE_CHALLENGE;
     if (tone !== "solved" && !hasKeptTrying) return {};
 
+    // The user has never been at this puzzle's goal, so the solution is somebody else's.
+    if (tone === "solved" && !story.last) return {};
+
     const handIn = { kind: "hand-in", words: "Copy the link to your solution" };
     // A puzzle that isn't in the course was assigned, so its solution has to be handed in.
     if (tone === "solved" && !lesson.key)
