@@ -7,6 +7,7 @@ pub(super) static TOPICS: &[(Topic, RuleId)] = &[
     (Topic::Timeout, rules::FRESH_BALLOT),
     (Topic::NewTerm, rules::FRESH_BALLOT),
     (Topic::Denial(Denial::OldTerm), rules::PROMISE_HIGHER_ONLY),
+    (Topic::Denial(Denial::OldTerm), rules::REFUSE_BELOW_PROMISE),
     (Topic::Elected, rules::PROMISES_BEFORE_ACCEPT),
     (Topic::AdoptedValue, rules::ADOPT_REPORTED_VALUE),
     (Topic::NewerTerm, rules::BACK_OFF),

@@ -35,6 +35,7 @@ fn topic(what: &Happening, quorums: Quorums) -> Option<Topic> {
         Happening::LostLeader { .. } => Topic::LostLeader,
         Happening::SplitVote { .. } => Topic::Denial(Denial::AlreadyVoted),
         Happening::Denied { reason, .. } => Topic::Denial(*reason),
+        Happening::Refused { .. } => Topic::Denial(Denial::OldTerm),
         Happening::Elected { .. } => Topic::Elected,
         Happening::Recovered { found_on, .. } if found_on.is_empty() => Topic::FilledGap,
         Happening::Recovered { .. } => Topic::AdoptedValue,
@@ -57,6 +58,7 @@ fn topic(what: &Happening, quorums: Quorums) -> Option<Topic> {
         Happening::Retried { reason: Retry::Timeout, .. } | Happening::RetrySucceeded { .. } => Topic::Retry,
         Happening::Retried { reason: Retry::Unknown, .. } => Topic::UnknownOutcome,
         Happening::Retried { .. } => Topic::Rejection,
+        Happening::Installed { .. } => Topic::SnapshotChunk,
         Happening::CaughtUp { how: CatchUp::Differs(..) | CatchUp::OwnLog, .. } => return None,
         Happening::CaughtUp { behind, .. } if behind.snapshot.is_some() => Topic::SnapshotChunk,
         Happening::CaughtUp { .. } => Topic::CatchUp,
@@ -129,6 +131,10 @@ impl<'a> Why<'a> {
                         .find(|event| event.moment.position <= sent),
                 );
             }
+            Happening::Refused { proposer, term, .. } => {
+                self.rule = self.fired_rule(Verdict::Refused).or(self.rule);
+                self.election_of(*proposer, *term);
+            }
             Happening::Elected { node, term, votes } => self.elected(*node, *term, *votes),
             Happening::Recovered { node, entry, found_on } => {
                 self.recovered(*node, entry, *found_on);
@@ -159,7 +165,7 @@ impl<'a> Why<'a> {
             }
             Happening::RetrySucceeded { command, server, .. } => self.retry_succeeded(command, *server),
             Happening::Stalled { running } => self.faults(running.voters(), running.members.counted()),
-            Happening::CaughtUp { how: CatchUp::OwnLog, .. } => self.arrival(),
+            Happening::Installed { .. } | Happening::CaughtUp { how: CatchUp::OwnLog, .. } => self.arrival(),
             Happening::CaughtUp { node, behind, .. } => self.caught_up(*node, *behind),
             Happening::Violated(number) => self.violation(*number),
         }
@@ -284,7 +290,9 @@ impl<'a> Why<'a> {
         } else {
             "{0} could reach a {1} again."
         };
-        self.add(behind.returned, say(template, &[&node, &self.narrator.quorum()]));
+        if let Some(returned) = behind.returned {
+            self.add(returned, say(template, &[&node, &self.narrator.quorum()]));
+        }
 
         match behind.snapshot {
             Some((sender, moment)) => {

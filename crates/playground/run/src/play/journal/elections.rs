@@ -225,6 +225,12 @@ impl Journal {
     fn note_denial(&mut self, cx: &Context<'_>, voter: NodeId) {
         let (Some(arrival), Some(Addr::Server(candidate))) = (&cx.seen.arrival, cx.sender()) else { return };
 
+        let outdated = Topic::Denial(Denial::OldTerm);
+        if cx.family() == Some(Family::Propose) && cx.has_fired(voter, outdated, Verdict::Refused) {
+            let refused = Happening::Refused { acceptor: voter, proposer: candidate, term: arrival.term };
+            return self.push_once(refused);
+        }
+
         // Refusals don't matter to a candidate that can't reach a majority anyway.
         if cx.family() != Some(Family::Solicit) || self.lacks_quorum(&self.servers[candidate.slot()]) {
             return;

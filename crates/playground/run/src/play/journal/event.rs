@@ -73,7 +73,7 @@ pub(crate) struct Mandate {
     pub(crate) votes: Count,
 }
 
-/// An addition or a handover that a leader has given up. It isn't a key event, because a new row would renumber figures.
+/// An addition or a handover that a leader has given up.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Abandoned {
     pub(crate) leader: NodeId,
@@ -104,6 +104,8 @@ pub(crate) enum Happening {
     SplitVote { term: Term, votes: Vec<(NodeId, Count)> },
     /// Servers refused to support a candidate.
     Denied { voters: NodeSet, candidate: NodeId, term: Term, reason: Denial },
+    /// An acceptor refused a proposal, because it had promised a higher ballot.
+    Refused { acceptor: NodeId, proposer: NodeId, term: Term },
     /// A server became the leader or, in single-decree Paxos, finished phase 1.
     Elected { node: NodeId, term: Term, votes: Count },
     /// A new leader proposed what phase 1 found in a slot, or a no-op for a gap.
@@ -141,18 +143,21 @@ pub(crate) enum Happening {
     RetrySucceeded { command: Command, server: NodeId, outcome: Outcome, executions: u32 },
     /// No member can reach a majority any more.
     Stalled { running: Count },
-    /// The commit index of a server that was down or cut off has reached the cluster's.
+    /// A server installed another's snapshot, which goes up to `index`, without catching up.
+    Installed { node: NodeId, sender: NodeId, index: Index },
+    /// The commit index of a server that was behind has reached the cluster's.
     CaughtUp { node: NodeId, index: Index, behind: Behind, how: CatchUp },
     /// An invariant was violated. The number is an index into the checker's violations.
     Violated(usize),
 }
 
-/// How a server that is behind came back to the cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What has happened to a server since it fell behind.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Behind {
-    pub(crate) returned: RunPosition,
+    /// When it restarted or could reach a quorum again. `None` if it fell behind without losing its quorum.
+    pub(crate) returned: Option<RunPosition>,
     pub(crate) restarted: bool,
-    /// The sender of the last snapshot that the server has installed since, and when it did.
+    /// The sender of the last snapshot that the server has installed, and when it did.
     pub(crate) snapshot: Option<(NodeId, RunPosition)>,
 }
 
@@ -271,6 +276,16 @@ pub(crate) enum Retry {
 }
 
 impl Happening {
+    /// Whether a figure's automatic steps ignore this event, so that their published numbers don't depend on it. Such an
+    /// event must not be part of a series, because figures count the rows that they skip.
+    pub(crate) fn is_unnumbered(&self) -> bool {
+        match self {
+            Happening::Refused { .. } | Happening::Installed { .. } => true,
+            Happening::CaughtUp { behind, .. } => behind.returned.is_none(),
+            _ => false,
+        }
+    }
+
     /// Whether this is a newer version of `earlier`, which it replaces in a feed.
     pub(super) fn repeats(&self, earlier: &Happening) -> bool {
         use Happening::{CannotWin, Denied, Retried, SplitVote};

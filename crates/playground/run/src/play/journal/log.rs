@@ -4,7 +4,7 @@
 //! and compares it with the real one.
 
 use super::event::{Count, Discard, Happening, RunPosition};
-use super::{Context, Journal, LOOK_BACK, ServerState, Style};
+use super::{Context, Journal, ServerState, Style};
 use crate::play::cluster::Server;
 use check::{Checker, Chosen};
 use protocol::{
@@ -201,6 +201,8 @@ impl Journal {
 
         let (from, to) = range.into_inner();
         let current = self.read_log(cx, server, from, to.min(after.last));
+        self.note_late_entries(cx, node, before, &current);
+
         let log = &mut self.servers[node.slot()].log;
         let replaced =
             log.partition_point(|entry| entry.index < from)..log.partition_point(|entry| entry.index <= to);
@@ -239,7 +241,7 @@ impl Journal {
 
     /// Counts the servers that hold an entry or have discarded it, as `node` just has.
     fn spread(&self, node: NodeId, entry: &Entry) -> Count {
-        let earlier = self.events.iter().rev().take(LOOK_BACK).find_map(|event| match &event.what {
+        let earlier = self.latest().find_map(|event| match &event.what {
             Happening::Discarded(other) if other.entry.is_same(entry, self.spec.slots) => {
                 Some(other.spread.servers)
             }
@@ -349,7 +351,7 @@ impl Journal {
     /// have put the same command in the same slot without playing any part.
     fn in_its_ballot(&self, entry: Entry) -> Entry {
         let is_copy = |other: &Entry| other.is_same(&entry, false);
-        let mut latest = self.events.iter().rev().take(LOOK_BACK);
+        let mut latest = self.latest();
         if !self.spec.slots
             || latest.any(|event| matches!(&event.what, Happening::Recovered { entry, .. } if is_copy(entry)))
         {

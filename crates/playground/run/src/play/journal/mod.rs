@@ -8,6 +8,7 @@
 //! leader, and which acknowledgements committed an entry.
 
 mod actions;
+mod catch_up;
 mod clients;
 mod elections;
 mod event;
@@ -175,7 +176,7 @@ pub(crate) struct ServerState {
     supporters: NodeSet,
     /// The tail of the server's log, in index order.
     pub(crate) log: Vec<Entry>,
-    /// Set from when the server returns to the cluster until it has caught up.
+    /// Set from when the server is known to be behind until it has caught up.
     behind: Option<Behind>,
     /// Set while the leader reaches this server and has committed more.
     lag: Option<Lag>,
@@ -401,7 +402,7 @@ impl Journal {
 
         if old_status.is_none() {
             state.behind = (self.highest_commit > 0).then_some(Behind {
-                returned: self.now,
+                returned: Some(self.now),
                 restarted: true,
                 snapshot: None,
             });
@@ -413,31 +414,6 @@ impl Journal {
         }
         self.follow_log(cx, server, old_status);
         self.note_catch_up(cx, node);
-    }
-
-    fn note_catch_up(&mut self, cx: &Context<'_>, node: NodeId) {
-        let state = &mut self.servers[node.slot()];
-        let (Some(status), Some(Addr::Server(sender))) = (state.status, cx.sender()) else { return };
-        if let Some(behind) = &mut state.behind
-            && cx.facts_of(node).any(|fact| matches!(fact, Fact::Restored { .. }))
-        {
-            behind.snapshot = Some((sender, self.now));
-        }
-
-        let Some(behind) = state.behind.take_if(|_| status.commit >= self.highest_commit) else { return };
-        if state.role == Some(RoleKind::Leading) {
-            return;
-        }
-
-        // With slots, any server may count acceptances. Otherwise only a leader does.
-        let has_counted = cx.facts_of(node).any(|fact| matches!(fact, Fact::Counted { index: 1.., .. }));
-        let how = match self.first_disagreement(node, sender) {
-            _ if self.style() == Style::Decree => CatchUp::Complete,
-            Some(index) => CatchUp::Differs(sender, index),
-            None if has_counted && !self.spec.slots => CatchUp::OwnLog,
-            None => CatchUp::Complete,
-        };
-        self.push(Happening::CaughtUp { node, index: status.commit, behind, how });
     }
 
     /// Works out which servers can reach each other.
@@ -463,7 +439,7 @@ impl Journal {
 
             let is_behind = state.status.is_some_and(|status| status.commit < self.highest_commit);
             if was_cut_off && is_behind && state.reached().is_quorum() {
-                state.behind.get_or_insert(Behind { returned: self.now, restarted: false, snapshot: None });
+                state.behind.get_or_insert_default().returned.get_or_insert(self.now);
             }
         }
     }
@@ -507,10 +483,19 @@ impl Journal {
         self.violations = violations.len();
     }
 
-    /// Returns the latest key events, newest first. Healing the network starts afresh.
+    /// Returns the latest key events, newest first. Unnumbered ones don't count towards the limit, or they would
+    /// change which of the others are recorded.
+    fn latest(&self) -> impl Iterator<Item = &KeyEvent> {
+        let mut numbered = 0;
+        self.events.iter().rev().take_while(move |event| {
+            numbered += usize::from(!event.what.is_unnumbered());
+            numbered <= LOOK_BACK
+        })
+    }
+
+    /// Returns the latest key events since the network was healed, newest first.
     fn recent(&self) -> impl Iterator<Item = &KeyEvent> {
-        let events = self.events.iter().rev().take(LOOK_BACK);
-        events.take_while(|event| !matches!(event.what, Happening::Acted(UserAction::Heal)))
+        self.latest().take_while(|event| !matches!(event.what, Happening::Acted(UserAction::Heal)))
     }
 
     fn push(&mut self, what: Happening) {

@@ -74,6 +74,11 @@ const ELECTIONS: &[(&str, Check)] = &[
     ("{} refused {}'s term {}: {} promised a higher one.", |c| {
         c.were_asked(0, 1) && c.has_sent_in_term(1, 2)
     }),
+    ("{} refused {}'s Accept for term {}: it promised a higher one.", |c| {
+        c.arrived(1, 0).is_some_and(|one| {
+            one.family == "propose" && one.term.to_string() == c.values[2] && c.earlier(0).term.0 > one.term.0
+        })
+    }),
     ("{} was elected leader of term {} with {} votes.", |c| c.is_in_term(0, 1) && c.is_counted(2)),
     ("{} became the leader of term {} with {} votes.", |c| c.is_in_term(0, 1) && c.is_counted(2)),
     ("{} got {} votes for term {}.", |c| c.is_counted(1) && c.has_sent_in_term(0, 2)),
@@ -128,6 +133,9 @@ const MINORITIES: &[(&str, Check)] = &[
     ("{} restarted with only what was on its disk.", |c| c.node(0).up && !c.earlier(0).up),
     ("{} caught up to index {} after receiving {}'s snapshot.", |c| {
         c.node(0).commit == c.number(1) && snapshot_of(c.node(0)) > 0
+    }),
+    ("{} installed {}'s snapshot, which goes up to index {}.", |c| {
+        c.arrived(1, 0).is_some() && snapshot_of(c.node(0)) == c.number(2)
     }),
     ("{} installed {}'s snapshot.", |c| {
         c.arrived(1, 0).is_some() && snapshot_of(c.node(0)) > snapshot_of(c.earlier(0))

@@ -55,6 +55,7 @@ fn a_follower_has_not_caught_up_while_it_needs_another_snapshot() {
     );
     let mut run = played("raft\noption snapshot-after 3\noption snapshot-chunk 1", &script);
     assert!(rows(run.as_mut()).iter().all(|row| !row.contains("caught up")));
+    assert!(run.feed(0, usize::MAX).events.iter().any(|event| event.kind == KeyEventKind::Installed));
 
     let later = Time(run.at().0 + 5_000_000);
     run.run(later);
@@ -66,6 +67,43 @@ fn catch_ups(run: &mut dyn Run) -> Vec<String> {
     let events = run.feed(0, usize::MAX).events;
     let rows = events.iter().filter(|event| event.kind == KeyEventKind::CaughtUp);
     rows.map(|event| text_of(&event.sentence)).collect()
+}
+
+#[test]
+fn a_catch_up_is_reported_however_the_server_fell_behind() {
+    let ways = [
+        ("cut n1 <-> n3", "restore n1 <-> n3"),
+        ("network n1 <-> n3 loss 100%", "network n1 <-> n3 loss 0%"),
+        ("hold messages n1 -> n3", "release messages *"),
+    ];
+    for (fault, repair) in ways {
+        let script = format!(
+            "hold timers n3\nfire n1 election\nrun 300ms\n{fault}\nsubmit c1 -> n1 set x=1\nrun 300ms\n{repair}\nrun 1s"
+        );
+        assert_eq!(catch_ups(played("raft", &script).as_mut()), ["n3 caught up to index 2."], "{fault}");
+        assert_eq!(
+            catch_ups(played("multi-paxos", &script).as_mut()),
+            ["n3 caught up to slot 1."],
+            "{fault}"
+        );
+    }
+}
+
+#[test]
+fn a_new_member_is_reported_to_have_received_a_snapshot() {
+    let script = "fire n1 election\nrun 300ms\nsnapshot n1\nadd n4\nrun 1s";
+    let rows = catch_ups(played("raft\nservers 4\nmembers n1 n2 n3", script).as_mut());
+    assert!(matches!(&rows[..], [row] if row.ends_with("after receiving n1's snapshot.")), "{rows:?}");
+}
+
+#[test]
+fn a_distant_follower_is_not_behind() {
+    let writes = "submit c1 -> n1 set x=1\nrun 200ms\n".repeat(10);
+    let script =
+        format!("hold timers n3\nnetwork n1 <-> n3 latency 150ms\nfire n1 election\nrun 1s\n{writes}run 1s");
+    for protocol in ["raft", "multi-paxos"] {
+        assert_eq!(catch_ups(played(protocol, &script).as_mut()), [""; 0], "{protocol}");
+    }
 }
 
 #[test]

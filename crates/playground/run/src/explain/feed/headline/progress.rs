@@ -32,8 +32,12 @@ impl<'a> Draft<'a> {
             Happening::FromEarlierTerm { entry, .. } => narrator.commit_status(entry) == CommitStatus::Open,
             _ => false,
         });
-        // A new leader matters more than the servers that catch up with it.
-        let is_minor = |what: &Happening| is_elected && matches!(what, Happening::CaughtUp { .. });
+        // A new leader matters more than the servers that catch up with it, and a write more than its stragglers.
+        let has_written = self.newest(is_write).is_some();
+        let is_minor = |what: &Happening| match what {
+            Happening::CaughtUp { behind, .. } => is_elected || has_written && behind.returned.is_none(),
+            _ => false,
+        };
         let result = self.news.iter().find(|event| is_news(&event.what) && !is_minor(&event.what));
         let event = blocked.copied().or(self.hopeless_election(result.copied())).or(result.copied());
 
