@@ -72,6 +72,11 @@ test("a message that the network duplicates is marked as a copy", () => {
   ]);
 });
 
+test("a disk is marked when it hangs and when it recovers, but not when it's slow", () => {
+  const rows = rowsOf(played("disk n1 5ms..9ms\ndisk n2 hangs\nrun 1ms\ndisk n2 sync", 2));
+  expect(rows).toEqual(["n2: disk hangs", "n2: disk recovers"]);
+});
+
 test("a wiped disk isn't drawn as a plain crash", () => {
   expect(rowsOf(played("wipe n2", 1))).toContain("n2: disk wiped");
 });

@@ -239,6 +239,7 @@ fn network(cluster: &dyn Cluster) -> (Vec<CutView>, Vec<Vec<String>>) {
 struct Before {
     status: Option<Status>,
     is_paused: bool,
+    has_hung_disk: bool,
     commands: Vec<(Index, Content)>,
 }
 
@@ -246,8 +247,12 @@ impl Before {
     fn of(server: &dyn Server) -> Before {
         let status = server.status();
         let commands = commands(server, 0, status.map_or(0, |status| status.last));
-        Before { status, is_paused: server.is_paused(), commands }
+        Before { status, is_paused: server.is_paused(), has_hung_disk: has_hung_disk(server), commands }
     }
+}
+
+fn has_hung_disk(server: &dyn Server) -> bool {
+    server.disk_latency().waits()
 }
 
 /// Returns the last few commands in a server's log that come after one index and no later than another.
@@ -265,7 +270,8 @@ fn changed_servers(cluster: &dyn Cluster, servers: &mut [Before]) -> Vec<Diagram
 
     let mut changed = Vec::new();
     for (server, before) in cluster.servers().zip(servers) {
-        if (server.status(), server.is_paused()) == (before.status, before.is_paused) {
+        let state = (server.status(), server.is_paused(), has_hung_disk(server));
+        if state == (before.status, before.is_paused, before.has_hung_disk) {
             continue;
         }
 
@@ -289,13 +295,21 @@ fn changed_servers(cluster: &dyn Cluster, servers: &mut [Before]) -> Vec<Diagram
 
 fn describe(spec: &ProtocolSpec, server: &dyn Server) -> DiagramServer {
     let name = server.id().to_string();
+    let has_hung_disk = has_hung_disk(server);
     let (Some(status), Some(view)) = (server.status(), server.view()) else {
-        return DiagramServer { name, state: "down", kind: "idle", ..DiagramServer::default() };
+        return DiagramServer {
+            name,
+            state: "down",
+            has_hung_disk,
+            kind: "idle",
+            ..DiagramServer::default()
+        };
     };
 
     DiagramServer {
         name,
         state: if server.is_paused() { "paused" } else { "up" },
+        has_hung_disk,
         role: role_words(view.role).into_owned(),
         kind: role_kind(spec.roles[usize::from(status.role)].kind),
         term: (view.term != Term::default()).then_some(TermView(Some(view.term))),

@@ -73,6 +73,10 @@ pub struct DiagramServer {
     /// Whether the server is running. It is `unknown` where a real server's log doesn't say.
     #[cfg_attr(feature = "types", ts(type = "\"up\" | \"paused\" | \"down\" | \"unknown\""))]
     pub state: &'static str,
+    /// True if the server's writes stay pending.
+    #[serde(rename = "hasHungDisk", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
+    pub has_hung_disk: bool,
     /// The role's display name.
     pub role: String,
     /// The protocol-independent kind of role.
