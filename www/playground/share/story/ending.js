@@ -1,5 +1,5 @@
-// The last step of a story whose run ends badly. Key events don't always show that: being stuck isn't an event, and an
-// invariant is often violated long before a write is lost.
+// The last step of a story whose run ends badly or solves a puzzle. Key events don't always show that: being stuck isn't
+// an event, and an invariant is often violated long before a write is lost.
 
 import { decidesOneValue } from "../../../engine/terms.js";
 
@@ -28,6 +28,17 @@ export function endingOf({ at, position, harm, meter, chosen }, { headline, even
   const sentences = headline.dormant.length > 0 ? headline.sentences.slice(0, 1) : headline.sentences;
   const details = sentences.map((parts) => parts.map(({ text }) => text).join(""));
   return { ...ending, kind: "stalled", caption: captionOf(headline.title, details) };
+}
+
+/**
+ * Returns an event that sums up a solved puzzle.
+ * @param {Frame} frame the run's last moment
+ * @param {Feed} feed the feed at that moment
+ * @returns {StoryEvent}
+ */
+export function solutionOf({ at, position }, { headline }) {
+  const caption = `${headline.title} The puzzle is solved.`;
+  return { at, position, servers: [], action: "", isEnding: true, kind: "detail", caption };
 }
 
 /**

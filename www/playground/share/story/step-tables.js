@@ -26,21 +26,35 @@ export function storyEventsOf(events, actions) {
 export const isFault = ({ kind, info }) =>
   kind === "action" && (info?.effect === "fault" || info?.effect === "maintenance");
 
+/**
+ * True if a refusal shares a step with the election that it answers, or with another acceptor's refusal.
+ * @param {StoryEvent} last
+ * @param {StoryEvent} event
+ */
+function continuesRefusal(last, { kind, refused }) {
+  if (kind === "refused") return last.kind === "refused" && last.refused === refused;
+  return kind === "denied" && last.kind === "election" && last.servers[0] === refused;
+}
+
 export const shareChooser = new StepChooser({
   isFault,
   isRequest: ({ info }) => info?.effect === "request",
   isResult: (event) =>
-    event.isEnding || event.kind === "answered" || (event.kind === "committed" && isWrite(event)),
+    event.isEnding ||
+    event.hasSnapshot ||
+    event.kind === "answered" ||
+    (event.kind === "committed" && isWrite(event)),
   isBackdrop: (act) => keywordOf(act) === "partition",
   reactions: [
     ["elected", "recovered", "truncated", "stalled"],
     ["stepped-down", "cannot-commit", "caught-up"],
-    ["cannot-win", "retried"],
+    ["cannot-win", "retried", "denied", "refused"],
     ["election", "split-vote", "outbid"],
   ],
   repairsOf: ({ info }) => info?.lastsUntil ?? null,
   // Simultaneous faults of one kind are one step. The ending may come later than the event whose position it has.
   isSameStep: (last, event) =>
-    last.at === event.at &&
-    (last.position === event.position || (isFault(event) && keywordOf(last) === keywordOf(event))),
+    continuesRefusal(last, event) ||
+    (last.at === event.at &&
+      (last.position === event.position || (isFault(event) && keywordOf(last) === keywordOf(event)))),
 });

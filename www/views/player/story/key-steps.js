@@ -10,9 +10,12 @@
 
 /**
  * A key event or a lesser one. `action` is the scenario line that was performed at its position, or empty, and `info`
- * says what kind of action that is. `isEnding` marks the event with which Share sums up a run that went wrong.
+ * says what kind of action that is. `isEnding` marks the event with which Share sums up a run.
+ * Only Share sets the last two fields: an event with a `subject` is no repeat of one with another, and one that
+ * `isRequired` is told however long ago it happened.
  * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & Partial<Pick<KeyEvent, "sentence">>
- *   & { kind: KeyEventKind | "detail", action: string, info?: PastActionView["info"], isEnding?: boolean }} StoryEvent
+ *   & { kind: KeyEventKind | "detail", action: string, info?: PastActionView["info"], isEnding?: boolean }
+ *   & { subject?: string, isRequired?: boolean }} StoryEvent
  */
 
 /**
@@ -80,7 +83,7 @@ export class StepChooser {
     const acts = this.authorActionsOf(events);
     const ends = acts.map((act) => (this.#resultOf(act, events) ?? this.#repairOf(act, acts)).position);
     const outcomes = this.#outcomesOf(events, acts);
-    const run = { acts, ends, outcomes, harm: ruleEffectsAndViolation(events) };
+    const run = { acts, ends, outcomes, harm: alwaysTold(events) };
 
     // Start as early as possible. A long run would rather lose an episode than its most important reactions.
     /** @param {number} tiers */
@@ -214,9 +217,10 @@ export class StepChooser {
         (winner) => winner.position >= position && `${winner.servers}` === `${servers}`,
       );
       const isEmpty = content === "noop" || (kind === "committed" && !isWrite(event));
-      if (isEmpty || acts.includes(event) || (winners.length > 0 && !wins)) continue;
+      const hasLost = winners.length > 0 && !wins && !event.subject;
+      if (isEmpty || acts.includes(event) || hasLost) continue;
 
-      const subject = kind === "elected" || wins ? servers : [op?.client, op?.seq, index];
+      const subject = event.subject ?? (kind === "elected" || wins ? servers : [op?.client, op?.seq, index]);
       latest.set([stretch, kind, subject].join(), event);
     }
     return [...latest.values()].sort((a, b) => a.position - b.position);
@@ -224,10 +228,12 @@ export class StepChooser {
 }
 
 /**
- * Returns the first effect of each switched rule, which is an "action" that nobody performed, and the first violation.
+ * Returns the required events, the first violation, and the first effect of each switched rule, which is an "action"
+ * that nobody performed.
  * @param {StoryEvent[]} events
  */
-function ruleEffectsAndViolation(events) {
+function alwaysTold(events) {
   const effects = events.filter(({ kind, action, servers }) => kind === "action" && !action && servers[0]);
-  return effects.concat(events.find(({ kind }) => kind === "violation") ?? []);
+  const required = events.filter(({ isRequired }) => isRequired);
+  return effects.concat(required, events.find(({ kind }) => kind === "violation") ?? []);
 }
