@@ -1,9 +1,11 @@
 // The events between a run's key events, such as a vote that is granted or an entry that is stored. Any of them can
 // be a step, and the proposal uses a few to show how its ending came about.
 
+import { sentencesOf } from "../../../ui/format.js";
 import { record } from "../transcript/record.js";
 import { shareChooser } from "./step-tables.js";
 
+/** @import { Causes } from "../../../engine/types" */
 /** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
 /** @import { Scratch } from "./script.js" */
 
@@ -50,6 +52,22 @@ export async function detailsOf(engine, keyEvents) {
       cause: byId.get(message?.id),
       isDecisive: decisive.has(position),
     }));
+}
+
+/**
+ * Returns the sentence in which a server refused the request that a client is retrying, or an empty string.
+ * @param {Scratch} engine
+ * @param {StoryEvent} event
+ * @param {Detail[]} details
+ */
+export async function refusalBefore(engine, { kind, id, op }, details) {
+  if (kind !== "retried") return "";
+  const [{ causes }] = /** @type {Causes[]} */ (await engine.all([["causes", [id]]]));
+
+  const isCause = (/** @type {Detail} */ { position }) => causes.some((one) => one.position === position);
+  const arrival = details.findLast((detail) => detail.cause?.from === op?.client && isCause(detail));
+  const reply = details.find(({ cause }) => cause?.to === op?.client && cause?.sentIn === arrival?.position);
+  return arrival && reply ? sentencesOf(arrival.caption)[0] : "";
 }
 
 /**

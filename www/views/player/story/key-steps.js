@@ -13,7 +13,7 @@
  * says what kind of action that is. `isEnding` marks the event with which Share sums up a run.
  * Only Share sets the last two fields: an event with a `subject` is no repeat of one with another, and one that
  * `isRequired` is told however long ago it happened.
- * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & Partial<Pick<KeyEvent, "sentence">>
+ * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & Partial<Pick<KeyEvent, "id" | "sentence">>
  *   & { kind: KeyEventKind | "detail", action: string, info?: PastActionView["info"], isEnding?: boolean }
  *   & { subject?: string, isRequired?: boolean }} StoryEvent
  */
