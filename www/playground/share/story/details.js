@@ -61,7 +61,7 @@ export async function detailsOf(engine, keyEvents) {
  * @param {Detail[]} details
  */
 export async function refusalBefore(engine, { kind, id, op }, details) {
-  if (kind !== "retried") return "";
+  if (kind !== "retried" || id === undefined) return "";
   const [{ causes }] = /** @type {Causes[]} */ (await engine.all([["causes", [id]]]));
 
   const isCause = (/** @type {Detail} */ { position }) => causes.some((one) => one.position === position);
