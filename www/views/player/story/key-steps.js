@@ -11,7 +11,7 @@
 /**
  * A key event or a lesser one. `action` is the scenario line that was performed at its position, or empty, and `info`
  * says what kind of action that is. `isEnding` marks the event with which Share sums up a run.
- * Only Share sets the last two fields: an event with a `subject` is no repeat of one with another, and one that
+ * Only Share sets the last two fields: events with different `subject`s don't repeat each other, and one that
  * `isRequired` is told however long ago it happened.
  * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & Partial<Pick<KeyEvent, "id" | "sentence">>
  *   & { kind: KeyEventKind | "detail", action: string, info?: PastActionView["info"], isEnding?: boolean }
