@@ -32,10 +32,13 @@ impl<'a> Draft<'a> {
             Happening::FromEarlierTerm { entry, .. } => narrator.commit_status(entry) == CommitStatus::Open,
             _ => false,
         });
-        // A new leader matters more than the servers that catch up with it, and a write more than its stragglers.
+        // A new leader matters more than the servers that catch up with it. A server that never left would hide the
+        // last action's result, so it only gets the title for a snapshot, and not in place of a write.
         let has_written = self.newest(is_write).is_some();
         let is_minor = |what: &Happening| match what {
-            Happening::CaughtUp { behind, .. } => is_elected || has_written && behind.returned.is_none(),
+            Happening::CaughtUp { behind, .. } => {
+                is_elected || behind.returned.is_none() && (has_written || behind.snapshot.is_none())
+            }
             _ => false,
         };
         let result = self.news.iter().find(|event| is_news(&event.what) && !is_minor(&event.what));
