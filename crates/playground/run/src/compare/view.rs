@@ -201,11 +201,10 @@ fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
             tally.messages.to_string()
         }),
         counter(
-            "Bytes",
-            "The size of those messages, with their kind and the paper’s fields written as text.",
-            &|tally| tally.bytes.to_string(),
+            "Disk syncs",
+            "Writes that reached a disk, whether or not a message was waiting for them.",
+            &|tally| tally.syncs.to_string(),
         ),
-        counter("Disk syncs", "Disk writes that a server has to wait for.", &|tally| tally.syncs.to_string()),
         counter(
             "Entries overwritten",
             "Stored entries that were later replaced or deleted, not just moved into a snapshot. Each is counted once.",

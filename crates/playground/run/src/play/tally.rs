@@ -42,8 +42,6 @@ type WriteBatch = (WriteId, Option<u32>);
 pub(crate) struct Tally {
     /// The number of messages between servers.
     pub(crate) messages: u32,
-    /// The total size of those messages' fields as text.
-    pub(crate) bytes: u64,
     /// The number of writes that reached a disk.
     pub(crate) syncs: u32,
     pub(crate) entries: StoredEntries,
@@ -59,6 +57,8 @@ pub(crate) struct Tally {
     causes: Vec<Cause>,
     begun: Vec<Vec<WriteBatch>>,
     booted: Option<NodeId>,
+    /// False until a server has booted. Presets are reported before that, as requests and writes that the run never made.
+    has_started: bool,
     /// The links that were cut after the latest action.
     cuts: Vec<(Addr, Addr)>,
 }
@@ -152,9 +152,6 @@ impl Recorder for Tally {
     fn sent(&mut self, message: &Message<'_>, _: &ProtocolSpec) {
         if let Kind::Protocol(_) = message.kind {
             self.messages += 1;
-            let fields = message.body.fields();
-            // Count one byte for the kind, plus each field and its separator.
-            self.bytes += 1 + fields.iter().map(|(_, value)| value.len() as u64 + 1).sum::<u64>();
         }
 
         // Message IDs are consecutive, so they can index `causes`.
@@ -164,7 +161,7 @@ impl Recorder for Tally {
     }
 
     fn wrote(&mut self) {
-        self.syncs += 1;
+        self.syncs += u32::from(self.has_started);
     }
 
     fn crashed(&mut self, node: NodeId) {
@@ -173,10 +170,11 @@ impl Recorder for Tally {
 
     fn booted(&mut self, node: NodeId) {
         self.booted = Some(node);
+        self.has_started = true;
     }
 
     fn invoked(&mut self) {
-        self.requests += 1;
+        self.requests += u32::from(self.has_started);
     }
 
     fn concluded(&mut self, operation: &Operation) {
