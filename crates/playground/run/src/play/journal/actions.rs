@@ -3,8 +3,8 @@
 use super::event::{Abandoned, Happening, UserAction};
 use super::{Context, Journal};
 use crate::play::cluster::{Cluster, Server};
-use protocol::{Fact, NodeId, NodeSet, RoleKind, Verdict};
-use sim::{Action, Addr, Place};
+use protocol::{Fact, MemberChange, NodeId, NodeSet, RoleKind, Verdict};
+use sim::{Action, Addr, Change, Place, Target};
 
 impl Journal {
     /// Records an action that has just been performed.
@@ -70,12 +70,23 @@ fn resolved(cx: &Context<'_>, action: &Action) -> Option<UserAction> {
         Action::ReleaseTimers(None) => UserAction::ReleaseTimers,
         Action::Cut { from, to, .. } => UserAction::Cut { from: addr(from)?, to: addr(to)? },
         Action::Restore { a, b } => UserAction::Restore(addr(a)?, addr(b)?),
+        Action::Change { change, .. } => UserAction::Change(member_change(cx.cluster, change)?),
         Action::Fire { .. } => UserAction::Fire(cx.node()?),
         Action::Snapshot(_) => cx.seen.facts.iter().find_map(|(node, fact)| match fact {
             Fact::Compacted { index } => Some(UserAction::Snapshot(*node, *index)),
             _ => None,
         })?,
         _ => return None,
+    })
+}
+
+fn member_change(cluster: &dyn Cluster, change: &Change) -> Option<MemberChange> {
+    let node = |target: &Target| cluster.node(*target).ok();
+    Some(match change {
+        Change::Add(target) => MemberChange::Add(node(target)?),
+        Change::Learn(target) => MemberChange::Learn(node(target)?),
+        Change::Remove(target) => MemberChange::Remove(node(target)?),
+        Change::To(targets) => MemberChange::To(NodeSet::of(targets.iter().filter_map(node))),
     })
 }
 

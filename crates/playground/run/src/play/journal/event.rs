@@ -2,7 +2,8 @@
 
 use super::log::Entry;
 use protocol::{
-    ClientId, Command, Denial, Firing, Index, Members, NodeId, NodeSet, Op, RuleId, Span, Term, Time,
+    ClientId, Command, Denial, Firing, Index, MemberChange, Members, NodeId, NodeSet, Op, RuleId, Span, Term,
+    Time,
 };
 use sim::{Addr, Outcome};
 
@@ -226,6 +227,8 @@ pub(crate) enum UserAction {
     Fire(NodeId),
     /// The server took a snapshot up to this index.
     Snapshot(NodeId, Index),
+    /// A leader was asked to change the membership.
+    Change(MemberChange),
     /// Automatic retries were switched on or off.
     SwitchRetries,
     /// All held timers were released.
