@@ -26,7 +26,7 @@ pub(super) fn whereabouts(session: &RunSession, violation: &Violation) -> Option
         .map(|operation| operation.command.hash())
         .collect();
     let mut earlier = checker.chosen().iter().rev().filter(|chosen| chosen.position <= violation.position);
-    let disks = copies(&session.cursor, earlier.find(|chosen| hashes.contains(&chosen.content))?);
+    let disks = copies(&session.cursor, &[earlier.find(|chosen| hashes.contains(&chosen.content))?]);
 
     // A copy that follows a damaged entry will go when its server restarts, so the count would be too high.
     let mut holders = disks.servers.iter().filter_map(|node| cluster.server(node));
@@ -40,7 +40,7 @@ pub(super) fn whereabouts(session: &RunSession, violation: &Violation) -> Option
     } else if violation.promise == "quorum-durability" && disks.is_quorum() {
         format!("{write} survived and is back {}.", disks.on_disks())
     } else {
-        format!("{write} is now {}.", disks.on_disks())
+        format!("{write} is now {}.", disks.on_disks(&session.cursor))
     })
 }
 

@@ -39,5 +39,36 @@ fn a_write_that_is_on_no_disk_is_lost() {
 #[test]
 fn only_the_members_disks_count() {
     let said = after_write("raft\nservers 5\nmembers n1 n2 n3", "crash n1\ncrash n2\nrun 1s");
+    assert!(said.contains("x=1 is safe on 3 of 3 voters' disks."), "{said}");
+}
+
+#[test]
+fn a_write_stays_on_the_disk_while_a_snapshot_is_being_saved() {
+    for protocol in ["raft", "multi-paxos", "zab"] {
+        let said = after_write(&format!("{protocol}\nservers 1"), "disk n1 hangs\nsnapshot n1\npause n1");
+        assert!(said.contains("x=1 is safe on 1 of 1 disks."), "{protocol}: {said}");
+    }
+}
+
+#[test]
+fn a_snapshot_that_is_still_being_installed_is_not_a_copy() {
+    let script = "run 1500ms\ncrash n3\nrun 1s\nsubmit c1 -> leader set x=1\nrun 1s\nsnapshot n1\nsnapshot n2\n\
+                  disk n3 hangs\nrestart n3\nuntil n3.snapshot > 0 within 2s\ncrash n1\ncrash n2";
+    let said = headline(played("raft\noption pre-vote on", script).as_mut());
+    assert!(said.contains("x=1 is safe on 2 of 3 disks."), "{said}");
+}
+
+#[test]
+fn a_write_that_was_committed_twice_is_on_every_disk_that_has_either_entry() {
+    // n1 can't commit x=1, and n2 appends c1's retry before it has committed the first attempt.
+    let script = "run 1500ms\nfire n1 election\nrun 500ms\nhold messages n2->n1\nhold messages n3->n1\n\
+                  submit c1 -> n1 set x=1\nrun 100ms\npause n1\nhold messages AppendEntriesReply\nfire n2 election\n\
+                  run 3s\nrelease messages *\nrun 200ms\npause n2";
+    let mut run = played("raft", script);
+    let frame = run.frame();
+    let entries = frame.nodes.iter().map(|node| node.cells.iter().filter(|cell| cell.chip == "x=1").count());
+    assert_eq!(entries.collect::<Vec<_>>(), [1, 2, 2]);
+
+    let said = headline(run.as_mut());
     assert!(said.contains("x=1 is safe on 3 of 3 disks."), "{said}");
 }

@@ -20,17 +20,23 @@ const CLAIMS: &[(&str, Check)] = &[
     ("The cluster has stalled.", |_, frame| !frame.meter.connected || is_reconfiguring(frame)),
     ("The cluster is still stalled.", |_, frame| !frame.meter.connected || is_reconfiguring(frame)),
     ("{} is safe on {} of {} disks.", |gaps, frame| {
-        let mut committed = frame.nodes.iter().flat_map(|node| &node.cells).filter(|cell| cell.chosen);
-        // The frame no longer has the write's index once every server has compacted it.
-        let Some(write) = committed.rfind(|cell| gaps[0].ends_with(&cell.chip)) else { return true };
-        let is_copy = |cell: &CellView| match cell.snapshot_from {
-            Some(_) => cell.index >= write.index,
-            None => cell.index == write.index && cell.chosen,
+        let cells = frame.nodes.iter().flat_map(|node| &node.cells);
+        let writes: Vec<&CellView> =
+            cells.filter(|cell| cell.chosen && gaps[0].ends_with(&cell.chip)).collect();
+        let is_copy = |cell: &CellView| {
+            writes.iter().any(|write| match cell.snapshot_from {
+                Some(_) => cell.index >= write.index,
+                None => cell.index == write.index && cell.chosen,
+            })
         };
         let members = || frame.nodes.iter().filter(|node| node.membership.is_none());
         let disks = members().filter(|node| node.cells.iter().any(|cell| cell.durable && is_copy(cell)));
-        is_reconfiguring(frame)
-            || [gaps[1], gaps[2]] == [disks.count(), members().count()].map(|count| count.to_string())
+        let whose = if members().count() < frame.nodes.len() { " voters'" } else { "" };
+
+        // The frame no longer has the write's index once every server has compacted it.
+        writes.is_empty()
+            || is_reconfiguring(frame)
+            || [gaps[1], gaps[2]] == [disks.count().to_string(), format!("{}{whose}", members().count())]
     }),
     ("The cluster is stuck.", |_, frame| frame.meter.stuck.is_some()),
     ("It has made no progress for at least 5 s, although {}.", |gaps, frame| {

@@ -37,10 +37,14 @@ impl Draft<'_> {
         self.disks_sentence(first.entry, None)
     }
 
-    /// Counts the disks that have a committed entry.
+    /// Counts the disks that have a committed entry. A retry may have committed the same write at another index too.
     pub(super) fn disks_with(&self, entry: &Entry) -> Count {
         let runner = self.narrator.runner;
-        chosen_at(&runner.checker, entry.index).map(|chosen| copies(runner, chosen)).unwrap_or_default()
+        let repeats =
+            self.commits().filter(|commit| commit.entry.index != entry.index && entry.is_for(commit.write));
+        let indexes = repeats.map(|commit| commit.entry.index).chain([entry.index]);
+        let chosen: Vec<_> = indexes.filter_map(|index| chosen_at(&runner.checker, index)).collect();
+        copies(runner, &chosen)
     }
 
     fn disks_sentence(&self, entry: &Entry, rival: Option<&Command>) -> Sentence {
@@ -54,6 +58,6 @@ impl Draft<'_> {
             let safe = narrator.in_general("{0} is safe {1}.").filter(|_| is_safe);
             (safe.unwrap_or("{0} is {1}."), narrator.state_of(entry))
         };
-        say(template, &[&narrator.entry_beside(entry, state, rival), &disks.on_disks()])
+        say(template, &[&narrator.entry_beside(entry, state, rival), &disks.on_disks(narrator.runner)])
     }
 }
