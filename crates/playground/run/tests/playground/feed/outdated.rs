@@ -111,3 +111,32 @@ fn a_write_that_is_committed_at_another_index_was_not_left_uncommitted() {
          submit c2 -> n2 set x=16; run 20ms; heal; run 1500ms",
     );
 }
+
+#[test]
+fn a_ballot_from_before_a_restart_was_not_started_by_the_heal() {
+    let script = "run 1500ms\npartition n3 c1 | n1 n2 n4 c2\nsubmit c1 -> n3 set x=2\nrun 2500ms\npartition n1\nrun 60ms\n\
+                  submit c1 -> n2 set x=6\nrun 1500ms\ncrash n1\nrun 400ms\npartition n3 c1 | n1 n2 n4 c2\nrun 60ms\n\
+                  restart n1\nheal\nrun 150ms";
+    let text =
+        headline(played("multi-paxos\nservers 4\nclients 2\nseed 78\nauto-retry off", script).as_mut());
+    assert!(
+        text.starts_with("n2 saw a newer ballot and stepped down. It learned of ballot 5.1 from n1."),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_server_on_the_leaders_side_is_not_cut_off() {
+    // n2 still goes by the old members, of which it only reaches two.
+    let script = "run 1500ms\nhold timers n2\nhold timers n3\nhold timers n4\nhold messages n5->n2\nremove n3\nrun 500ms\n\
+                  remove n4\nrun 500ms\npartition n1 n3 n4 | n2 n5";
+    let text = headline(played("raft\nservers 5\nseed 16", script).as_mut());
+    assert!(text.starts_with("n1 and n4 are cut off from the majority."), "{text}");
+}
+
+#[test]
+fn a_split_vote_names_the_paused_server_that_could_still_decide_it() {
+    let script = "hold timers\npause n3\nfire n1 election\nfire n2 election\nrun 100ms";
+    let text = headline(played("raft", script).as_mut());
+    assert!(text.contains("is split.") && text.ends_with("n3 is paused."), "{text}");
+}

@@ -45,7 +45,10 @@ impl<'a> Draft<'a> {
         let is_back = !reached.has(candidate) && self.narrator.journal.server(leader).reach.has(candidate);
         let was_ahead =
             is_back && self.campaigns_before(action).any(|(node, term)| node == candidate && term > own);
-        is_reconnected.then_some(Disruption { step_down, leader, candidate, was_ahead })
+        // An election from before the action has nothing to do with it, unless the action brought the candidate back.
+        let is_unrelated =
+            !was_ahead && self.campaigns_before(action).any(|campaign| campaign == (candidate, newer));
+        (is_reconnected && !is_unrelated).then_some(Disruption { step_down, leader, candidate, was_ahead })
     }
 
     /// Returns the candidate and the term of each election before an event, newest first.

@@ -29,6 +29,7 @@ impl<'a> Draft<'a> {
                     .in_general("A candidate needs {0} to vote for it, but {1}.")
                     .unwrap_or("Of the votes so far, {1}.");
                 self.state(template, &[&needed, &crate::text::listed(&shares)]);
+                self.add_absent(None);
             }
             _ if narrator.style == Style::Syncs => self.syncing_election(campaign),
             (_, Some(candidate)) => self.campaign(candidate),

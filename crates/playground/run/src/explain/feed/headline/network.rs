@@ -37,11 +37,13 @@ impl<'a> Draft<'a> {
     }
 
     /// Makes the servers that the last action has cut off the title. Returns false if there are none.
-    fn split(&mut self) -> bool {
+    fn split(&mut self, leader: Option<&ServerState>) -> bool {
         let journal = self.narrator.journal;
         let has_cut = self.last_action().is_some_and(is_cut) && self.is_partitioned();
         let stranded = journal.servers.iter().filter(|server| server.is_running && self.lacks_quorum(server));
-        let stranded = NodeSet::of(stranded.map(|server| server.id));
+        // A server on the leader's side only lacks a quorum if it hasn't learned of a membership change.
+        let with_leader = leader.map(|leader| leader.reach).unwrap_or_default();
+        let stranded = NodeSet::of(stranded.map(|server| server.id)).difference(with_leader);
         if !has_cut || stranded.is_empty() || journal.is_stalled {
             return false;
         }
@@ -70,7 +72,7 @@ impl<'a> Draft<'a> {
     /// Makes the last action the title if it was a fault or a repair. `leader` must reach a quorum. Returns false for
     /// any other action.
     pub(super) fn fault_or_repair(&mut self, leader: Option<&ServerState>) -> bool {
-        self.split() || self.healed() || self.fault(HeadlineKind::Steady, leader) || self.returned()
+        self.split(leader) || self.healed() || self.fault(HeadlineKind::Steady, leader) || self.returned()
     }
 
     /// Returns what a server did with a write while its client waited. It's `None` if the server only passed the client
