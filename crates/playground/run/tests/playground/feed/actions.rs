@@ -51,3 +51,42 @@ fn the_headline_names_the_key_event_that_its_title_is_about() {
     assert_eq!(subject_after("crash n5\nrun 2s"), Some(KeyEventKind::Elected));
     assert_eq!(subject_after("submit set x=1\nrun 500ms\ncrash n1\nrun 500ms"), None);
 }
+
+#[test]
+fn a_membership_change_is_only_asked_for_until_it_is_committed() {
+    let removed = "hold timers n2\nremove n2\nrun 500ms\n";
+    for (before, change, result) in [
+        ("hold timers n2\n", "remove n2", "n2 has been removed."),
+        (removed, "add n2", "n2 is now a voter."),
+        (removed, "add n2 as learner", "n2 is now a learner."),
+        ("hold timers n1\nhold timers n2\n", "reconfigure n3 n4 n5", "The voters are now n3, n4 and n5."),
+    ] {
+        let asked = headline(led_by_n5(&format!("{before}{change}")).as_mut());
+        assert!(asked.contains("n5 is asked to") && !asked.contains(result), "{asked}");
+
+        let done = headline(led_by_n5(&format!("{before}{change}\nrun 1500ms")).as_mut());
+        assert!(done.contains(result) && !done.contains("is asked"), "{done}");
+    }
+}
+
+#[test]
+fn an_added_server_is_only_a_voter_once_it_has_caught_up() {
+    let waiting = "crash n2\nremove n2\nrun 500ms\nadd n2\nrun 100ms";
+    let text = headline(led_by_n5(waiting).as_mut());
+    assert!(text.contains("n5 is asked to add n2."), "{text}");
+
+    let text = headline(led_by_n5(&format!("{waiting}\nrestart n2\nrun 1s")).as_mut());
+    assert!(text.contains("n2 is now a voter."), "{text}");
+}
+
+#[test]
+fn a_crash_just_after_a_heal_is_told_along_with_what_the_heal_led_to() {
+    let script = "run 1500ms\nsubmit c1 -> n5 set x=1\nrun 500ms\npartition n4 n5 c1 | n1 n2 n3 c2\nrun 100ms\n\
+                  submit c1 -> n5 set x=2\nrun 2s\nsubmit c2 -> leader set x=3\nrun 1500ms\nheal\nrun 5ms\n\
+                  crash leader\nrun 3s";
+    let text = headline(played("raft\nservers 5\nclients 2\nseed 16\nauto-retry off", script).as_mut());
+    assert!(
+        text.starts_with("x=3 survived.") && text.ends_with("n3 is down. n2 now leads term 4."),
+        "{text}"
+    );
+}

@@ -1,6 +1,6 @@
 //! The headline for a fault that the cluster has taken in its stride, and for a server that is back.
 
-use super::Draft;
+use super::{Draft, is_leader_change};
 use crate::explain::feed::sentence::{Phrase, say};
 use crate::explain::feed::views::HeadlineKind;
 use crate::play::journal::{Happening, ServerState, UserAction};
@@ -37,6 +37,38 @@ impl Draft<'_> {
         let leader = leader.map(|leader| leader.id).unwrap_or_default();
         self.title(kind, template, &[&fault, &self.narrator.quorum(), &leader]);
         true
+    }
+
+    /// Returns the server that the last action crashed or paused, unless it's running again.
+    pub(super) fn stopped_server(&self) -> Option<NodeId> {
+        let Happening::Acted(
+            UserAction::Crash(node) | UserAction::Pause(node) | UserAction::PauseFor(node, _),
+        ) = self.last_action()?.what
+        else {
+            return None;
+        };
+        (!self.narrator.journal.server(node).is_running).then_some(node)
+    }
+
+    /// Names that server and any new leader, if the draft is about something else, such as the effects of an earlier
+    /// action. A cluster with too few running servers reports their number instead.
+    pub(super) fn add_stopped_server(&mut self) {
+        let narrator = self.narrator;
+        let has_enough = narrator.journal.running(narrator.runner.checker.members()).is_quorum();
+        let Some(node) = self.stopped_server().filter(|node| has_enough && !self.named.has(*node)) else {
+            return;
+        };
+
+        let state = if narrator.journal.server(node).status.is_some() { "paused" } else { "down" };
+        self.add_if_room(say("{0} is {1}.", &[&node, &state]));
+
+        if let Some(event) = self.newest(is_leader_change).filter(|event| !self.reported.contains(&event.id))
+            && let Happening::Elected { node, term, .. } = event.what
+            && narrator.spec.has_leader
+            && narrator.journal.server(node).is_running
+        {
+            self.add_if_room(say("{0} now leads {1}.", &[&node, &narrator.term(term)]));
+        }
     }
 
     /// Makes the server that the last action has brought back the title. Returns false if there is none.

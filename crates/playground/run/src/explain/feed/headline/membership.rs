@@ -1,10 +1,39 @@
-//! The headline's sentences about membership changes and handovers that don't go through.
+//! The headline's sentences about membership changes, and about handovers that don't go through.
 
 use super::Draft;
-use crate::play::journal::{Abandoned, Entry, Happening, ServerState};
-use protocol::RoleKind;
+use super::action::action_of;
+use crate::explain::feed::sentence::say;
+use crate::play::journal::{Abandoned, Entry, Happening, ServerState, UserAction};
+use protocol::{MemberChange, RoleKind};
 
 impl Draft<'_> {
+    /// Says that the latest membership change that was asked for has been committed since the last action.
+    pub(super) fn add_committed_change(&mut self) {
+        let committed = self.news.iter().find_map(|event| match &event.what {
+            Happening::Committed { entry, .. } => entry.content.members(),
+            _ => None,
+        });
+        let Some(members) = committed.filter(|members| !members.is_joint()) else { return };
+        let request = self.latest.iter().find_map(|event| match action_of(event)? {
+            UserAction::Change(change) => Some((event.id, *change)),
+            _ => None,
+        });
+        let Some((id, change)) = request else { return };
+
+        // A joining server is first committed as a learner, which doesn't complete the change.
+        let sentence = match change {
+            MemberChange::Add(node) if members.voters.has(node) => say("{0} is now a voter.", &[&node]),
+            MemberChange::Learn(node) if members.learners.has(node) => say("{0} is now a learner.", &[&node]),
+            MemberChange::Remove(node) if !members.all().has(node) => say("{0} has been removed.", &[&node]),
+            MemberChange::To(voters) if members.voters == voters => {
+                say("The voters are now {0}.", &[&voters.listed()])
+            }
+            _ => return,
+        };
+        self.reported.push(id);
+        self.add_if_room(sentence);
+    }
+
     /// Says that a leader can't commit its last entry, if that's a membership change which can't reach a majority.
     pub(super) fn add_stuck_change(&mut self, leader: &ServerState, entry: &Entry) {
         let Some(members) = entry.content.members() else { return };
