@@ -72,3 +72,15 @@ fn a_write_that_was_committed_twice_is_on_every_disk_that_has_either_entry() {
     let said = headline(run.as_mut());
     assert!(said.contains("x=1 is safe on 3 of 3 disks."), "{said}");
 }
+
+#[test]
+fn a_crashed_server_only_has_the_entries_that_reached_its_disk() {
+    for (disk, holders) in [("sync", 2), ("hangs", 1)] {
+        let script = format!(
+            "run 1500ms\nfire n1 election\nrun 500ms\nhold messages n1->n2\nhold timers n2\nhold messages n3->n1\n\
+             disk n3 {disk}\nsubmit c1 -> n1 set x=1\nrun 100ms\ncrash n3"
+        );
+        let said = headline(played("raft", &script).as_mut());
+        assert!(said.contains(&format!("x=1 is on {holders} of 3 servers.")), "{said}");
+    }
+}

@@ -41,7 +41,7 @@ impl<'a> Draft<'a> {
         }
 
         let step_down = self.step_down_of(entry);
-        let remaining = narrator.journal.holders(entry);
+        let remaining = narrator.holders(entry);
         let template = match step_down {
             _ if !remaining.is_empty() => "A copy of {1} was discarded.",
             Some(_) => "{0} stepped down. Its {2} was discarded.",
@@ -91,7 +91,7 @@ impl<'a> Draft<'a> {
     /// Describes several discarded writes. `entry` is the most important one in the latest discard.
     fn discarded_writes(&mut self, entry: &Entry, lost: &[&Entry]) {
         let narrator = self.narrator;
-        let is_gone = lost.iter().all(|entry| narrator.journal.holders(entry).is_empty());
+        let is_gone = lost.iter().all(|entry| narrator.holders(entry).is_empty());
         let is_own = lost.iter().all(|other| other.author == entry.author);
         let step_down = self.step_down_of(entry).filter(|_| is_gone && is_own);
 
@@ -120,7 +120,7 @@ impl<'a> Draft<'a> {
 
     /// Names the servers that haven't discarded an entry yet.
     pub(super) fn add_holders(&mut self, entry: &Entry) {
-        let remaining = self.narrator.journal.holders(entry);
+        let remaining = self.narrator.holders(entry);
         if !remaining.is_empty() {
             let has = if remaining.len() == 1 { "has" } else { "have" };
             self.detail("{0} still {1} it.", &[&names(remaining), &has]);

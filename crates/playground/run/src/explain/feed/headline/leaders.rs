@@ -93,7 +93,7 @@ impl Draft<'_> {
 
         if let Some(last) = self.last_write().filter(|_| !has_recovered)
             && last.entry.term < leader.term()
-            && narrator.journal.holders(last.entry).has(leader.id)
+            && narrator.holders(last.entry).has(leader.id)
         {
             self.detail("{0} is still there.", &[&narrator.chip(last.entry)]);
         }
@@ -193,7 +193,7 @@ impl Draft<'_> {
         let last = self.pending_entry(leader.id);
         let pending = last
             .filter(|entry| entry.content.members().is_none())
-            .map(|entry| (narrator.chip(entry), leader.copies(narrator.journal.holders(entry))));
+            .map(|entry| (narrator.chip(entry), leader.copies(narrator.holders(entry))));
         match pending.filter(|(_, holders)| !holders.is_quorum()) {
             Some((chip, holders)) => self.state(
                 "{0} still thinks it leads {1}, but its {2} is on only {3}.",

@@ -37,7 +37,7 @@ impl Draft<'_> {
     /// Says that a leader can't commit its last entry, if that's a membership change which can't reach a majority.
     pub(super) fn add_stuck_change(&mut self, leader: &ServerState, entry: &Entry) {
         let Some(members) = entry.content.members() else { return };
-        let possible = self.narrator.journal.holders(entry).union(leader.reach);
+        let possible = self.narrator.holders(entry).union(leader.reach);
 
         if !leader.copies(possible).is_quorum() {
             let change =

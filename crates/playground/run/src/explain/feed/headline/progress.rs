@@ -50,7 +50,7 @@ impl<'a> Draft<'a> {
 
         // Each method below sets the title and returns true if it has something to report.
         if let Some(entry) = pending.filter(|entry| entry.term == leader.term()).filter(is_newer) {
-            let holders = leader.copies(narrator.journal.holders(entry));
+            let holders = leader.copies(narrator.holders(entry));
             self.title(
                 HeadlineKind::Request,
                 "{0} is replicating {1}.",

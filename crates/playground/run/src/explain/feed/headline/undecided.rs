@@ -49,11 +49,7 @@ impl<'a> Draft<'a> {
         match entries[..] {
             [entry] => self.state(
                 "It's on {0}, and the leader, {1}, hasn't proposed anything for {2}.",
-                &[
-                    &leader.copies(narrator.journal.holders(entry)).share(),
-                    &leader.id,
-                    &narrator.index(entry.index),
-                ],
+                &[&leader.copies(narrator.holders(entry)).share(), &leader.id, &narrator.index(entry.index)],
             ),
             _ => self.state("The leader, {0}, hasn't proposed anything for their slots.", &[&leader.id]),
         }
