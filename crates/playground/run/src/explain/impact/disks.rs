@@ -38,7 +38,7 @@ pub(super) fn whereabouts(session: &RunSession, violation: &Violation) -> Option
     Some(if disks.servers.is_empty() {
         format!("{write} isn't on any disk now.")
     } else if violation.promise == "quorum-durability" && disks.is_quorum() {
-        format!("{write} survived and is back {}.", disks.on_disks())
+        format!("{write} survived and is back {}.", disks.on_disks(&session.cursor))
     } else {
         format!("{write} is now {}.", disks.on_disks(&session.cursor))
     })
