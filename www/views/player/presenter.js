@@ -133,7 +133,8 @@ export class Presenter {
    */
   narrate(frame) {
     const { player } = this;
-    if (frame.outcome || frame === this.narrated) return;
+    // The quiz withholds the outcome, so asking again would never end.
+    if (frame.outcome || frame === this.narrated || player.run.hideAnswer) return;
 
     this.narrated = frame;
     player.hold("outcome");
