@@ -1,0 +1,59 @@
+// A history entry restores its screen. Each walk makes a few seeded presses, and then compares everything on screen
+// after a reload, and after leaving and going Back. It fails if a mode keeps something outside its `memory`.
+
+import { MODES } from "../../www/playground/modes/registry.js";
+import { expect, test } from "./support/playground.js";
+import { settledPage, visibleState, walkOn } from "./support/random-walk.js";
+
+const SEEDS = process.env.CAMPAIGN === "full" ? [1, 2, 3, 4, 5, 6] : [1];
+const PRESSES = 5;
+
+const TOOLS = [/^More tabs/, /^Tools/];
+const FAULT = [/^n2 .*Actions$/, /^Crash/];
+
+/** Where the walks start: an address, and the controls to press first. The keys name a mode, or another screen. */
+const STARTS = {
+  "front page": [[""], ["", ...FAULT]],
+  lesson: [["#whose-copies-count"], ["#a-split-vote-elects-nobody/3", ...FAULT]],
+  puzzle: [["#make-two-leaders-at-once", ...FAULT]],
+  sandbox: [["?play=free", /^Submit/, ...FAULT, /^\d+\.\d+ s /], ["?play=hand"]],
+  rules: [["#rules/raft/one-vote-per-term"], ["#rules/paxos/majority/2", ...FAULT]],
+  late: [["#a-majority-is-not-enough-for-an-entry-of-an-older-term/10/off", "When was it too late?"]],
+  drop: [["#six-rules"]],
+  quiz: [["?play=quiz"]],
+  comparison: [["#who-will-keep-the-write"], ["?play=free", /^Submit/, ...TOOLS, "Compare protocols"]],
+  logs: [["?play=logs", "Show an example"]],
+  history: [["?play=history"]],
+  plan: [["#plan/etcd/virginia=2,ireland=2"]],
+  build: [["?play=build-paxos"], ["#build-raft-3=2.1.3.3.1.2.2.1.2.1.3.3.1."]],
+  present: [["?present#which-write-will-stay"]],
+  "lecture planner": [["course.html#plan"]],
+  workshop: [["write.html#workshop"]],
+};
+
+/** These only last while time passes or a search runs. They leave an ordinary run behind. */
+const TRANSIENT = ["chaos", "counterexample"];
+
+test("every mode has a walk", () => {
+  expect([...Object.keys(STARTS), ...TRANSIENT]).toEqual(expect.arrayContaining(Object.keys(MODES)));
+});
+
+for (const [name, starts] of Object.entries(STARTS))
+  for (const [n, [address, ...presses]] of starts.entries())
+    for (const seed of SEEDS)
+      test(`${name} ${n + 1} is the same after a reload and after Back, with seed ${seed}`, async ({
+        page,
+      }) => {
+        await page.goto(`./${address}`);
+        const made = await walkOn(page, presses, { seed: seed * 100 + n, count: PRESSES });
+        const before = await visibleState(page);
+
+        await page.reload();
+        await settledPage(page);
+        expect(await visibleState(page), `after ${made} and a reload`).toBe(before);
+
+        await page.goto("./play.html");
+        await page.goBack();
+        await settledPage(page);
+        expect(await visibleState(page), `after ${made} and Back`).toBe(before);
+      });
