@@ -43,11 +43,9 @@ after(async () => {
 
 /** Returns the play/pause button's label and the state of playback. Runs in the page. */
 function playbackState() {
-  const { shadowRoot, player, page } = document.querySelector("consensus-app");
+  const { shadowRoot, page } = document.querySelector("consensus-app");
   return {
     name: shadowRoot.querySelector(".playback button").getAttribute("aria-label"),
-    clock: player.at,
-    isPlaying: player.isPlaying,
     isReplaying: page.firstScreen.isReplaying,
   };
 }
@@ -57,9 +55,10 @@ function playButton() {
 }
 
 test("the page opens and the cluster starts automatically", async () => {
-  const first = await waitFor(() => webkit.run(playbackState), "the page to be drawn");
-  await waitFor(async () => (await webkit.run(playbackState)).isPlaying, "it to play");
-  await waitFor(async () => (await webkit.run(playbackState)).clock !== first.clock, "time to pass");
+  await waitFor(() => webkit.run(playbackState), "the page to be drawn");
+  // The opening only plays once, so it may be over before the first look.
+  const isHeld = () => document.querySelector("consensus-app").player.frame.pause !== null;
+  await waitFor(() => webkit.run(isHeld), "the opening to play to its end");
   const leads = () =>
     document.querySelector("consensus-app").player.frame.nodes.some(({ role }) => role === "Leader");
   await waitFor(() => webkit.run(leads), "a leader");
