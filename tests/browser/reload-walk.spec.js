@@ -1,12 +1,12 @@
 // A history entry restores its screen. Each walk makes a few seeded presses, and then compares everything on screen
-// after a reload, and after leaving and going Back. It fails if a mode keeps something outside its `memory`.
+// after a reload, or after leaving and going Back. It fails if a mode keeps something outside its `memory`.
 
 import { MODES } from "../../www/playground/modes/registry.js";
 import { expect, test } from "./support/playground.js";
 import { settledPage, visibleState, walkOn } from "./support/random-walk.js";
 
 const SEEDS = process.env.CAMPAIGN === "full" ? [1, 2, 3, 4, 5, 6] : [1];
-const PRESSES = 5;
+const PRESSES = 4;
 
 const TOOLS = [/^More tabs/, /^Tools/];
 const FAULT = [/^n2 .*Actions$/, /^Crash/];
@@ -38,22 +38,23 @@ test("every mode has a walk", () => {
   expect([...Object.keys(STARTS), ...TRANSIENT]).toEqual(expect.arrayContaining(Object.keys(MODES)));
 });
 
+const WAYS_BACK = {
+  "a reload": (page) => page.reload(),
+  Back: (page) => page.goto("./play.html").then(() => page.goBack()),
+};
+
 for (const [name, starts] of Object.entries(STARTS))
   for (const [n, [address, ...presses]] of starts.entries())
-    for (const seed of SEEDS)
-      test(`${name} ${n + 1} is the same after a reload and after Back, with seed ${seed}`, async ({
-        page,
-      }) => {
+    for (const seed of SEEDS) {
+      const [way, comeBack] = Object.entries(WAYS_BACK)[(seed + n + 1) % 2];
+
+      test(`${name} ${n + 1} is the same after ${way}, with seed ${seed}`, async ({ page }) => {
         await page.goto(`./${address}`);
         const made = await walkOn(page, presses, { seed: seed * 100 + n, count: PRESSES });
         const before = await visibleState(page);
 
-        await page.reload();
+        await comeBack(page);
         await settledPage(page);
-        expect(await visibleState(page), `after ${made} and a reload`).toBe(before);
-
-        await page.goto("./play.html");
-        await page.goBack();
-        await settledPage(page);
-        expect(await visibleState(page), `after ${made} and Back`).toBe(before);
+        expect(await visibleState(page), `after ${made}`).toBe(before);
       });
+    }

@@ -326,6 +326,7 @@ test("a removed figure leaves no listener on the window or the document", async 
 
   const lesson = '<consensus-playground link="a-split-vote-elects-nobody/3"></consensus-playground>';
   await page.locator("main").evaluate((main, figure) => (main.innerHTML = figure.repeat(2)), lesson);
+  await expect(page.getByRole("term"), "both figures have opened").toHaveCount(2);
   await servers(page).first().click();
   await expect(page.getByRole("menu")).toBeVisible();
   await page.getByRole("term").last().dispatchEvent("pointermove");

@@ -142,7 +142,7 @@ test("a truncated link shows an error and falls back to a running playground", {
 }) => {
   await open(page, "#1");
   await expect(page.getByRole("alert")).toContainText("Couldn't open this link");
-  await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Crash n1" })).toBeVisible();
 });
 
 test("a new link opens its run, and an invalid one keeps the current run", async ({ page }) => {

@@ -127,12 +127,13 @@ export class Address {
   }
 
   /**
-   * Gives a new screen its entry. Nothing is written until `arrive`, so that a reload can't find it half restored.
+   * Gives a new screen its entry. Nothing more is written until `arrive`, so that a reload can't find it half restored.
    * @param {import("./router.js").Entry} entry
+   * @param {Memory | null} [memory] what a new entry must hold from the start, such as an author's text
    */
-  enter(entry) {
+  enter(entry, memory = null) {
     this.#generation += 1;
-    if (entry === "new") writeEntry("pushState", null, urlOf(this.fragment));
+    if (entry === "new") writeEntry("pushState", memory, urlOf(this.fragment));
     if (entry !== "none") this.entry = "arriving";
   }
 

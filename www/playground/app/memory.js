@@ -18,9 +18,12 @@ export async function describeScreen({ page, activity }) {
 
   // A run that has only played by itself starts again after a reload.
   const isUsers = activity.acted || lesson.key || modes.activity || router.entry === "new";
-  const [link, saved] = await Promise.all([
+  const [saved, link] = await Promise.all([
+    saveRun(player).catch((error) => {
+      page.fail("", error);
+      return memory.run;
+    }),
     isUsers ? lesson.linkHere() : null,
-    saveRun(player).catch(() => memory.run), // the player reports the engine's failures
   ]);
 
   memory.run = saved;

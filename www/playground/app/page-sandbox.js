@@ -49,9 +49,9 @@ export class PageSandbox extends Sandbox {
   }
 
   get memory() {
-    const { isChosen, isOpen, tab, server, selectedLink, rule, logs, stepper } = this;
-    const shown = { tab, selection: { server, selectedLink, rule, logs }, isStepping: stepper.isStepping };
-    return { isInSandbox: isChosen, ...(isOpen && shown) };
+    const { isChosen, chosenTab: tab, server, selectedLink, rule, logs, stepper } = this;
+    const selection = { server, selectedLink, rule, logs };
+    return { isInSandbox: isChosen, tab, selection, isStepping: stepper.isStepping };
   }
 
   /** Shows what the run's memory asks for, once the run is at its first moment. */

@@ -180,7 +180,7 @@ export class Navigation {
     Object.assign(run.memory, this.memory, memory, entry === "new" && returnTo && { returnTo });
 
     const modes = await host.loadScreenFor(run, entry);
-    await this.#commit(() => host.showRun(run, { ...arrival, modes, entry }));
+    await this.#commit(run, () => host.showRun(run, { ...arrival, modes, entry }));
   }
 
   /**
@@ -197,14 +197,15 @@ export class Navigation {
    * @param {() => unknown} [change]
    */
   keepRun(change = () => {}) {
-    return this.#commit(change);
+    return this.#commit(this.#router.host.player.run, change);
   }
 
   /**
    * Saves the old screen's link, and then hands the history over to the new screen in one step.
+   * @param {OpenRun} run
    * @param {() => unknown} change
    */
-  async #commit(change) {
+  async #commit(run, change) {
     const router = this.#router;
     const { player, address } = router.host;
     this.signal.throwIfAborted();
@@ -215,7 +216,7 @@ export class Navigation {
     router.arrived = router.idle;
     router.entry = this.entry;
     this.hasEntered = true;
-    address.enter(this.entry);
+    address.enter(this.entry, run.memory);
     await change();
   }
 }

@@ -159,7 +159,9 @@ export class ShownLesson {
       if (shortLink !== null || !player.frame) return shortLink;
 
       // During playback the link will soon be replaced, so use the faster call.
-      const link = player.isPlaying ? await run.do("toLink", true) : (await this.links())[0];
+      const link = player.isPlaying
+        ? await run.do("toLink", true)
+        : (await run.askOnce("links", () => this.links()))[0];
       if (this.page.screen().name === "sandbox") sandbox.lastRun = link;
       return link;
     } catch {

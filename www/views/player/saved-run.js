@@ -34,7 +34,7 @@ export async function saveRun({ run, state }) {
     isWhatIf,
     losses: [...losses.known],
     state,
-    branches: run.isFixed ? undefined : await run.do("saveBranches"),
+    branches: run.isFixed ? undefined : await run.askOnce("branches", () => run.do("saveBranches")),
   };
 }
 

@@ -33,14 +33,14 @@ export class RunMode {
    * @returns {Content | null}
    */
   get content() {
-    const { player, modes, story, presenter, firstScreen, lesson } = this.page;
+    const { player, modes, story, presenter, firstScreen } = this.page;
     const { info } = player;
     if (modes.replacingMode || !info) return modes.barContent(null);
 
     const { next, ending } = lessonAfter(info.title);
     const { offer, showsViolation } = modes.wants;
     const content = presenter.content({
-      searches: !lesson.isFirst || presenter.actionCount > 0,
+      searches: true,
       offer,
       showsViolation,
       away: this.backLabel,

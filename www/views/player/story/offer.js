@@ -75,9 +75,13 @@ export function offerAt({ kind, text }) {
  * @param {OfferContext} context
  * @returns {Offer}
  */
-function offerWithoutRule({ frame, isPlaying }) {
+function offerWithoutRule({ frame, isPlaying, story, searches }) {
   if (isPlaying) return offer("ahead", WITHOUT_RULE.skip, false);
   if (!frame.scriptDone && !frame.pause) return offer("play", "Resume", true);
+
+  // A rule that the user chose may make no difference to this run.
+  const isInvited = story.last?.pause?.does === "without";
+  if (searches && !isInvited && !frame.harm) return offer("breaks", "What breaks?", true);
   return offer("return", WITHOUT_RULE.restore, true);
 }
 
