@@ -5,7 +5,6 @@ use crate::play::recorder::RecordTo;
 use crate::play::schedule::without_rule;
 use crate::play::script::{Progress, waits};
 use crate::play::session::{Branch, Moments, RunSession};
-use crate::play::user_actions::line_in_replay;
 use protocol::{RuleId, Time};
 use scenario::{Invitation, Line, Moment, Scenario};
 
@@ -85,7 +84,7 @@ impl RunSession {
             other.seek(self.position());
         }
 
-        other.forks_at = Some(line_in_replay(&self.scenario, self.users_first_line(), &other.scenario));
+        other.forks_at = Some(other.scenario.lines.len()); // all of its actions are the story's
         other.branches = std::mem::take(&mut self.branches);
         other.keep(Branch { waits_from: line + 1, ..self.to_branch() });
         *self = other;

@@ -30,12 +30,12 @@ impl RunSession {
     }
 }
 
-/// Returns the line of a replay that has the first action from `line` on, or the replay's end if there is none. A
-/// replay has the same actions as its source, but not the same captions.
+/// Returns the line of a replay that has the first action from `line` on, or the replay's end if there is none. It
+/// counts from the end, because a replay spells out a `deliver all` that leads to a violation.
 pub(super) fn line_in_replay(source: &Scenario, line: usize, replay: &Scenario) -> usize {
     let is_action =
         |line: &Line| matches!(line, Line::Act { .. } | Line::Invite { what: Invitation::Act(_), .. });
-    let earlier = source.lines.iter().take(line).filter(|line| is_action(line)).count();
-    let mut actions = (0..replay.lines.len()).filter(|line| is_action(&replay.lines[*line]));
-    actions.nth(earlier).unwrap_or(replay.lines.len())
+    let later = source.lines.iter().skip(line).filter(|line| is_action(line)).count();
+    let actions = (0..replay.lines.len()).rev().filter(|line| is_action(&replay.lines[*line]));
+    actions.take(later).min().unwrap_or(replay.lines.len())
 }

@@ -16,6 +16,27 @@ fn opened(text: &str) -> Box<dyn Run> {
 }
 
 #[test]
+fn the_deliveries_that_a_replay_spells_out_are_not_the_users_actions() {
+    let story = "consensus 1\nprotocol raft\nhold timers\nfire n1 election\nfire n2 election\ndeliver all\n\
+                 caption \"One leader.\"\ninvite \"Vote twice\" without one-vote-per-term\n";
+
+    for is_invited in [true, false] {
+        let mut run = opened(story);
+        run.run(Time(1));
+        if is_invited {
+            run.proceed();
+        } else {
+            run.switch_rule("one-vote-per-term", false).expect("the rule exists");
+        }
+
+        let end = run.ahead_to_script_end();
+        run.seek(end);
+        let frame = run.frame();
+        assert_eq!((frame.checks.broken.is_empty(), frame.user_actions), (false, None));
+    }
+}
+
+#[test]
 fn the_users_actions_are_the_same_in_a_link_and_in_a_replay() {
     let story = "consensus 1\nprotocol raft\n\nrun 1s\nhold timers\ncaption \"One.\"\nstop\ncrash n1\ncaption \"Two.\"\n";
     let count = |run: &dyn Run| run.frame().user_actions.map_or(0, |actions| actions.count);
