@@ -1,22 +1,22 @@
 // Keeps a copy of the screen up to date, such as the link in the address bar. A change is saved at once, because a page
-// can't save anything while it reloads. Only continuous changes and long bursts have to wait.
+// can't save anything while it reloads. Only continuous changes and bursts have to wait.
 
 import { delay, track } from "./pending.js";
 
 /** How often a continuous change is saved, in milliseconds. */
 const CONTINUOUS_MS = 2_000;
-/**
- * After a burst of this many saves, they are `REFILL_MS` apart. Safari allows 100 changes to the history in 30 seconds,
- * and a key that is held down would use them up.
- */
+/** Changes that follow a save this closely, as from a key that is held down, wait for a pause. Saving would slow them. */
+const RAPID_MS = 120;
+/** After this many saves in a row, they are `REFILL_MS` apart. Safari allows 100 changes to the history in 30 seconds. */
 const BURST = 30;
 const REFILL_MS = 500;
 
 export class Saver {
   /** @type {import("./pending.js").Delay | null} */
   #timer = null;
-  /** The time at which the timer is due. */
-  #dueAt = 0;
+  #savedAt = Number.NEGATIVE_INFINITY;
+  /** The time of the latest save, or of the latest change that had to wait. */
+  #busyAt = Number.NEGATIVE_INFINITY;
   /** The time by which the saves so far would have been made, had they been `REFILL_MS` apart. */
   #spentUntil = 0;
   /** @type {Promise<void> | null} the latest save, until it has finished */
@@ -31,14 +31,22 @@ export class Saver {
 
   /** @param {boolean} [isContinuous] true for playback and scrubbing */
   onChange(isContinuous = false) {
-    const now = performance.now();
-    const wait = isContinuous ? CONTINUOUS_MS : this.#spentUntil - (BURST - 1) * REFILL_MS - now;
-    if (wait <= 0) this.saveNow();
-    else if (!this.#timer || now + wait < this.#dueAt) {
-      this.#timer?.cancel();
-      this.#timer = delay(() => this.saveNow(), wait);
-      this.#dueAt = now + wait;
+    if (isContinuous) {
+      this.#timer ??= delay(() => this.saveNow(), CONTINUOUS_MS);
+      return;
     }
+
+    const now = performance.now();
+    const isRapid = now - this.#busyAt < RAPID_MS && now - this.#savedAt < CONTINUOUS_MS;
+    const wait = Math.max(isRapid ? RAPID_MS : 0, this.#spentUntil - (BURST - 1) * REFILL_MS - now);
+    if (wait === 0) {
+      this.saveNow();
+      return;
+    }
+
+    this.#busyAt = now;
+    this.#timer?.cancel();
+    this.#timer = delay(() => this.saveNow(), wait);
   }
 
   /** Saves without waiting, and resolves once that is done. Saves never overlap, so a slow one can't undo a later one. */
@@ -59,6 +67,10 @@ export class Saver {
   async #saveAfter(earlier) {
     await Promise.allSettled([earlier]);
     this.#isQueued = false;
-    if (await this.save()) this.#spentUntil = Math.max(this.#spentUntil, performance.now()) + REFILL_MS;
+    if (!(await this.save())) return;
+
+    this.#savedAt = performance.now();
+    this.#busyAt = this.#savedAt;
+    this.#spentUntil = Math.max(this.#spentUntil, this.#savedAt) + REFILL_MS;
   }
 }

@@ -34,18 +34,18 @@ test("a move is written at once, and the last of several is never lost", async (
   expect(written).toEqual(["first", "third"]);
 });
 
-test("a key that is held down stays within Safari's limit, and its last move is written", async () => {
+test.each([33, 150])("moves %i ms apart stay within Safari's limit, and the last is written", async (ms) => {
   const screen = {};
   const address = addressOf(screen);
-  for (let n = 1; n <= 900; n += 1) {
-    screen.link = `step-${n}`;
+  for (let at = 0; at < 30_000; at += ms) {
+    screen.link = `step-${at}`;
     address.onChange();
-    await vi.advanceTimersByTimeAsync(33);
+    await vi.advanceTimersByTimeAsync(ms);
   }
 
   await vi.advanceTimersByTimeAsync(500);
   expect(written.length).toBeLessThan(100);
-  expect(written.at(-1)).toBe("step-900");
+  expect(written.at(-1)).toBe(screen.link);
 });
 
 test("the address doesn't change during a reload, unless the user has stayed after all", async () => {
