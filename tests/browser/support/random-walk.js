@@ -17,7 +17,7 @@ export async function settledPage(page, ms = 0) {
   if (await hasRun(page)) await playFor(page, ms);
 }
 
-/** Stops a cluster that would run for ever. */
+/** Stops a cluster that would run forever. */
 async function comeToRest(page) {
   if (!(await hasRun(page))) return;
   await runElement(page).evaluate(({ player }) => player.isPlaying && player.pause());

@@ -36,7 +36,7 @@ export async function describeScreen({ page, activity }) {
  * @param {import("../../views/player/cursor.js").Cursor} cursor
  */
 export async function restoreScreen({ page, activity }, cursor) {
-  const { player, story, presenter, lesson } = page;
+  const { story, presenter, lesson } = page;
   const { memory } = cursor.run;
   activity.record();
 
@@ -45,8 +45,5 @@ export async function restoreScreen({ page, activity }, cursor) {
   Object.assign(presenter, memory.presenter);
   lesson.jumpedTo = memory.jumpedTo;
 
-  // A story goes on to its next step. A cluster of the user's own waits for them, as it does in a link.
-  const isTelling = (!story.isFree && !story.isOver) || player.isWithoutRule;
-  if (memory.run.state === "paused") player.pause();
-  else if (memory.run.state !== "idle" && isTelling && !cursor.frame.pause) player.play();
+  presenter.resume(memory.run.state);
 }

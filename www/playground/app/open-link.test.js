@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { course } from "../../../scripts/build/course.mjs";
 import { Run } from "../../../tests/javascript/engines.js";
+import { challengeLinkOf, linkOf } from "../../content/game-link.js";
 import { RunTable } from "../../engine/run-table.js";
-import { challengeLinkOf, linkOf } from "../games/link.js";
 import { repaired } from "./open-link.js";
 
 const connection = { connect: () => new RunTable(Run) };

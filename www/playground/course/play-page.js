@@ -2,7 +2,7 @@
 
 import { moved } from "virtual:course";
 import { courseProgress, moveProgress } from "../../content/progress.js";
-import { solvedRounds } from "../games/saved-game.js";
+import { solvedRounds } from "../../content/saved-game.js";
 import { markLessons } from "./marks.js";
 
 /**

@@ -87,6 +87,18 @@ export class Presenter {
     return proceed(this.player);
   }
 
+  /**
+   * Puts the clock of a restored run back. A story goes on to its next step, but a cluster of the user's own waits for
+   * them, as it does in a link.
+   * @param {Player["state"]} state
+   */
+  resume(state) {
+    const { player, story } = this;
+    const isTelling = (!story.isFree && !story.isOver) || player.isWithoutRule;
+    if (state === "paused") player.pause();
+    else if (state !== "idle" && isTelling && !player.frame?.pause) player.play();
+  }
+
   /** Starts playback if a press has just finished a story that leaves its cluster to the user. */
   handOver() {
     if (this.story.endsFree && this.player.isStoryOver) this.player.playUnlessPaused();

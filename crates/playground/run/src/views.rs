@@ -89,7 +89,7 @@ pub struct BranchView {
     pub text: String,
     /// The time at which the user left the branch.
     pub at: u64,
-    /// The last time that the branch's scenario names, which is that of the user's last action in it.
+    /// The time of the branch's last `at` line, where the user last acted in it.
     pub until: u64,
     /// True for the current branch.
     pub current: bool,

@@ -3,11 +3,11 @@
 
 import { FIRST } from "../../../content/protocols.js";
 import { recordedStory } from "../../../content/rule-stories.js";
+import { foundRules } from "../../../content/saved-game.js";
 import { html, nothing } from "../../../ui/element.js";
 import { testControls } from "../../../ui/test-controls.js";
 import { plainText } from "../../../views/player/commands.js";
 import { ALONE } from "../../../views/player/story/content.js";
-import { foundRules } from "../../games/saved-game.js";
 import { freshCluster } from "../../sandbox/fresh-cluster.js";
 import { hideAnswer } from "../../search/hide-answer.js";
 import { shuffled } from "../../search/shuffle.js";

@@ -131,9 +131,9 @@ impl<'a> Why<'a> {
                         .find(|event| event.moment.position <= sent),
                 );
             }
-            Happening::Refused { proposer, term, .. } => {
+            Happening::Refused { sender, term, .. } => {
                 self.rule = self.fired_rule(Verdict::Refused).or(self.rule);
-                self.election_of(*proposer, *term);
+                self.election_of(*sender, *term);
             }
             Happening::Elected { node, term, votes } => self.elected(*node, *term, *votes),
             Happening::Recovered { node, entry, found_on } => {

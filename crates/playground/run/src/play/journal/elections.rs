@@ -227,7 +227,7 @@ impl Journal {
 
         let outdated = Topic::Denial(Denial::OldTerm);
         if cx.family() == Some(Family::Propose) && cx.has_fired(voter, outdated, Verdict::Refused) {
-            let refused = Happening::Refused { acceptor: voter, proposer: candidate, term: arrival.term };
+            let refused = Happening::Refused { voter, sender: candidate, term: arrival.term };
             return self.push_once(refused);
         }
 

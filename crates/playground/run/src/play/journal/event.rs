@@ -106,7 +106,7 @@ pub(crate) enum Happening {
     /// Servers refused to support a candidate.
     Denied { voters: NodeSet, candidate: NodeId, term: Term, reason: Denial },
     /// An acceptor refused a proposal, because it had promised a higher ballot.
-    Refused { acceptor: NodeId, proposer: NodeId, term: Term },
+    Refused { voter: NodeId, sender: NodeId, term: Term },
     /// A server became the leader or, in single-decree Paxos, finished phase 1.
     Elected { node: NodeId, term: Term, votes: Count },
     /// A new leader proposed what phase 1 found in a slot, or a no-op for a gap.

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from "vitest";
-import { stubStorage } from "../../engine/testing/fake-storage.js";
-import { PAXOS } from "./paxos/paxos.js";
+import { stubStorage } from "../engine/testing/fake-storage.js";
+import { PAXOS } from "../playground/games/paxos/paxos.js";
 import { SavedGame } from "./saved-game.js";
 
 const KEY = "consensus-playground.build-paxos";

@@ -3,9 +3,7 @@
 // failure.
 
 // The engine parses game links too, so the edition is in a file that both read.
-import EDITION from "../../../crates/playground/scenario/src/link/game-edition.json";
-
-/** @import { Round } from "./rounds.js" */
+import EDITION from "../../crates/playground/scenario/src/link/game-edition.json";
 
 /**
  * The cards that were replaced, and in which edition, by game and round (counting from 1). In an older link,
@@ -59,7 +57,7 @@ export function cardsIn(link) {
  * Like `cardsIn`, but only up to the first unsolved round. The last dot is optional, because chat apps treat it as the
  * end of a sentence.
  * @param {string} link
- * @param {Pick<Round, "right">[]} rounds
+ * @param {{ right: number }[]} rounds
  */
 export function triedIn(link, rounds) {
   const tried = cardsIn(link);

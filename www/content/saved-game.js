@@ -1,10 +1,8 @@
 // Stores the player's progress in a game, as its link. It never leaves the browser. A game only replaces the saved
 // one that it continues, so neither somebody else's link nor a tab that has fallen behind can overwrite it.
 
-import { readStorage, storedText, storeText, writeStorage } from "../../ui/storage.js";
-import { cardsIn, linkOf, triedIn } from "./link.js";
-
-/** @import { Subject } from "./rounds.js" */
+import { readStorage, storedText, storeText, writeStorage } from "../ui/storage.js";
+import { cardsIn, linkOf, triedIn } from "./game-link.js";
 
 /** @param {string} name the game's name */
 const keyOf = (name) => `consensus-playground.${name}`;
@@ -33,7 +31,7 @@ export class SavedGame {
   isRefused = false;
 
   /**
-   * @param {Pick<Subject, "link" | "rounds">} subject
+   * @param {{ link: string, rounds: { right: number }[] }} subject
    * @param {string} continued the link of the saved game that the game on screen continues, or an empty string
    */
   constructor(subject, continued) {
