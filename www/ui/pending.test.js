@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { delay, settled, track } from "./pending.js";
+// The query gives this file its own copy of the module, without the work that other files have left pending.
+import { delay, settled, track } from "./pending.js?alone";
 
 const HOUR_MS = 3_600_000;
 

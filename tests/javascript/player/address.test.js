@@ -13,7 +13,10 @@ beforeEach(() => {
   vi.stubGlobal("history", { replaceState });
   vi.stubGlobal("addEventListener", () => {});
 });
-afterEach(() => vi.useRealTimers());
+afterEach(async () => {
+  await vi.runAllTimersAsync(); // a write that never ended would keep the page unsettled in the next file
+  vi.useRealTimers();
+});
 
 /** Returns an address for a screen whose `link` takes some time to make. */
 function addressOf(screen, ms = 0) {
