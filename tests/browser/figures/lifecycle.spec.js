@@ -104,6 +104,7 @@ test("a reinserted figure keeps its other branches", async ({ page, show }) => {
   const before = await callFigure(page, "branches");
   expect(before).toHaveLength(2);
   await remove(page);
+  await expect.poll(() => page.workers().length).toBe(0);
   await reinsert(page);
   expect(await callFigure(page, "branches")).toEqual(before);
 });

@@ -68,22 +68,12 @@ describe.each([
     expect(await run.do("branches")).toHaveLength(2);
   });
 
-  test("branches that are lost with their engine are reported once", async () => {
-    connection.onLoss = vi.fn();
+  test("a run comes back from a crash with its branches, at its moment", async () => {
     await run.all(BRANCH);
+    const reading = [["frame"], ["branches"], ["namedBranches"]];
+    const before = await run.all([["seekTime", [900_000]], ...reading]);
+
     for (const host of liveHosts) host.died = "it crashed";
-    expect(await run.do("branches")).toHaveLength(1);
-    await run.do("frame");
-    expect(connection.onLoss.mock.calls).toEqual([[expect.stringContaining("other branches are lost")]]);
-  });
-
-  test("a host that was kept for a run's branches ends with that run", async () => {
-    await run.all(BRANCH);
-    await cancelSlowOpening();
-    await openPlayer(connection, CLUSTER);
-    expect(liveHosts.size).toBe(2);
-
-    run.close();
-    expect(liveHosts.size).toBe(1);
+    expect(await run.all(reading)).toEqual(before.slice(1));
   });
 });

@@ -4,11 +4,7 @@
 import { GONE } from "./opener.js";
 import { preparePrint, stopPrinting } from "./printing.js";
 
-/** @import { Host } from "../../engine/worker-host.js" */
 /** @import { Figure } from "./figure.js" */
-
-/** @type {FinalizationRegistry<Host>} closes a host once the page can no longer put its figure back */
-const keptHosts = new FinalizationRegistry((host) => host.close());
 
 export class FigureRemoval {
   /** @type {{ wasAutoplaying: boolean } | null} null unless a removed figure's run is being kept */
@@ -21,7 +17,7 @@ export class FigureRemoval {
     this.figure = figure;
   }
 
-  /** Stops the figure, and releases its engine if the run can be restored in another. */
+  /** Stops the figure and releases its engine. The run is restored in another if the figure comes back. */
   onRemoved() {
     const { figure } = this;
     const { run, connection, opener } = figure;
@@ -33,19 +29,14 @@ export class FigureRemoval {
     figure.stopTime();
     run.suspend(GONE);
     figure.host.failureNotice.hide();
+    connection.close();
 
-    if (opener.isSettled) this.#kept = { wasAutoplaying };
-    else {
-      connection.close();
+    if (opener.isSettled) {
+      this.#kept = { wasAutoplaying };
+    } else {
       figure.player.show();
       opener.close();
-      return;
     }
-
-    // A run's other branches only exist in its engine.
-    if (!run.hasBranches) return connection.close();
-    for (const host of new Set([connection.hostOf(run), connection.host]))
-      if (host) keptHosts.register(figure, host, figure);
   }
 
   onAttached() {
@@ -61,7 +52,6 @@ export class FigureRemoval {
   #resume(wasAutoplaying) {
     const { figure } = this;
     const { pause, outcome } = figure.player.frame ?? {};
-    keptHosts.unregister(figure);
     figure.run.resume();
 
     figure.redrawAfter(async (cursor) => {

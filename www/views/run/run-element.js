@@ -113,10 +113,7 @@ export class RunElement extends BaseElement {
     notice: { attribute: false },
   };
 
-  connection = new Connection(
-    (alone) => this.startHost(alone),
-    (loss) => this.notify(loss, true),
-  );
+  connection = new Connection((alone) => this.startHost(alone));
   player = new Player(() => this.onChange());
   story = new Story();
   presenter = new Presenter(this.player, this.story, (task) => this.reportErrors(task));
