@@ -271,7 +271,8 @@ export class Sharing {
   async measureDiagram() {
     if (!this.options.messages) return;
     const { width } = attributesOf(this.options);
-    const diagram = await this.run?.diagram?.({ width }, { toLastStep: true }).catch(() => null); // the usual height will do
+    // If this fails, the usual height will do.
+    const diagram = await this.run?.diagram?.({ width }, { toLastStep: true }).catch(() => null);
     this.options = { ...this.options, diagramHeight: Number(diagram?.attrs.height ?? 0) };
   }
 

@@ -27,6 +27,8 @@ const NAMES_LINE = /^names .*\n/m;
 const PROTOCOL_LINE = /^protocol .*\n/m;
 /** A longer story is shared as it was written, because its list of steps would be unwieldy. */
 const MAX_EDITABLE_STEPS = 50;
+/** The engine takes a line that the script doesn't have for its last one. */
+const PAST_THE_END = 2 ** 31;
 
 /**
  * Returns a printed scenario without its story.
@@ -106,6 +108,15 @@ export function isPlainStory(story, text) {
 export async function goTo(engine, { at, position }) {
   const [, frame] = await engine.all([["seekTime", [at]], ["frame"]]);
   if (/** @type {Frame} */ (frame).position !== position) await engine.all([["seek", [position]]]);
+}
+
+/**
+ * Moves an engine to the end of its script, past any pauses, and returns the frame there.
+ * @param {Pick<Scratch, "all">} engine
+ */
+export async function toScriptEnd(engine) {
+  const [, frame] = await engine.all([["seekLine", [PAST_THE_END]], ["frame"]]);
+  return /** @type {Frame} */ (frame);
 }
 
 /**

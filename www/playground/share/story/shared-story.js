@@ -12,7 +12,7 @@ import { storyMoments } from "../../../views/pictures/story-moments.js";
 import { stripOf } from "../../../views/pictures/strip.js";
 import { isRestored } from "../../../views/player/story/struck.js";
 import { transcript } from "../transcript/transcript.js";
-import { goTo, keepingRun, withNamesLine } from "./script.js";
+import { keepingRun, toScriptEnd, withNamesLine } from "./script.js";
 
 /** @import { Appearance } from "../../../views/pictures/story.js" */
 /** @import { Draft } from "./draft.js" */
@@ -146,21 +146,19 @@ export class SharedStory {
   /**
    * Returns the sequence diagram. A restored ending is another run, so it's left out.
    * @param {Appearance} appearance
-   * @param {{ toLastStep?: boolean }} [extent] by default, a draft's diagram goes on to the end of its run
+   * @param {{ toLastStep?: boolean }} [extent] by default, it goes on to the end of the run
    */
   diagram(appearance, { toLastStep = false } = {}) {
-    return this.withStory(async (text) => {
-      const { engine, draft } = this;
-      const rest = draft && !toLastStep ? await draft.rest(this.scratch) : "";
-      if (rest) await engine.open({ text: text + rest });
-
+    return this.withStory(async () => {
+      const { engine, scratch, draft } = this;
       const steps = await storyMoments(engine);
       const { moment } = steps.findLast(({ moment }) => !isRestored(moment.info, moment.frame)) ?? steps[0];
       if (moment.info.struck) await engine.do("seekLine", moment.frame.line);
-      if (!draft || !rest) return wholeDiagram(engine, moment, appearance);
+      if (toLastStep || moment.info.struck) return wholeDiagram(engine, moment, appearance);
 
-      await goTo(engine, draft.end);
-      return wholeDiagram(engine, { ...moment, frame: await engine.do("frame") }, appearance);
+      // A draft's story is cut off at its last step, so the rest is only in its run.
+      const frame = await (draft ? draft.toEnd(scratch) : toScriptEnd(engine));
+      return wholeDiagram(draft ? scratch : engine, { ...moment, frame }, appearance);
     });
   }
 

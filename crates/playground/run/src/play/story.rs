@@ -104,8 +104,10 @@ impl RunSession {
         self.head = self.cursor.clone();
     }
 
-    /// Moves the cursor to just after a line, or to just before it if the scenario waits there.
+    /// Moves the cursor to just after a line, or to just before it if the scenario waits there. A line past the end
+    /// stands for the last one.
     pub(crate) fn seek_line(&mut self, line: usize) {
+        let line = line.min(self.scenario.lines.len().saturating_sub(1));
         let Some(there) = self.scenario.lines.get(line) else { return };
         let end = if waits(there) { line } else { line + 1 };
 
