@@ -5,11 +5,11 @@
 //! branches that agree on the earlier parts. Names depend on the scenarios alone, and not on their order.
 
 use crate::explain::words::instant;
-use crate::play::action_text::summary;
+use crate::play::action_summary::summary;
 use crate::play::session::RunSession;
 use crate::views::NamedBranchView;
 use protocol::{ProtocolSpec, RuleId, Time};
-use scenario::{Invitation, Line, Scenario, print, print_action};
+use scenario::{Invitation, Line, Scenario, print};
 use sim::{Action, Config};
 
 /// The maximum number of settings that a name spells out.
@@ -98,7 +98,7 @@ fn telling_action(own: &Traits, others: &[&Traits], spec: &ProtocolSpec) -> Stri
         own.actions.iter().zip(&other.actions).take_while(|(one, other)| one == other).count()
     };
     let describe = |(action, at): &TimedAction| {
-        let words = summary(action, spec, None).unwrap_or_else(|| print_action(action, spec));
+        let words = summary(action, spec, None);
         at.map_or_else(|| words.clone(), |at| format!("{words} at {}", instant(at)))
     };
 

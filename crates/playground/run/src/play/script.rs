@@ -140,7 +140,7 @@ pub(crate) struct ScriptRunner {
     /// The description of the last action.
     pub(crate) last_action: ActionText,
     /// The summary of the last action.
-    pub(crate) last_summary: Option<String>,
+    pub(crate) last_summary: String,
     /// The most recent question's line, and its correct answers once the run has settled it.
     pub(crate) question: Option<(usize, Option<Vec<usize>>)>,
     /// The `look` lines since the last step of the story.
@@ -187,7 +187,7 @@ impl ScriptRunner {
             gave_up: false,
             refusal: String::new(),
             last_action: ActionText::default(),
-            last_summary: None,
+            last_summary: String::new(),
             question: None,
             looks: Vec::new(),
             has_passed_looks: false,
@@ -412,8 +412,7 @@ impl ScriptRunner {
     ) -> Progress {
         self.effort.add_action(&*self.cluster, action);
         if matches!(record_to, RecordTo::Trace(_)) {
-            self.last_action = action_text::describe(&*self.cluster, action);
-            self.last_summary = action_text::summary(action, self.spec(), Some(&*self.cluster));
+            (self.last_action, self.last_summary) = action_text::describe(&*self.cluster, action);
         }
 
         let (cluster, mut fan_out) = self.cluster_and_fan_out(record_to);

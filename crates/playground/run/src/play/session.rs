@@ -209,7 +209,7 @@ impl RunSession {
             text: print_action(action, self.spec()),
             refused: self.head.refusal.clone(),
             description: std::mem::take(&mut self.head.last_action),
-            summary: self.head.last_summary.take().filter(|_| self.head.refusal.is_empty()),
+            summary: std::mem::take(&mut self.head.last_summary),
             groups: groups(&*self.head.cluster, &self.head.cluster.cuts()),
         });
     }
