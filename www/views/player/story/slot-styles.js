@@ -24,13 +24,20 @@ export const slotStyles = css`
       padding: 0;
       scrollbar-width: thin;
     }
-    .narration .text b,
-    .narration[data-tight] .text b {
+    .narration .text b {
       --s3: 20px;
       margin: 0 0 2px;
       font-size: var(--s3);
       line-height: 1.2;
       text-wrap: pretty;
+    }
+    /* If the caption has to scroll, its title stays in view, because that may be a puzzle's goal. */
+    .narration[data-tight] .text b {
+      order: -1;
+      font-size: var(--s1);
+    }
+    .narration[data-tight] .text:has(> span:first-child) {
+      display: grid;
     }
     .controls {
       justify-content: end;
