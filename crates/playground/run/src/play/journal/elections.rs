@@ -15,6 +15,8 @@ pub(super) struct Election {
     votes: Vec<(NodeId, NodeSet)>,
     /// The number of votes when a split vote was last reported, or 0 if none was.
     reported: usize,
+    /// True once a candidate has won. Its votes may no longer be a majority after a membership change.
+    is_won: bool,
 }
 
 impl Election {
@@ -86,6 +88,7 @@ impl Journal {
         if role == RoleKind::Leading && (role != before.role || has_counted) {
             let votes = self.mandate(node, self.now.position).unwrap_or_default();
             self.push(Happening::Elected { node, term, votes });
+            self.election.is_won |= term == self.election.term;
             if self.spec.slots {
                 self.note_recovery(cx, node, votes.servers);
             }
@@ -263,9 +266,9 @@ impl Journal {
     /// Reports a split vote as soon as the servers that can still vote are too few to decide the election,
     /// and again after each further vote.
     fn note_split_vote(&mut self) {
-        let Election { term, votes, reported } = &self.election;
+        let Election { term, votes, reported, is_won } = &self.election;
         let voted = votes.iter().fold(NodeSet::default(), |all, (_, voters)| all.union(*voters));
-        if voted.len() == *reported || votes.len() < 2 {
+        if *is_won || voted.len() == *reported || votes.len() < 2 {
             return;
         }
 
