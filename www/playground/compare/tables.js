@@ -96,14 +96,14 @@ export class ComparisonTables extends BaseElement {
 
     return html`
       ${comparison.inequality ? html`<p><b>${comparison.inequality}</b></p>` : nothing}
-      <p>${comparison.sentence}</p>
-      <p class="dim">${comparison.terms}</p>
-      ${this.renderUnsupportedSettings(comparison)}
       <h2 id="counted">Statistics</h2>
       <table class="counts" aria-labelledby="counted">
         ${head("Measure", names)}
         <tbody>${statistics}</tbody>
       </table>
+      <p>${comparison.sentence}</p>
+      <p class="dim">${comparison.terms}</p>
+      ${this.renderUnsupportedSettings(comparison)}
       <h2 id="words">Terminology</h2>
       <table aria-labelledby="words">
         ${head("Concept", names)}

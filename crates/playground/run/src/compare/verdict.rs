@@ -47,7 +47,7 @@ pub(super) struct Difference {
 }
 
 /// Finds the first point at which a client gets different results, or an entry is overwritten or renumbered under
-/// only some of the protocols. Failing that, reports which protocol is the first to have a leader.
+/// only some of the protocols. Failing that, reports how their leaders differ.
 pub(super) fn difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
     let overwritten = ["overwrites", "overwrite"].map(|verb| format!("{verb} a stored entry"));
     let term = renumbering_term(specs, tallies);
@@ -55,8 +55,8 @@ pub(super) fn difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<D
 
     let parts = [
         result_difference(specs, tallies),
-        entry_difference(specs, tallies, &overwritten, |tally| tally.entries.overwritten.at),
-        entry_difference(specs, tallies, &renumbered, |tally| tally.entries.renumbered.at),
+        partial_difference(specs, tallies, &overwritten, |tally| tally.entries.overwritten.at),
+        partial_difference(specs, tallies, &renumbered, |tally| tally.entries.renumbered.at),
     ];
 
     let first = parts.into_iter().flatten().min_by_key(|difference| difference.at);
@@ -112,8 +112,8 @@ fn result_difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Diffe
     first
 }
 
-/// Describes something that only some of the protocols do to an entry, given its singular and plural wording.
-fn entry_difference(
+/// Describes something that only some of the protocols do, given its singular and plural wording.
+fn partial_difference(
     specs: &[&ProtocolSpec],
     tallies: &[Tally],
     [one, several]: &[String; 2],
@@ -142,20 +142,43 @@ fn entry_difference(
     (!does_not.is_empty()).then_some(Difference { at, words })
 }
 
-/// Finds the protocol that replaces a lost leader soonest or, failing that, elects its first leader soonest.
+/// Finds which protocols keep their leader or replace it soonest or, failing that, elect their first one soonest.
 fn election_difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
-    let again = tallies.iter().map(|tally| gaps(tally).first().and_then(|gap| gap.recovered_at));
-    let again: Vec<Option<Time>> = again.collect();
-    let first = again.iter().zip(specs).filter_map(|(at, spec)| at.map(|at| (at, spec.name)));
-    if let Some((at, name)) = first.min().filter(|(at, _)| again.iter().any(|other| *other != Some(*at))) {
-        return Some(Difference { at, words: format!("{name} is the first to have a leader again.") });
-    }
+    let elected = |tally: &Tally| tally.leader_changes.first().map(|change| change.at);
+    let lost = |tally: &Tally| gaps(tally).first().map(|gap| gap.lost_at);
+    let recovered = |tally: &Tally| gaps(tally).first().and_then(|gap| gap.recovered_at);
 
-    let led = tallies.iter().map(|tally| tally.leader_changes.first().map(|change| change.at));
-    let led: Vec<Option<Time>> = led.collect();
-    let first = led.iter().zip(specs).filter_map(|(at, spec)| at.map(|at| (at, spec.name)));
-    let (at, name) = first.min().filter(|(at, _)| led.iter().any(|other| *other != Some(*at)))?;
-    Some(Difference { at, words: format!("{name} is the first to elect a leader.") })
+    // Recovering first only means something while all the others are without a leader too.
+    let soonest = tallies.iter().filter_map(recovered).min();
+    let is_race =
+        tallies.iter().all(|tally| lost(tally).is_some_and(|at| soonest.is_none_or(|end| at < end)));
+
+    let after_loss = if is_race {
+        first_to(specs, tallies, "have a leader again", recovered)
+    } else if tallies.iter().all(|tally| elected(tally).is_some()) {
+        let loses = ["loses its leader", "lose their leaders"].map(str::to_owned);
+        partial_difference(specs, tallies, &loses, lost)
+            .or_else(|| first_to(specs, tallies, "lose a leader", lost))
+    } else {
+        None
+    };
+    after_loss.or_else(|| first_to(specs, tallies, "elect a leader", elected))
+}
+
+/// Names the protocols that do something soonest, unless all of them do it at once.
+fn first_to(
+    specs: &[&ProtocolSpec],
+    tallies: &[Tally],
+    what: &str,
+    when: impl Fn(&Tally) -> Option<Time>,
+) -> Option<Difference> {
+    let at = tallies.iter().filter_map(&when).min()?;
+    let first = tallies.iter().zip(specs).filter(|(tally, _)| when(tally) == Some(at));
+    let names: Vec<&str> = first.map(|(_, spec)| spec.name).collect();
+
+    let verb = if names.len() > 1 { "are" } else { "is" };
+    let words = format!("{} {verb} the first to {what}.", listed(&names));
+    (names.len() < specs.len()).then_some(Difference { at, words })
 }
 
 /// Summarises the whole comparison in one sentence. `is_equal` is false if the runs didn't all get the same input.

@@ -183,7 +183,7 @@ fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
 
     vec![
         counter(
-            "Without service",
+            "Without a leader",
             "The total time from losing a leader until there is one that can reach a majority.",
             &|tally| verdict::format_ms(verdict::leaderless_micros(&verdict::gaps(tally), until)),
         ),
