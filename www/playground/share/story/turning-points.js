@@ -1,4 +1,5 @@
-// Prepares a run's events so that its story tells each refusal and snapshot once, along with what led to it.
+// Prepares a run's events so that its story tells each refusal and snapshot once, along with what led to it, and how
+// the author's own elections ended.
 
 import { keywordOf } from "../../../views/player/story/key-steps.js";
 import { isFault } from "./step-tables.js";
@@ -11,11 +12,22 @@ export function withTurningPoints(events) {
   const refusals = news.filter(({ refused }) => refused);
   const refusedElections = refusals.map((refusal) => electionOf(refusal, news));
 
-  return withReleases(news).map((event) =>
-    refusals.includes(event) || refusedElections.includes(event)
-      ? { ...event, subject: String(event.position) }
-      : event,
-  );
+  return withReleases(news).map((event) => {
+    const isRefusal = refusals.includes(event) || refusedElections.includes(event);
+    const about = isRefusal ? event : firedElectionOf(event, news);
+    return about ? { ...event, subject: String(about.position) } : event;
+  });
+}
+
+/**
+ * Returns the election that led to a split vote, if the author started it.
+ * @param {StoryEvent} split
+ * @param {StoryEvent[]} events
+ */
+function firedElectionOf({ kind, position }, events) {
+  if (kind !== "split-vote") return undefined;
+  const election = events.findLast((event) => event.kind === "election" && event.position <= position);
+  return election && keywordOf(election) === "fire" ? election : undefined;
 }
 
 /**
