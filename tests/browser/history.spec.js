@@ -110,6 +110,9 @@ test("a run that has left its story reloads on the same screen, with “Back to 
     await expect(server(page, "n2")).toBeVisible();
     await press(page, "Back to the story");
     expect(await screenState(page)).toEqual(story);
+
+    await page.goBack();
+    expect(await frameDigest(page)).toBe(mine);
   }
 });
 

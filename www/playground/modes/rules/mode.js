@@ -54,7 +54,7 @@ export class RulesMode {
     own: () => this.breakInSandbox(),
     search: () => this.page.modes.open("counterexample", { keys: this.keys, isAnother: true }),
     origin: () => this.toOrigin(),
-    return: () => this.page.presenter.performOffer("return"),
+    return: () => this.page.runMode.returnToStory(),
   };
 
   /** @param {Page} page */

@@ -196,10 +196,19 @@ export class RunMode {
     else if (kind === "lesson") await lesson.pick(lessonAfter(title).next?.key ?? "");
     else if (kind === "challenge") await challengeFriend(this.page, presenter.actionCount);
     else if (kind === "hand-in") await copySolution(this.page);
-    else if (kind === "return" && router.returnTo) await this.page.returnToRun();
+    else if (kind === "return") await (router.returnTo ? this.page.returnToRun() : this.returnToStory());
     else await presenter.performOffer(kind);
 
     if (kind === "return") this.showHint();
+  }
+
+  /** Returns to the story. If the user has made a run of their own, that keeps its history entry. */
+  async returnToStory() {
+    const { presenter, lesson, navigate } = this.page;
+    const toStory = () => presenter.performOffer("return");
+
+    if (lesson.isUsersOwnRun && presenter.actionCount > 0) await navigate((to) => to.keepRun(toStory));
+    else await toStory();
   }
 
   /**
