@@ -51,17 +51,23 @@ export class PageSandbox extends Sandbox {
   get memory() {
     const { isChosen, chosenTab: tab, server, selectedLink, rule, logs, stepper } = this;
     const selection = { server, selectedLink, rule, logs };
-    return { isInSandbox: isChosen, tab, selection, isStepping: stepper.isStepping };
+    return {
+      isInSandbox: isChosen,
+      tab,
+      selection,
+      isStepping: stepper.isStepping,
+      stepStart: stepper.memory,
+    };
   }
 
   /** Shows what the run's memory asks for, once the run is at its first moment. */
   recall() {
-    const { tab, selection, isStepping } = this.app.run.memory;
+    const { tab, selection, isStepping, stepStart = null } = this.app.run.memory;
     if (!this.isOpen) return;
 
     if (tab) this.openTab(tab);
     if (selection) this.select(selection);
-    if (isStepping) this.stepper.openCard();
+    if (isStepping) this.stepper.resume(stepStart);
   }
 
   /** @returns {import("../sandbox/size.js").Size} */
