@@ -84,7 +84,13 @@ export class ComparisonMode {
     const { source, memory } = this.page.run;
     const { title = "" } = this.comparison ?? {};
     if (!COMPARISONS.some((one) => one.title === title)) this.own = { title, source };
-    Object.assign(this, memory.comparison);
+
+    const { own, branches, showsTables } = memory.comparison ?? {};
+    if (own?.source) this.own = own;
+    this.branches = branches?.shown?.every((/** @type {number} */ id) => branches.all?.[id])
+      ? branches
+      : null;
+    this.showsTables = showsTables === true;
   }
 
   /**
