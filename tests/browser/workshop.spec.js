@@ -182,6 +182,9 @@ test("a reload keeps a run made by keyboard, the latest keystroke and the way ba
   await button(page, "Solution").click();
   await code(page).press("Space");
   await reload(page);
+  await expect(button(page, "Back to my code")).toBeVisible();
+
+  await button(page, /Replicate/).click();
   await button(page, "Back to my code").click();
   await expect(code(page)).toContainText("// mine");
 });

@@ -86,9 +86,10 @@ export const taskStyles = css`
 
   .stages {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
-    gap: 8px;
+    gap: 0 8px;
   }
   .stages nav {
     display: flex;

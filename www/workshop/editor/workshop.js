@@ -100,10 +100,13 @@ function renderSolutionButton(page, draft) {
     page.switchTo({ draft: { ...own, stage } });
   };
 
-  const isOpen = isSolution(draft);
+  const back = html`<button class="plain" @click=${goBack}>Back to my code</button>`;
+  if (isSolution(draft)) return back;
+
+  // The user has carried on from a solution, but may still want the file that they left.
   return html`
-    <button class="plain" title=${isOpen ? nothing : "Your own code stays saved"}
-      @click=${isOpen ? goBack : open}>${isOpen ? "Back to my code" : "Solution"}</button>`;
+    ${readDraft(solution?.returnsTo ?? "") ? back : nothing}
+    <button class="plain" title="Your own code stays saved" @click=${open}>Solution</button>`;
 }
 
 /**
