@@ -90,6 +90,32 @@ test("a click on the stage adds a readable line to the scenario", async ({ page 
   expect(await asksToLeave(page)).toBe(false); // nothing was typed
 });
 
+test("closing the tab asks first, until the words that were typed in Share have been copied", async ({
+  page,
+}) => {
+  await openInEditor(page);
+  await page.getByRole("button", { name: "Share" }).click();
+  await page.getByRole("textbox", { name: "Title" }).fill("My own words");
+  expect(await asksToLeave(page)).toBe(true);
+
+  await page.getByRole("button", { name: "Copy link" }).first().click();
+  await expect.poll(() => asksToLeave(page)).toBe(false);
+});
+
+test("without storage, the editor says so, and closing still asks first after a reload", async ({ page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await playLesson(page);
+  await expect(page.getByText("storage is full or blocked")).toBeVisible();
+
+  await page.reload();
+  await expect(field(page)).toContainText("# The election");
+  expect(await asksToLeave(page)).toBe(true);
+});
+
 test("a syntax error is reported while typing, and the text is kept", { tag: "@everyday" }, async ({
   page,
 }) => {

@@ -2,7 +2,7 @@
 // what the user writes.
 
 import { track } from "../../ui/pending.js";
-import { guardUnsavedText, noteFile } from "../../views/panel/editor/draft.js";
+import { guardUnsavedText, isStored, keep, noteFile } from "../../views/panel/editor/draft.js";
 import { openLink } from "./open-link.js";
 import { figureIn } from "./pasted-snippet.js";
 
@@ -61,14 +61,22 @@ export class ScenarioText {
       if (!written) return;
 
       const { text, line } = written;
-      await to.open({ text }, { plays: line === null, memory: { earlierDraft, ...ownTextMemory(text) } });
+      const memory = { earlierDraft, isOnlyCopy: !isStored(), ...ownTextMemory(text) };
+      await to.open({ text }, { plays: line === null, memory });
       if (line !== null) await player.playFrom((cursor) => cursor.seekLine(line));
     });
   }
 
   /** Lets the user drop files and paste embed code anywhere on the page, and guards any text from before a reload. */
   listen() {
+    const { ownText, isOnlyCopy } = this.page.address.memory;
+    if (isOnlyCopy && typeof ownText?.text === "string") keep(ownText.text);
     guardUnsavedText();
+    addEventListener(
+      "beforeunload",
+      (event) => this.page.run.memory.edits?.isUnshared && event.preventDefault(),
+    );
+
     addEventListener("dragover", allowFileDrop, { capture: true });
     addEventListener("drop", this.onDrop, { capture: true });
     addEventListener("paste", this.onPaste, { capture: true });

@@ -34,6 +34,7 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {Shareable["words"]} [words]
  * @property {Shareable["naming"]} [naming]
  * @property {import("./figure-options.js").FigureOptions} [options]
+ * @property {boolean} [isUnshared] true if the author has typed words since they last took a link or a file
  * @property {Record<string, string>} [pasted] the attributes of the embed code that the run came from
  */
 
@@ -140,11 +141,15 @@ export class Sharing {
     return { ...attributesOf(this.options), isUntouched };
   }
 
-  /** Returns `run` once it includes everything that the author has typed. */
+  /** Returns `run` for a link or a file, once it includes everything that the author has typed. */
   async latest() {
     this.typing?.run();
     await this.updating;
-    return this.error ? null : this.run;
+    if (this.error) return null;
+
+    this.edits.isUnshared = false;
+    this.shareable.save();
+    return this.run;
   }
 
   /** @param {Scope} scope */
@@ -167,6 +172,7 @@ export class Sharing {
   rename(title) {
     if (this.scope === "steps") this.draft?.rename(title);
     else this.words.title = title;
+    this.edits.isUnshared = true;
     this.noteEdit();
     this.updateSoon();
   }
@@ -196,6 +202,7 @@ export class Sharing {
     this.applyNames();
     if (this.scope === "steps") this.draft?.reword(this.selected, caption);
     else this.words.sentence = caption;
+    this.edits.isUnshared = true;
     this.noteEdit();
     this.updateSoon();
   }

@@ -2,7 +2,7 @@
 // screen. The draft is the text that they have edited since they last pressed Run. It joins the kept scenarios when it's
 // played, or when another scenario takes its place in the editor.
 
-import { storedText, storeText } from "../../../ui/storage.js";
+import { readStorage, storedText, storeText } from "../../../ui/storage.js";
 
 /** @param {string} key */
 function stored(key) {
@@ -10,6 +10,7 @@ function stored(key) {
     get: () => storedText(key, "sessionStorage"),
     /** @param {string} text */
     set: (text) => storeText(key, text, "sessionStorage"),
+    isStored: () => storedText(key, "sessionStorage") === readStorage(key, "sessionStorage"),
   };
 }
 
@@ -30,6 +31,9 @@ export const includesAll = (text, other) => text.startsWith(other.trimEnd());
 
 /** Returns the draft, or an empty string if there is none. */
 export const draftText = draft.get;
+
+/** False if the browser has refused to store some of the author's text, which then only lasts as long as the page. */
+export const isStored = () => draft.isStored() && kept.isStored();
 
 /** @returns {string[]} */
 const keptTexts = () => JSON.parse(kept.get() || "[]");

@@ -31,6 +31,7 @@ import { renderSetAside, titleIn } from "./set-aside.js";
 
 /** How long to wait after the last keystroke before checking the text, in milliseconds. */
 const DEBOUNCE_MS = 150;
+const NOT_STORED = "Your browser's storage is full or blocked, so save your text as a file before you leave.";
 
 const styles = css`
   :host {
@@ -476,6 +477,7 @@ class TextEditor extends BaseElement {
         <input type="file" hidden accept=".scenario,.txt,text/plain" aria-label="Scenario file"
           @change=${this.onFile}>
       </div>
+      ${drafts.isStored() ? nothing : html`<p class="behind">${NOT_STORED}</p>`}
       ${this.newest === null ? nothing : this.renderMismatch()}
       ${this.setAside.length === 0 ? nothing : renderSetAside(this.setAside, actions)}
       <div class="code" translate="no" @keydown=${stopKeysExceptEscape}></div>
