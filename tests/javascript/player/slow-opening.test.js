@@ -76,4 +76,13 @@ describe.each([
     for (const host of liveHosts) host.died = "it crashed";
     expect(await run.all(reading)).toEqual(before.slice(1));
   });
+
+  test("it stays past a pause that has the same time", async () => {
+    await run.do("fromText", `${CLUSTER}run 1s\ncaption "One"\nstop\ncaption "Two"\nrun 1s\n`);
+    const moves = [["seekTime", [1_000]], ["crash", ["n1"]], ["seekLine", [3]], ["frame"]];
+    const before = (await run.all(moves)).at(-1);
+
+    for (const host of liveHosts) host.died = "it crashed";
+    expect(await run.do("frame")).toEqual(before);
+  });
 });
