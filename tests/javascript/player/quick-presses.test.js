@@ -1,5 +1,4 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { nextValue } from "../../../www/engine/next-value.js";
 import { freshCluster } from "../../../www/playground/sandbox/fresh-cluster.js";
 import { move, toStep } from "../../../www/views/player/controls.js";
 import { RunElement } from "../../../www/views/run/run-element.js";
@@ -19,7 +18,7 @@ async function open(text = CLUSTER) {
 
 test("each action is decided from the result of the one before", async () => {
   const screen = await open();
-  const write = () => screen.actOn((frame) => [["submit", ["c1", null, `set x=${nextValue(frame)}`]]]);
+  const write = () => screen.actOn((frame) => [["submit", ["c1", null, frame.nextRequests.write]]]);
   await screen.wait(Promise.all([write(), write(), write()]));
   expect((await screen.wait(screen.player.run.do("toText"))).match(/x=\d/g)).toEqual(["x=1", "x=2", "x=3"]);
 });

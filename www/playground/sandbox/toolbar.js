@@ -4,7 +4,6 @@
 
 import { live } from "lit/directives/live.js";
 import { leadersOf } from "../../engine/leaders.js";
-import { nextValue } from "../../engine/next-value.js";
 import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { BaseElement, define, html, nothing, onSend } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
@@ -23,6 +22,8 @@ import { submitCall } from "./typed-command.js";
 /** The width of a server's narrow button, and of all the buttons beyond which they are narrow. In pixels. */
 const NARROW_BUTTON = 28;
 const MAX_WIDE_BUTTONS = 192;
+/** A longer command gets a line of its own on a compact button. In characters. */
+const MAX_INLINE_COMMAND = 7;
 /** Matches a write of a number, such as `set x=1` or `x=1`, and captures the number separately. */
 const NUMERIC_WRITE = /^((?:set .*|\S+)=)(\d{1,9})$/;
 
@@ -45,7 +46,7 @@ export class Toolbar extends BaseElement {
     /** @type {Frame | null} */
     this.frame = null;
     /**
-     * The command that the user typed, or null to offer the next value of x.
+     * The command that the user typed, or null to offer the run's next write.
      * @type {string | null}
      */
     this.typed = null;
@@ -60,12 +61,12 @@ export class Toolbar extends BaseElement {
   }
 
   get command() {
-    return this.typed ?? (this.frame ? `set x=${nextValue(this.frame)}` : "");
+    return this.typed ?? this.frame?.nextRequests.write ?? "";
   }
 
   /** The command as a label, such as `x=4`. */
   get shortCommand() {
-    return this.command.replace(/^set /, "");
+    return this.typed?.replace(/^set /, "") ?? this.frame?.nextRequests.pair ?? "";
   }
 
   /** False for a protocol in which any server may propose. */
@@ -100,7 +101,7 @@ export class Toolbar extends BaseElement {
       const chosen = typeof server === "function" ? server(frame) : server;
       const target = chosen ?? this.leaderIn(frame) ?? reachableServer(frame);
       const client = clientFor(frame, target);
-      const text = command ?? `set x=${nextValue(frame)}`;
+      const text = command ?? frame.nextRequests.write;
       return client ? [submitCall(this.owner?.player.info, client, target, text)] : [];
     };
     const isDone = await this.owner?.actOn(
@@ -187,9 +188,14 @@ export class Toolbar extends BaseElement {
           <span>Submit to</span> <small>${side}</small>
         </button>`,
     );
+    const label = `Submit ${this.shortCommand}`;
+    const [key, value] = this.shortCommand.split(/(=.*)/);
+    const isLong = this.shortCommand.length > MAX_INLINE_COMMAND;
+    const twoLines = html`<span>Submit</span> <small class="pair"><span>${key}</span><span>${value}</span></small>`;
     const whole = html`
-      <button ?disabled=${clients.length === 0} @click=${() => this.submit()}>
-        <span>Submit ${this.shortCommand}</span>
+      <button class=${isLong ? "long" : nothing} title=${isLong ? label : nothing} aria-label=${isLong ? label : nothing}
+        ?disabled=${clients.length === 0} @click=${() => this.submit()}>
+        ${isLong ? twoLines : html`<span>${label}</span>`}
       </button>`;
 
     return html`

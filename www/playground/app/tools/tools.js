@@ -1,7 +1,7 @@
 // The sandbox controls shown alongside a story: pause playback, break something or write a value.
 
-import { nextWrite } from "../../../engine/next-value.js";
 import { html, nothing } from "../../../ui/element.js";
+import { clientFor } from "../../sandbox/partitions.js";
 import { renderSmallPlayback } from "../bar.js";
 
 /** @import { Frame } from "../../../engine/types" */
@@ -67,18 +67,15 @@ function renderResume({ player, runMode }) {
  * @param {Frame} frame
  */
 function renderWrite({ actOn }, frame) {
-  const next = nextWrite(frame);
-  if (!next) return nothing;
+  const client = clientFor(frame, null);
+  if (!client) return nothing;
 
   // A goal may ask for a particular write, which the client's menu offers.
-  if (isAtGoal(frame)) return renderMenuButton("Write…", next.client);
+  if (isAtGoal(frame)) return renderMenuButton("Write…", client);
 
   const save = () =>
-    actOn((latest) => {
-      const { client, pair } = nextWrite(latest) ?? next;
-      return [["submit", [client, null, `set ${pair}`]]];
-    });
-  return html`<button class="plain" @click=${save}>Write ${next.pair}</button>`;
+    actOn((latest) => [["submit", [clientFor(latest, null), null, latest.nextRequests.write]]]);
+  return html`<button class="plain" @click=${save}>Write ${frame.nextRequests.pair}</button>`;
 }
 
 /**

@@ -5,12 +5,15 @@
 
 use crate::display::draw::{ServerFacts, holds};
 use crate::display::members::in_force;
-use crate::play::cluster::Server;
+use crate::display::next_write::NextWrite;
+use crate::play::cluster::{Cluster, Server};
 use crate::play::partition::is_partitioned;
 use crate::play::session::RunSession;
 use crate::views::ActionView;
-use scenario::{Line, parse_action};
-use sim::{Addr, Disk, Place, Target};
+use protocol::{NodeId, Op, RoleKind};
+use scenario::{Line, parse_action, print_action};
+use sim::{Action, Addr, Client, Disk, Place, Target};
+use std::cmp::Reverse;
 
 /// Returns the actions for a target such as `n1`, `leader`, `c1`, `m17` or `n1-n2`. An empty target means the
 /// network.
@@ -27,24 +30,44 @@ pub(crate) fn actions(session: &RunSession, target: &str) -> Vec<ActionView> {
         None if target.is_empty() => menu.network(),
         None => match target.strip_prefix('m').map(str::parse) {
             Some(Ok(id)) => menu.message(id),
-            _ if session.cluster().clients().iter().any(|client| client.id.to_string() == target) => {
-                menu.client(target)
+            _ => {
+                let client =
+                    session.cluster().clients().iter().find(|client| client.id.to_string() == target);
+                client.map_or_else(Vec::new, |client| menu.client(client))
             }
-            _ => Vec::new(),
         },
     }
 }
 
 /// Returns the menu label for a client request, such as `Write x=1` for `set x=1`.
-fn request_label(op: &str) -> String {
-    match op.split(' ').collect::<Vec<_>>()[..] {
-        ["set", pair] => format!("Write {pair}"),
-        ["get", key] => format!("Read {key}"),
-        ["incr", key] => format!("Increment {key}"),
-        ["append", key, value] => format!("Append {value} to {key}"),
-        ["sync", key] => format!("Sync {key}"),
-        _ => format!("Submit {op}"),
+fn request_label(op: &Op) -> String {
+    match op {
+        Op::Set { key, value } => format!("Write {key}={value}"),
+        Op::Get { key } => format!("Read {key}"),
+        Op::Incr { key } => format!("Increment {key}"),
+        Op::Append { key, value } => format!("Append {value} to {key}"),
+        Op::Sync { key } => format!("Sync {key}"),
+        Op::Cas { .. } => format!("Submit {op}"),
     }
+}
+
+/// Returns the server that should get a client's request, or `None` if the client's own choice will do. Left to
+/// itself, a client may try one that is down or cut off, and it only tries another if retries are on.
+fn reachable_server(cluster: &dyn Cluster, client: &Client) -> Option<NodeId> {
+    let is_reachable = |server: &&dyn Server| {
+        server.is_up() && !cluster.is_cut(Addr::Client(client.id), Addr::Server(server.id()))
+    };
+    let mut own_choices = cluster.servers().filter(|server| client.leader.is_none_or(|id| id == server.id()));
+    if own_choices.all(|server| is_reachable(&server)) {
+        return None;
+    }
+
+    let leads_in = |server: &&dyn Server| {
+        let status = server.status()?;
+        (cluster.spec().roles[usize::from(status.role)].kind == RoleKind::Leading).then_some(status.term)
+    };
+    let best = cluster.servers().filter(is_reachable).min_by_key(|server| Reverse(leads_in(server)));
+    best.map(Server::id)
 }
 
 struct Menu<'a> {
@@ -52,8 +75,8 @@ struct Menu<'a> {
 }
 
 /// Returns an action's place in a menu, or `None` if it's rarely needed.
-fn rank(action: &sim::Action) -> Option<u8> {
-    use sim::Action::{
+fn rank(action: &Action) -> Option<u8> {
+    use Action::{
         Change, Crash, Damage, Disk, Fire, Partition, Pause, PauseFor, Restart, Resume, Snapshot, Sync,
         Transfer, Wipe,
     };
@@ -170,21 +193,20 @@ impl Menu<'_> {
         ]
     }
 
-    fn client(&self, client: &str) -> Vec<ActionView> {
-        let examples = [("set", "x=1"), ("get", "x"), ("incr", "n"), ("append", "x y"), ("sync", "x")]
-            .into_iter()
-            .filter(|(keyword, _)| self.session.spec().recommends(keyword))
-            .map(|(keyword, arguments)| format!("{keyword} {arguments}"));
-        let mut ops = self.wanted_writes();
-        ops.extend(examples.filter(|op| !ops.contains(op)).collect::<Vec<_>>());
-
+    fn client(&self, client: &Client) -> Vec<ActionView> {
         let cluster = self.session.cluster();
+        let to = reachable_server(cluster, client).map(Target::Node);
+        let client = client.id;
+
         let mut menu = Vec::from_iter(self.if_possible("Retry its last request", format!("retry {client}")));
-        menu.extend(ops.iter().map(|op| self.entry(request_label(op), format!("submit {client} {op}"))));
+        for op in self.requests() {
+            let label = request_label(&op);
+            menu.push(self.entry(label, print_action(&Action::Submit { client, to, op }, cluster.spec())));
+        }
 
         if let Some(leader) = cluster.leader() {
             let leader = Addr::Server(leader);
-            let are_replies_cut = cluster.cuts().iter().any(|(a, b)| *a == leader && b.to_string() == client);
+            let are_replies_cut = cluster.is_cut(leader, Addr::Client(client));
             menu.push(if are_replies_cut {
                 self.entry(format!("Restore replies from {leader}"), format!("restore {leader}<->{client}"))
             } else {
@@ -200,17 +222,38 @@ impl Menu<'_> {
         menu
     }
 
-    /// Returns the writes that the current goal asks for.
-    fn wanted_writes(&self) -> Vec<String> {
+    /// Returns the operations in a client's menu: the writes that the current goal asks for, and one of each kind.
+    fn requests(&self) -> Vec<Op> {
+        let next = NextWrite::of(self.session.cluster());
+        let key = || next.key.clone();
+        let examples = [
+            ("set", next.op()),
+            ("get", Op::Get { key: key() }),
+            ("incr", Op::Incr { key: if next.is_counter { key() } else { "n".into() } }),
+            ("append", Op::Append { key: key(), value: "y".into() }),
+            ("sync", Op::Sync { key: key() }),
+        ];
+
+        let mut ops = self.wanted_writes();
+        for (keyword, op) in examples {
+            if self.session.spec().recommends(keyword) && !ops.contains(&op) {
+                ops.push(op);
+            }
+        }
+        ops
+    }
+
+    fn wanted_writes(&self) -> Vec<Op> {
         let RunSession { cursor, scenario, .. } = self.session;
         let line = cursor.attempt.as_ref().map_or(cursor.line, |attempt| attempt.line);
         let Some(Line::Goal { condition, .. }) = scenario.lines.get(line) else { return Vec::new() };
-        condition.wanted_values().iter().map(|(key, value)| format!("set {key}={value}")).collect()
+        let wanted = condition.wanted_values().into_iter();
+        wanted.map(|(key, value)| Op::Set { key: key.into(), value: value.into() }).collect()
     }
 
     fn message(&self, id: u32) -> Vec<ActionView> {
         let Some(reference) = self.session.cluster().reference(id) else { return Vec::new() };
-        let deliver = scenario::print_action(&sim::Action::Deliver(reference), self.session.spec());
+        let deliver = print_action(&Action::Deliver(reference), self.session.spec());
         let message = deliver.split_once(' ').map(|(_, message)| message).unwrap_or_default();
         vec![
             self.entry("Deliver it now", deliver.clone()),

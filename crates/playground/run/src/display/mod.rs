@@ -13,5 +13,6 @@ pub(crate) mod looks;
 pub(crate) mod members;
 pub(crate) mod menu;
 pub(crate) mod messages;
+pub(crate) mod next_write;
 pub(crate) mod sheet;
 pub(crate) mod step_card;

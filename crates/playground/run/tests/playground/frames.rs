@@ -100,3 +100,55 @@ fn the_menu_can_restore_replies_to_a_client() {
         assert_eq!(run.act(&entry.line), Ok(()), "{label}");
     }
 }
+
+/// Opens a Raft scenario with two clients at the end of its script.
+fn played(script: &str) -> Box<dyn playground::Run> {
+    let text = format!("consensus 1\nprotocol raft\nclients 2\n{script}\n");
+    let mut run = PROTOCOLS.open_text(&text).unwrap_or_else(|error| panic!("{error}")).run;
+    let end = run.ahead_to_script_end();
+    run.seek(end);
+    run
+}
+
+fn menu_line(run: &dyn playground::Run, client: &str, label: &str) -> String {
+    run.actions(client).into_iter().find(|entry| entry.label.starts_with(label)).expect(label).line
+}
+
+#[test]
+fn the_next_write_has_the_last_key_and_a_new_value() {
+    for (script, write, increment) in [
+        ("", "set x=1", "incr n"),
+        ("submit c1 x=4\nsubmit c2 x=2\nsubmit c1 get y", "set x=5", "incr x"),
+        ("preset n1 term 1 log 1[set x=7]\npreset n2 term 1", "set x=8", "incr n"),
+        ("submit c1 x=A", "set x=1", "incr n"),
+        ("submit c1 x=9\nsubmit c2 cas a/lock worker-1 worker-2", "set a/lock=worker-3", "incr n"),
+        ("submit c1 \"my key\"=v009", "set \"my key\"=v010", "incr n"),
+        (
+            "until leader within 2s\nsubmit c1 stock=9\nsubmit c1 incr stock\nrun 1s",
+            "set stock=11",
+            "incr stock",
+        ),
+    ] {
+        let run = played(script);
+        assert_eq!(run.frame().next_requests.write, write, "{script}");
+        assert_eq!(menu_line(run.as_ref(), "c1", "Write"), format!("submit c1 {write}"), "{script}");
+        assert_eq!(menu_line(run.as_ref(), "c1", "Increment"), format!("submit c1 {increment}"), "{script}");
+    }
+}
+
+#[test]
+fn a_request_from_the_menu_goes_to_a_server_that_the_client_can_reach() {
+    let led_by_n2 = "fire n2 election\nrun 200ms\nsubmit c1 x=1\nrun 200ms";
+    let split = "partition n2 c2 | n1 n3 c1\nfire n3 election\nrun 200ms";
+    for (fault, client, line) in [
+        (split, "c2", "submit c2 -> n2 get x"),
+        (split, "c1", "submit c1 -> n3 get x"),
+        ("crash n2", "c1", "submit c1 -> n1 get x"),
+        ("crash n1", "c1", "submit c1 get x"),
+        // Blocking the replies is only useful if the requests still go to the leader.
+        ("cut n2->c1", "c1", "submit c1 get x"),
+    ] {
+        let run = played(&format!("{led_by_n2}\n{fault}"));
+        assert_eq!(menu_line(run.as_ref(), client, "Read"), line, "{fault}");
+    }
+}

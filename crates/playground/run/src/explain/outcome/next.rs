@@ -1,9 +1,10 @@
 //! Suggests the user's next action: break something if the cluster is healthy, or repair it if it has stalled.
 
 use super::health::ClusterHealth;
-use crate::frame::{Frame, NextAct, NodeFrame};
+use crate::display::next_write::NextWrite;
+use crate::frame::{NextAct, NodeFrame};
 use crate::play::session::RunSession;
-use protocol::{NodeId, Op};
+use protocol::NodeId;
 use scenario::print_action;
 use sim::{Action, Place, Target};
 
@@ -43,10 +44,9 @@ pub(super) fn next_action(session: &RunSession, health: &ClusterHealth<'_>) -> O
 
     let mut idle = health.clients.iter().filter(|client| client.busy_with().is_none());
     let save = idle.next().or(health.clients.first()).map(|client| {
-        let value = next_value(session, frame);
-        let op = Op::Set { key: "x".into(), value: value.to_string().into() };
+        let op = NextWrite::of(session.cluster()).op();
         let action = Action::Submit { client: client.id, to: leader.map(target), op };
-        offer(format!("Write x={value}"), action, false)
+        offer(format!("Write {}", frame.next_requests.pair), action, false)
     });
     if !health.journal.spec.has_leader && !health.is_busy() && save.is_some() {
         return save;
@@ -76,20 +76,4 @@ pub(super) fn next_action(session: &RunSession, health: &ClusterHealth<'_>) -> O
 
 fn target(node: &NodeFrame) -> Target {
     Target::Node(NodeId(node.id))
-}
-
-/// Returns a value for x that hasn't been used yet, so that every write is distinguishable.
-fn next_value(session: &RunSession, frame: &Frame) -> u64 {
-    let operations = session.cluster().clients().iter().flat_map(|client| client.operations.iter());
-    let asked = operations.filter_map(|operation| match operation.command.op() {
-        Op::Set { key, value } if **key == *"x" => value.parse().ok(),
-        _ => None,
-    });
-
-    let cells = frame.nodes.iter().flat_map(|node| &node.cells);
-    let logged = cells.filter_map(|cell| cell.text.strip_prefix("x=")?.parse().ok());
-    let stored = session.cluster().servers().filter_map(|server| server.value_of("x")?.parse().ok());
-
-    let known = asked.chain(logged).chain(stored).filter(|value: &u64| *value < 1_000_000_000);
-    1 + known.max().unwrap_or(0)
 }
