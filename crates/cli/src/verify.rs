@@ -3,7 +3,7 @@
 use crate::input::read;
 use crate::output::{BAD, GOOD, PLAIN, WARNING, print, print_stderr, print_styled};
 use crate::{INCONCLUSIVE, examples, report};
-use playground::{Remark, Verified};
+use playground::{Remark, RightAnswer, Verified};
 use protocols::PROTOCOLS;
 use std::process::ExitCode;
 
@@ -63,7 +63,7 @@ fn verify_file(file: &str) -> Outcome {
     };
 
     let others = verified.also_violated().join(", ");
-    let Verified { mut remarks, played } = verified;
+    let Verified { mut remarks, played, answers } = verified;
     let outcome = remarks.iter().map(Outcome::of).max().unwrap_or(Outcome::Passed);
     if outcome == Outcome::Inconclusive {
         // There is no line with a verdict, so the first one has to say what wasn't checked.
@@ -82,6 +82,9 @@ fn verify_file(file: &str) -> Outcome {
             let stuck = opened.run.stuck().map_or(String::new(), |stuck| format!(" ({stuck})"));
             let others = if others.is_empty() { others } else { format!(" (also violated: {others})") };
             print_styled(&[(GOOD, "ok"), (PLAIN, &format!("    {file}")), (WARNING, &(others + &stuck))]);
+            for RightAnswer { line, text } in answers {
+                print(&report::located(file, line, 1, &format!("right answer: {text}")));
+            }
             messages.iter().for_each(|hint| print(hint));
         }
         Outcome::Inconclusive => messages.iter().for_each(|message| print_styled(&[(WARNING, message)])),

@@ -48,7 +48,7 @@ export async function verify(files, takeOver) {
 async function verifyOne(file, takeOver) {
   const text = read(file);
   const other = takeOver(file, text);
-  const { remarks, stuck, alsoViolated } = other
+  const { remarks, stuck, alsoViolated, answers } = other
     ? await other.verify()
     : (await loadEngine()).Author.verify(text);
 
@@ -61,6 +61,7 @@ async function verifyOne(file, takeOver) {
     print(code === 0 ? `ok    ${file}${others}${stuck ? ` (${stuck})` : ""}` : `FAIL  ${file}`);
   }
 
+  if (code === 0) for (const { line, text } of answers) print(`${file}:${line}:1: right answer: ${text}`);
   for (const remark of remarks) {
     const { line, column, kind, text } = remark;
     print(`${file}:${line}:${column}: ${LABELS[kind] ?? ""}${text}`);

@@ -1,7 +1,7 @@
 // The types that connect a user's program to the interpreter, the engine, the page and the CLI.
 
 import type { Remark, Violation } from "../../engine/answers";
-import type { Run } from "../../engine/types";
+import type { AuthorConstructor, Run } from "../../engine/types";
 
 /** A user's program, and the stage that decides how it is attacked and checked. */
 export interface Program {
@@ -171,7 +171,7 @@ export interface ProgramEngine {
     /** Replaces the program. A run or batch may only be used while the program that it began with is loaded. */
     load(kinds: string[], timers: string[], stage: string, step: Interpreter["step"], layout: string): void;
     /** Runs a scenario and checks its expectations, like `Author.verify`. */
-    verify(text: string): { remarks: Remark[]; stuck: string | null; alsoViolated: string[] };
+    verify: AuthorConstructor["verify"];
     /** The number of events since the program was loaded, and how many of those weren't found in the cache. */
     statistics(): { events: number; interpreted: number };
   };

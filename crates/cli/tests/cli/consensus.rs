@@ -455,6 +455,31 @@ fn verify_names_the_violations_that_an_expected_one_allows() {
 }
 
 #[test]
+fn verify_prints_the_right_answer_of_each_question() {
+    let ask = |wait: &str, leader: &str| {
+        format!(
+            "ask \"Who leads?\"\nanswer \"Nobody\" if not {leader}\nanswer \"Somebody\" if {leader}\nrun {wait}\ncaption \"So.\"\n"
+        )
+    };
+    let expected = "ok    -\n-:4:1: right answer: Nobody\n-:9:1: right answer: Somebody\n";
+
+    let alone = format!("consensus 1\nprotocol raft\n\n{}{}", ask("1ms", "leader"), ask("3s", "leader"));
+    let compared = format!(
+        "consensus 1\nprotocol raft\ncompare zab\n{}{}",
+        ask("1ms", "zab(leader)"),
+        ask("3s", "zab(leader)")
+    );
+    let restored = format!(
+        "consensus 1\nprotocol raft\nwithout timeout-starts-election\n{}{}",
+        ask("3s", "leader").replace("caption \"So.\"", "invite \"Fix it\" replay"),
+        ask("3s", "leader")
+    );
+    for text in [alone, compared, restored] {
+        assert_eq!(run_on(&["verify", "-"], &text), (0, expected.to_owned(), String::new()), "{text}");
+    }
+}
+
+#[test]
 fn a_history_with_too_much_concurrency_is_inconclusive() {
     let mut tangled = String::new();
     for process in 0..60 {

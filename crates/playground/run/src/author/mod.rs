@@ -7,7 +7,7 @@ mod hints;
 mod verify;
 mod written;
 
-pub use verify::Verified;
+pub use verify::{RightAnswer, Verified};
 
 use crate::open::Protocols;
 use crate::views::Error;

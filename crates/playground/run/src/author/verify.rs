@@ -6,7 +6,8 @@ use crate::compare::ComparisonSession;
 use crate::open::{Opened, Protocols};
 use crate::run::{Run, idle_beliefs};
 use protocol::ENGINE;
-use scenario::{Reading, Scenario, Source, TextPlace};
+use scenario::{Line, Reading, Scenario, Source, TextPlace};
+use serde::Serialize;
 
 /// The result of running a scenario to its end.
 pub struct Verified {
@@ -14,9 +15,24 @@ pub struct Verified {
     pub remarks: Vec<Remark>,
     /// The run, with its cursor at the end of the script, or `None` if the scenario can't be run.
     pub played: Option<Opened>,
+    /// The right answer of each question. Only the author can tell whether it's the one that they meant.
+    pub answers: Vec<RightAnswer>,
+}
+
+/// The answer whose condition holds when its question is settled.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct RightAnswer {
+    /// The line number of the question, starting at 1.
+    pub line: u32,
+    /// The answer's text.
+    pub text: String,
 }
 
 impl Verified {
+    fn unplayed(remarks: Vec<Remark>) -> Verified {
+        Verified { remarks, played: None, answers: Vec::new() }
+    }
+
     /// Returns the keys of the violated invariants that the scenario doesn't name. They don't fail a scenario that
     /// expects any violation, because one fault usually violates several invariants.
     pub fn also_violated(&self) -> Vec<&'static str> {
@@ -38,6 +54,8 @@ impl Verified {
 struct Findings {
     failed: Vec<(usize, String)>,
     unchecked: Vec<(usize, String)>,
+    /// The index of each question's right answer.
+    answered: Vec<(usize, usize)>,
 }
 
 impl Protocols {
@@ -45,16 +63,16 @@ impl Protocols {
     pub fn verify(&self, text: &str) -> Verified {
         let Reading { source, mistakes } = self.read_text(text);
         let mut remarks = Remark::all(&mistakes, source.is_ok());
-        let Ok(source) = source else { return Verified { remarks, played: None } };
+        let Ok(source) = source else { return Verified::unplayed(remarks) };
         remarks.extend(hints::hints(text, &source));
 
         let rival = source.rival().map(|rival| self.play(rival, "rival: "));
-        let (opened, mut found) = match self.play(source, "") {
+        let (opened, mut found, answers) = match self.play(source, "") {
             Ok(played) => played,
-            Err(error) => return Verified { remarks: vec![error], played: None },
+            Err(error) => return Verified::unplayed(vec![error]),
         };
         if let Some(rival) = rival {
-            found.extend(rival.map_or_else(|error| vec![error], |(_, found)| found));
+            found.extend(rival.map_or_else(|error| vec![error], |(_, found, _)| found));
         }
 
         // If this engine couldn't check something, an older one can't either. Nor is a run that has reached a
@@ -70,11 +88,12 @@ impl Protocols {
         remarks.extend(found);
         protocol::sort_by_key(&mut remarks, |remark| (remark.line, remark.column));
 
-        Verified { remarks, played: Some(opened) }
+        Verified { remarks, played: Some(opened), answers }
     }
 
-    /// Plays one run to the end of its script. Returns it with its problems, whose messages start with `prefix`.
-    fn play(&self, source: Source, prefix: &str) -> Result<(Opened, Vec<Remark>), Remark> {
+    /// Plays one run to the end of its script. Returns it with its problems, whose messages start with `prefix`, and
+    /// its right answers.
+    fn play(&self, source: Source, prefix: &str) -> Result<(Opened, Vec<Remark>, Vec<RightAnswer>), Remark> {
         let compared = source.scenario.compares().then(|| source.scenario.clone());
         let mut opened = self.open_source(source).map_err(|error| Remark::at(None, "error", error))?;
         let run = opened.run.as_mut();
@@ -83,15 +102,17 @@ impl Protocols {
         let end = run.ahead_to_script_end();
         findings.failed.extend(failures(run));
         findings.unchecked.extend(run.unchecked());
+        findings.answered.extend(run.right_answers());
         findings.failed.extend(unexpected_violations(run));
         findings.failed.extend(idle_beliefs(run));
         run.seek(end);
 
         if let Some(scenario) = compared {
-            let Findings { failed, unchecked } = self.findings_side_by_side(scenario);
+            let Findings { failed, unchecked, answered } = self.findings_side_by_side(scenario);
             let label = |(line, message)| (line, format!("side by side: {message}"));
             findings.failed.extend(failed.into_iter().map(label));
             findings.unchecked.extend(unchecked.into_iter().map(label));
+            findings.answered.extend(answered);
         }
 
         let mut remarks = Vec::new();
@@ -100,7 +121,8 @@ impl Protocols {
                 remarks.push(Remark::at(opened.places.get(line), kind, format!("{prefix}{message}")));
             }
         }
-        Ok((opened, remarks))
+        let answers = right_answers(&opened, &findings.answered);
+        Ok((opened, remarks, answers))
     }
 
     fn findings_side_by_side(&self, scenario: Scenario) -> Findings {
@@ -108,9 +130,11 @@ impl Protocols {
             Ok(comparison) => {
                 let broken = comparison.violations().into_iter().map(|broken| (usize::MAX, broken));
                 let failed = comparison.failures().iter().cloned().chain(broken).collect();
-                Findings { failed, unchecked: comparison.unchecked() }
+                let steps = comparison.comparison().story.steps.iter();
+                let answered = steps.filter_map(|step| Some((step.line, step.decided?.right?))).collect();
+                Findings { failed, unchecked: comparison.unchecked(), answered }
             }
-            Err(error) => Findings { failed: vec![(usize::MAX, error)], unchecked: Vec::new() },
+            Err(error) => Findings { failed: vec![(usize::MAX, error)], ..Findings::default() },
         }
     }
 
@@ -157,9 +181,20 @@ fn findings_in_ending(run: &mut dyn Run) -> Findings {
         }
     }
 
-    let unchecked = run.unchecked();
+    let findings = Findings { failed, unchecked: run.unchecked(), answered: run.right_answers() };
     run.seek_line(0);
-    Findings { failed, unchecked }
+    findings
+}
+
+/// Looks up the text of the right answers, in the order of their questions.
+fn right_answers(opened: &Opened, answered: &[(usize, usize)]) -> Vec<RightAnswer> {
+    let lines = opened.run.scenario().lines.iter().zip(&opened.places).enumerate();
+    let answers = lines.filter_map(|(index, (line, place))| {
+        let Line::Ask { answers, .. } = line else { return None };
+        let (_, right) = answered.iter().find(|(question, _)| *question == index)?;
+        Some(RightAnswer { line: place.line, text: answers.get(*right)?.words.clone() })
+    });
+    answers.collect()
 }
 
 /// Returns the violations that the scenario doesn't expect, each with the line that triggered it.

@@ -143,6 +143,8 @@ pub(crate) struct ScriptRunner {
     pub(crate) last_summary: String,
     /// The most recent question's line, and its correct answers once the run has settled it.
     pub(crate) question: Option<(usize, Option<Vec<usize>>)>,
+    /// The line and the answer of each question that has had exactly one correct answer.
+    pub(crate) right_answers: Vec<(usize, usize)>,
     /// The `look` lines since the last step of the story.
     pub(crate) looks: Vec<usize>,
     /// True if the story has continued from a stop since the last `look` line.
@@ -189,6 +191,7 @@ impl ScriptRunner {
             last_action: ActionText::default(),
             last_summary: String::new(),
             question: None,
+            right_answers: Vec::new(),
             looks: Vec::new(),
             has_passed_looks: false,
             past_messages: PastMessages::of(looked_kinds(scenario)),
@@ -610,7 +613,9 @@ impl ScriptRunner {
         let correct = answers.iter().enumerate().filter(|(_, answer)| right(&answer.condition));
         let correct: Vec<usize> = correct.map(|(index, _)| index).collect();
 
-        if correct.len() != 1 {
+        if let [answer] = correct[..] {
+            self.right_answers.push((line, answer));
+        } else {
             self.fail_at(
                 line,
                 format!("this question has {} correct answers, but must have exactly one", correct.len()),
