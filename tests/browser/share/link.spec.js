@@ -86,7 +86,7 @@ test("after leaving a story, the shared run is named after what happens in it", 
   const dialog = await share(page, "This moment", "More");
   await expect(page.getByRole("textbox", { name: "Title" })).toHaveValue(/^Raft: a crash/);
   await expect(page.getByRole("textbox", { name: "Opens at this moment" })).not.toHaveValue(/nobody/);
-  expect(await dialog.getByLabel("Scenario text").inputValue()).toContain('title "Raft: a crash');
+  await expect(dialog.getByLabel("Scenario text")).toHaveValue(/title "Raft: a crash/);
 });
 
 /** Actions that open a different run. */

@@ -1,5 +1,7 @@
 // The bottom of the Share dialog: a button for each output, and the sheets that some of them open.
 
+import { guard } from "lit/directives/guard.js";
+import { until } from "lit/directives/until.js";
 import "./embed-box.js";
 import "./picture-box.js";
 import "./transcript-box.js";
@@ -11,6 +13,7 @@ import { download } from "./download.js";
 import { appearanceOf } from "./figure-options.js";
 import { linkNote, renderLinkField } from "./link-field.js";
 import { renderCode } from "./qr-code.js";
+import { scenarioText } from "./scenario-text.js";
 import { hasSite, isLocal } from "./site-address.js";
 import { frameSnippet, ownSiteSnippet } from "./snippets.js";
 import { renderUses } from "./uses.js";
@@ -134,7 +137,8 @@ export class Outputs {
       <playground-transcript .write=${write} .forms=${forms}></playground-transcript>
       <details>
         <summary>Scenario text</summary>
-        <textarea aria-label="Scenario text" readonly .value=${text}></textarea>
+        <textarea aria-label="Scenario text" readonly
+          .value=${guard([text], () => until(scenarioText(text), ""))}></textarea>
       </details>`;
   }
 
