@@ -142,6 +142,16 @@ test("a server's menu opens in view in an iframe that is taller than the screen"
   expect(y + height).toBeLessThan(page.viewportSize().height);
 });
 
+test("the link to the playground is a full-sized target, apart from Start again", async ({ page, show }) => {
+  await show(figureWith(three), '<meta name="viewport" content="width=device-width">');
+  await page.getByRole("button", { name: /^Submit/ }).tap();
+
+  const link = await page.getByRole("link", { name: "Open in the playground" }).boundingBox();
+  const again = await page.getByRole("button", { name: "Start again" }).boundingBox();
+  expect(Math.min(link.width, link.height)).toBeGreaterThanOrEqual(40);
+  expect(link.x - (again.x + again.width)).toBeGreaterThanOrEqual(8);
+});
+
 test("a swipe cuts any link in the app, including a vertical swipe across the horizontal link", async ({
   page,
 }) => {
