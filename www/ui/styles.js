@@ -76,16 +76,12 @@ export const printed = css`
       break-inside: avoid;
     }
     .print {
-      --gap: 8px;
-      /* print.js overrides these if the height is limited. */
-      --columns: 2;
-      --max-height: initial;
       display: block;
     }
     .print.strip {
       display: grid;
-      grid-template-columns: repeat(var(--columns), 1fr);
-      gap: var(--gap);
+      grid-template-columns: 1fr 1fr;
+      gap: 8px;
     }
     .print ~ * {
       display: none !important;
@@ -94,7 +90,7 @@ export const printed = css`
       display: block;
       width: 100%;
       height: auto;
-      max-height: calc((var(--max-height) + var(--gap)) / var(--rows) - var(--gap));
+      max-height: var(--max-height);
       break-inside: avoid;
     }
   }

@@ -13,6 +13,7 @@ import {
   test,
   three,
 } from "./article.js";
+import { dialogFrame } from "./snippets.js";
 
 /** Removes the page's first figure and keeps a reference to it. */
 const remove = (page) =>
@@ -301,15 +302,29 @@ test("a figure that has never been in view says so on paper, and is ready for th
       await page.evaluate(() => ["afterprint", "beforeprint"].map((type) => dispatchEvent(new Event(type))));
       return steps.count();
     })
-    .toBe(7);
+    .toBe(1);
 
   const [figure, last] = await Promise.all([
     page.locator("consensus-playground").boundingBox(),
     steps.last().boundingBox(),
   ]);
-  expect(last.y + last.height, "the steps fit in the author's max-height").toBeLessThanOrEqual(
+  expect(last.y + last.height, "the current step fits in the author's max-height").toBeLessThanOrEqual(
     figure.y + 481,
   );
+});
+
+test("an iframe that has never been in view is ready for the second print", async ({
+  page,
+  show,
+  baseURL,
+}) => {
+  await show(`<div style="height: 9000px"></div>${dialogFrame(baseURL)}`);
+  const figure = page.frameLocator("iframe");
+  await expect(figure.locator("consensus-playground:defined")).toBeAttached();
+  await expect(figure.locator("playground-figure")).toHaveCount(0);
+
+  await page.pdf();
+  await expect(figure.locator("playground-story")).toBeAttached();
 });
 
 test("a removed figure leaves no listener on the window or the document", async ({ page, show }) => {

@@ -11,6 +11,8 @@ import { track } from "../../ui/pending.js";
 export const UNLOADED_NOTE = "This figure hadn't loaded yet. Print again in a moment to include it.";
 /** How long to wait for the browser to be idle before opening a figure anyway, in milliseconds. */
 const IDLE_TIMEOUT_MS = 2_000;
+/** A lazy iframe that is only loaded for printing misses the first of these. */
+const PRINT_EVENTS = ["beforeprint", "afterprint"];
 
 /**
  * The elements that are in the page.
@@ -23,13 +25,13 @@ const unregister = new WeakMap();
 /** @param {ConsensusPlayground} element */
 export function includeInPrint(element) {
   elements.add(element);
-  addEventListener("beforeprint", openAll);
+  for (const name of PRINT_EVENTS) addEventListener(name, openAll);
 }
 
 /** @param {ConsensusPlayground} element */
 export function excludeFromPrint(element) {
   elements.delete(element);
-  if (elements.size === 0) removeEventListener("beforeprint", openAll);
+  if (elements.size === 0) for (const name of PRINT_EVENTS) removeEventListener(name, openAll);
 }
 
 /**

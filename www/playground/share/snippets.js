@@ -41,7 +41,8 @@ export function frameHeight({ height, picture }) {
 }
 
 /**
- * Returns the iframe snippet.
+ * Returns the iframe snippet. It isn't `loading="lazy"`, because an iframe that hasn't loaded can't prepare to be printed.
+ * Its page only fetches the engine once it's in view.
  * @param {Embedding} embedding
  */
 export function frameSnippet(embedding) {
@@ -58,7 +59,7 @@ export function frameSnippet(embedding) {
     style: "max-width: 100%",
     sandbox: PERMISSIONS,
   });
-  return `<iframe ${inside} loading="lazy" frameborder="0"></iframe>`;
+  return `<iframe ${inside} frameborder="0"></iframe>`;
 }
 
 /**
