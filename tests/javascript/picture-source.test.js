@@ -2,8 +2,8 @@ import { linkSync, mkdtempSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { sourceOf } from "../../scripts/picture/draw.mjs";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { momentOf, openRun, sourceOf } from "../../scripts/picture/draw.mjs";
 import { readPicture } from "../../www/package/cli/picture.js";
 
 const TEXT = 'consensus 1\nprotocol raft\nuntil leader within 2s\ncaption "Café: élection"\nstop\n';
@@ -31,3 +31,22 @@ test("a picture never replaces its own scenario", () => {
   expect(() => readPicture(["my.scenario", "my.svg"], folder)).toThrow("also reads this file");
   expect(readPicture(["my.scenario", "other.svg"], folder).file).toBe("other.svg");
 });
+
+test.each([
+  ["a wait", "", []],
+  ["a stop", "stop", []],
+  ["an invitation to go back", 'invite "Look" back', []],
+  ["a replay without a rule", 'invite "Look" without commit-own-term-only', ["commit-own-term-only"]],
+])(
+  "a script that ends with %s is drawn at its end, without a frame for each moment",
+  async (_, last, off) => {
+    const writes = "submit c1 set x=1\nrun 100ms\n".repeat(30);
+    const run = await openRun({ text: `consensus 1\nprotocol raft\nrun 2s\n${writes}${last}\n` });
+    const frames = vi.spyOn(run, "frame");
+    const { frame } = momentOf(run);
+
+    expect(frame).toMatchObject({ at: 5_000_000, scriptDone: true, pause: null });
+    expect(frame.off.map(({ key }) => key)).toEqual(off);
+    expect(frames.mock.calls.length).toBeLessThan(10);
+  },
+);

@@ -28,7 +28,7 @@ const PROTOCOL_LINE = /^protocol .*\n/m;
 /** A longer story is shared as it was written, because its list of steps would be unwieldy. */
 const MAX_EDITABLE_STEPS = 50;
 /** The engine takes a line that the script doesn't have for its last one. */
-const PAST_THE_END = 2 ** 31;
+export const PAST_THE_END = 2 ** 31;
 
 /**
  * Returns a printed scenario without its story.
