@@ -1,7 +1,8 @@
 // Measures how quickly the production engine can seek within a long run and describe a moment, in Node.
 
+import { momentOf } from "../../www/package/cli/picture.js";
 import { loadEngine } from "../build/engine.mjs";
-import { atMost, bestP95, seededRandom } from "./measure.mjs";
+import { atMost, bestOf, bestP95, RUNS, seededRandom } from "./measure.mjs";
 import { busy, CROWD, CROWDED_AT, crowded, EVENTS } from "./scenarios.mjs";
 
 /** @param {import("./measure.mjs").Table} table */
@@ -25,6 +26,25 @@ export async function measureEngine(table) {
   );
   run.free();
   measureFrame(table, Run);
+  measureEnd(table, Run);
+}
+
+/**
+ * Times how `picture` and `transcript` reach the end of a busy run, when they aren't told its time.
+ * @param {import("./measure.mjs").Table} table
+ * @param {import("../../www/engine/types").RunConstructor} Run
+ */
+function measureEnd(table, Run) {
+  /** @type {(commands: number, where?: string) => () => void} */
+  const task = (commands, where) => () => {
+    const run = Run.fromText(busy(commands));
+    momentOf(run, where);
+    run.free();
+  };
+
+  const [usual, large, withTime] = bestOf([task(240), task(2_400), task(2_400, "241s")], RUNS);
+  table.row("a picture of 2,400 commands, relative to --at", large / withTime, "×", atMost(1.5));
+  table.row("  relative to 240 commands", large / usual, "×", atMost(15));
 }
 
 /**
