@@ -1,5 +1,6 @@
 // Shows a transcript of the run up to the current moment, to paste into an issue, a chat or another tool.
 
+import { copyText } from "../../ui/copy.js";
 import { copyField, fieldStyles } from "../../ui/dialog.js";
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { base, controls } from "../../ui/styles.js";
@@ -10,12 +11,17 @@ import { FORMS } from "./transcript/transcript.js";
  * @typedef {(form: string) => Promise<string>} Write
  */
 
+/** The longest preview, in characters. Laying out text takes about 40 bytes for each, and a transcript may have millions. */
+const MAX_PREVIEW = 100_000;
+const PREVIEW_NOTE = "This preview only shows the start. Press Copy for the whole transcript.";
+
 export class TranscriptBox extends BaseElement {
   static properties = {
     forms: { attribute: false },
     write: { attribute: false },
     form: { attribute: false },
     text: { attribute: false },
+    preview: { attribute: false },
     status: { attribute: false },
     open: { attribute: false },
   };
@@ -45,6 +51,7 @@ export class TranscriptBox extends BaseElement {
     this.write = null;
     this.form = "markdown";
     this.text = "";
+    this.preview = "";
     this.status = "";
     this.open = false;
   }
@@ -57,7 +64,10 @@ export class TranscriptBox extends BaseElement {
   async loadText() {
     const { write, form } = this;
     const text = await write?.(form).catch((error) => `${error instanceof Error ? error.message : error}`);
-    if (write === this.write && form === this.form) this.text = text ?? "";
+    if (write !== this.write || form !== this.form) return;
+
+    this.text = text ?? "";
+    this.preview = previewOf(this.text);
   }
 
   render() {
@@ -73,6 +83,8 @@ export class TranscriptBox extends BaseElement {
       this.status = "";
     };
 
+    const note = this.preview === this.text ? nothing : PREVIEW_NOTE;
+
     return html`
       <details @toggle=${onToggle}>
         <summary>Transcript</summary>
@@ -82,15 +94,30 @@ export class TranscriptBox extends BaseElement {
           </select>
           <button aria-label="Copy the transcript" @click=${this.copy}>Copy</button>
         </div>
-        <textarea aria-label="Transcript text" readonly spellcheck="false" .value=${this.text}></textarea>
-        <span class="said" role="status">${this.status}</span>
+        <textarea aria-label="Transcript text" readonly spellcheck="false" .value=${this.preview}></textarea>
+        <span class="said" role="status">${this.status || note}</span>
       </details>`;
   }
 
   async copy() {
+    this.status = (await copyText(this.text)) ? "Copied the whole transcript." : "";
+    if (this.status) return;
+
+    // The browser didn't allow it, so the user has to copy all of the text from the field.
+    this.preview = this.text;
+    await this.updateComplete;
     const field = this.renderRoot.querySelector("textarea");
     if (field) this.status = await copyField(field);
   }
+}
+
+/**
+ * Returns a transcript, or its first lines and a note, which then shows in anything that is pasted from the preview.
+ * @param {string} text
+ */
+function previewOf(text) {
+  if (text.length <= MAX_PREVIEW) return text;
+  return `${text.slice(0, text.lastIndexOf("\n", MAX_PREVIEW))}\n[${PREVIEW_NOTE}]\n`;
 }
 
 define("playground-transcript", TranscriptBox);
