@@ -1,6 +1,6 @@
 // Checks that a run that is too long for a short link is preserved like any other.
 
-import { frameDigest, halt, open, openEditor, openSandbox } from "../support/cluster.js";
+import { frameDigest, halt, open, openEditor, openSandbox, share } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 /** Returns a lesson with too many captions to fit in a short link. */
@@ -83,4 +83,57 @@ test("Share warns when a link is too long for email", async ({ page }) => {
   await page.goto("about:blank");
   await page.goto(link);
   await expect.poll(() => title(page)).toBe("A long lesson");
+});
+
+const MAX_BYTES = 262_144;
+
+/** Opens a run that is within a few bytes of the size limit, at its end. */
+async function openFullRun(page) {
+  const write = `submit c1 set ${"k".repeat(200)}=1\nrun 1ms\n`;
+  const text = `consensus 1\nprotocol raft\nengine 7\n\n${write.repeat(1_150)}run 1s\ncrash n1\n`;
+  const waits = "run 1ms\n".repeat((MAX_BYTES - text.length) / 8);
+  await open(page, `#text=${encodeURIComponent(text + waits)}`);
+  await halt(page);
+  await page.evaluate(() =>
+    document.querySelector("consensus-app").player.move((c) => c.seekTime(2_500_000)),
+  );
+}
+
+test("a run at the size limit is shared as a moment, and keeps a caption that doesn't fit", async ({
+  page,
+}) => {
+  await openFullRun(page);
+  const dialog = await share(page);
+  await expect(dialog).toContainText("too large to add captioned steps to");
+  const link = await dialog.getByLabel("Opens at this moment", { exact: true }).inputValue();
+  await dialog.getByRole("button", { name: "More" }).click();
+  expect((await dialog.getByLabel("Scenario text").inputValue()).length).toBeLessThanOrEqual(MAX_BYTES);
+
+  const caption = "This caption is too long for the room that is left. ".repeat(3);
+  await dialog.getByLabel("Caption").fill(caption);
+  await expect(dialog).toContainText("Your changes can't be shared");
+  await page.keyboard.press("Escape");
+  await share(page);
+  await expect(dialog).toContainText("Your changes can't be shared");
+  await expect(dialog.getByLabel("Caption")).toHaveValue(caption);
+
+  const mine = await frameDigest(page);
+  await page.goto("about:blank");
+  await page.goto(link);
+  await expect.poll(() => frameDigest(page)).toBe(mine);
+});
+
+test("a long transcript is only previewed in part, but copied whole", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page, `#text=${encodeURIComponent("consensus 1\nprotocol raft\nopen at 20s\n")}`);
+  const dialog = await share(page, "More");
+  await dialog.getByText("Transcript", { exact: true }).click();
+  await dialog.getByLabel("Transcript format").selectOption("jsonl");
+  const preview = dialog.getByLabel("Transcript text");
+  await expect(preview).toHaveValue(/\}\n\[This preview only shows the start.*\]\n$/);
+
+  await dialog.getByRole("button", { name: "Copy the transcript" }).click();
+  await expect(dialog).toContainText("Copied the whole transcript.");
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  expect(JSON.parse(copied.trim().split("\n").at(-1)).at).toBeGreaterThan(19_000_000);
 });

@@ -61,7 +61,7 @@ export class Outputs {
           @click=${toggle("embed")}>${DOWN}</button>
       </span>`;
     const animation = html`<button @click=${() => this.saveAnimation()}>Save animation</button>`;
-    const status = sharing.error || dialog.status;
+    const status = sharing.error || dialog.status || sharing.notice;
 
     return html`
       <div class="bottom">
@@ -145,6 +145,7 @@ export class Outputs {
   /**
    * Opens a sheet in place of any other, which cancels an animation that is being made.
    * @param {Sheet | null} sheet
+   * @returns {Promise<void>}
    */
   async open(sheet) {
     const { dialog } = this;
@@ -154,7 +155,8 @@ export class Outputs {
     Object.assign(this, { sheet, picture: null, encoding: null });
     dialog.showStatus("");
 
-    if (sheet) await this.sharing.latest();
+    // A sheet would otherwise offer the last version that worked, without the author's latest words.
+    if (sheet && !(await this.sharing.latest())) return this.open(null);
     await dialog.updateComplete;
     if (sheet && isNew) dialog.focusOn(".sheet");
     if (!sheet && hadFocus) dialog.focusOn(".bottom .first");
@@ -179,6 +181,7 @@ export class Outputs {
       if (subject === this.subject) this.picture = picture;
       dialog.requestUpdate();
     } catch (error) {
+      this.subject = "one"; // the sheet has the only way to choose another, so it has to open next time
       this.fail(error);
     }
   }

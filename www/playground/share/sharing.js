@@ -9,6 +9,7 @@ import { attributesOf, optionsFrom } from "./figure-options.js";
 import { readNames } from "./server-names.js";
 import { siteAddress } from "./site-address.js";
 import { SharedStory } from "./story/shared-story.js";
+import { TooLarge } from "./story/size.js";
 import { FORMS } from "./transcript/transcript.js";
 
 /**
@@ -60,6 +61,7 @@ import { FORMS } from "./transcript/transcript.js";
 
 /** The links follow the author's typing after this pause, in milliseconds. */
 const TYPING_MS = 350;
+const NO_ROOM_FOR_STEPS = "This run is too large to add captioned steps to, so you're sharing this moment.";
 
 export class Sharing {
   /** Why the names that the author has typed can't be used. */
@@ -77,6 +79,8 @@ export class Sharing {
   steps = null;
   /** @type {unknown} */
   error = "";
+  /** Why the dialog didn't open on the story. */
+  notice = "";
   /** @type {import("../../ui/pending.js").Delay | null} the update that is waiting for a pause in the typing */
   typing = null;
   /** The last update of the links. */
@@ -101,7 +105,8 @@ export class Sharing {
     // A scenario's own names stay as they are, because it may name only some servers, which the field wouldn't accept.
     this.hasNewNames = this.names.length === 0;
     this.applyNames();
-    if (this.scope === "steps" || this.options.messages) this.update();
+    const hasWords = this.edits.words || this.edits.naming;
+    if (this.scope === "steps" || this.options.messages || hasWords) this.update({ isOpening: true });
   }
 
   get draft() {
@@ -156,6 +161,7 @@ export class Sharing {
   setScope(scope) {
     this.typing?.run();
     this.scope = scope;
+    this.notice = "";
     this.update(); // the names may have changed in the other scope
   }
 
@@ -252,7 +258,7 @@ export class Sharing {
   }
 
   /** Makes the links again, after any update that is still in flight. */
-  update() {
+  update({ isOpening = false } = {}) {
     const { scope } = this;
     this.typing?.cancel();
     this.typing = null;
@@ -262,11 +268,12 @@ export class Sharing {
     this.updating = track(
       this.updating.then(async () => {
         try {
-          await (scope === "steps" ? this.writeStory() : this.writeMoment());
+          if (scope === "moment") await this.writeMoment();
+          else await (isOpening ? this.writeStoryIfItFits() : this.writeStory());
           await this.measureDiagram();
           this.error = "";
         } catch (error) {
-          this.error = errorMessage(error);
+          this.error = errorMessage(error, this.scope === "moment" ? "Your changes can't be shared" : "");
         }
         this.changed();
       }),
@@ -286,6 +293,18 @@ export class Sharing {
   async writeMoment() {
     const { words, names } = this;
     this.moment = (await this.shareable.reword?.(words.title, words.sentence, names)) ?? this.moment;
+  }
+
+  /** Falls back to the moment. The draft is kept, so the author can go to its steps and shorten it. */
+  async writeStoryIfItFits() {
+    try {
+      await this.writeStory();
+    } catch (error) {
+      if (!(error instanceof TooLarge)) throw error;
+      this.scope = "moment";
+      this.notice = NO_ROOM_FOR_STEPS;
+      await this.writeMoment();
+    }
   }
 
   async writeStory() {

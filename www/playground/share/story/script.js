@@ -1,5 +1,7 @@
 // Turns a run's scenario into a story, by adding a caption and a stop at each step. The events don't change.
 
+import { checkSize, fits } from "./size.js";
+
 /** @import { Frame, Info, Shared } from "../../../engine/types" */
 /** @import { Call } from "../../../engine/worker-host.js" */
 
@@ -23,6 +25,7 @@ const INVITATION = /^invite "(\\.|[^"\\])*" /gm;
 const CAPTION_WITH_LOOKS = /(^look .*\n+)*^caption .*\n+(^look .*\n+)*/gm;
 const LOOK_LINE = /^look .*$/gm;
 const TITLE_LINE = /^title .*\n/m;
+const OPENING_LINE = /^open at .*\n/m;
 const NAMES_LINE = /^names .*\n/m;
 const PROTOCOL_LINE = /^protocol .*\n/m;
 /** A longer story is shared as it was written, because its list of steps would be unwieldy. */
@@ -57,6 +60,15 @@ export function withNamesLine(text, names) {
 }
 
 /**
+ * Returns a printed scenario, without its title and its opening moment if it would be too large to open. A link has
+ * room for both.
+ * @param {string} text
+ */
+export function trimmedToFit(text) {
+  return fits(text) ? text : text.replace(TITLE_LINE, "").replace(OPENING_LINE, "");
+}
+
+/**
  * Gives names to the servers of a run that is shared at a moment.
  * @param {Scratch} engine
  * @param {Shared} shared
@@ -67,7 +79,7 @@ export async function renamed(engine, { here, text }, names) {
   await engine.open({ link: here });
   const [printed, frame] = /** @type {[string, Frame]} */ (await engine.all([["toText"], ["frame"]]));
 
-  await engine.open({ text: withNamesLine(printed, names) });
+  await engine.open({ text: checkSize(withNamesLine(printed, names), "server names") });
   const [opened] = /** @type {Frame[]} */ (await engine.all([["frame"]]));
   if (opened.at !== frame.at || opened.position !== frame.position) await goTo(engine, frame);
 

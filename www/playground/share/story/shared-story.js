@@ -13,6 +13,7 @@ import { stripOf } from "../../../views/pictures/strip.js";
 import { isRestored } from "../../../views/player/story/struck.js";
 import { transcript } from "../transcript/transcript.js";
 import { keepingRun, toScriptEnd, withNamesLine } from "./script.js";
+import { checkSize } from "./size.js";
 
 /** @import { Appearance } from "../../../views/pictures/story.js" */
 /** @import { Draft } from "./draft.js" */
@@ -94,7 +95,7 @@ export class SharedStory {
       const { source, engine, scratch } = this;
       if ("draft" in source) this.draft ??= await source.draft(scratch);
       const story = "text" in source ? source.text : ((await this.draft?.text(scratch)) ?? "");
-      const text = withNamesLine(story, this.names);
+      const text = checkSize(withNamesLine(story, this.names));
       await engine.open({ text });
       return use(text);
     });
