@@ -1,5 +1,5 @@
 // Keeps what Share adds to a run within the limits of a scenario. The engine would refuse the result too, but with
-// a line and a column in a text that the author has never seen.
+// a line and a column in a scenario that the author has never seen.
 
 const MAX_BYTES = 256 * 1024;
 /** The maximum number of lines after the header. */
