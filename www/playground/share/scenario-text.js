@@ -4,6 +4,7 @@ import { Engine } from "../../engine/engine.js";
 import { shareHost } from "../../engine/shared-host.js";
 import { track } from "../../ui/pending.js";
 import { toScriptEnd } from "./story/script.js";
+import { checkSize } from "./story/size.js";
 
 /** @import { Frame } from "../../engine/types" */
 
@@ -35,11 +36,14 @@ export async function expectingViolation(engine, text) {
 }
 
 /**
- * Does the same in an engine of its own. A scenario that can't be opened there, such as a program's, stays as it is.
+ * Does the same in an engine of its own. A scenario stays as it is if it can't be opened there, as a program's can't,
+ * or if it has no room for another line.
  * @param {string} text
  */
 export function scenarioText(text) {
   const engine = new Engine((alone) => shareHost(alone));
-  const expecting = expectingViolation(engine, text).catch(() => text);
+  const expecting = expectingViolation(engine, text)
+    .then(checkSize)
+    .catch(() => text);
   return track(expecting.finally(() => engine.close()));
 }
