@@ -1,7 +1,7 @@
 //! Parses actions, such as `crash n1` or `submit c1 set x=1`.
 
 use super::cursor::{excerpt, is_quote};
-use super::endpoint::{ENDPOINT, is_numbered};
+use super::endpoint::is_numbered;
 use super::error::ParseResult;
 use super::header::names_links;
 use super::parser::Parser;
@@ -306,7 +306,7 @@ impl Parser<'_> {
             }
             if self.cursor.eat("|") {
                 if self.cursor.at_end() {
-                    return Err(self.cursor.unexpected(ENDPOINT));
+                    return Err(self.cursor.unexpected(&self.expected_endpoint()));
                 }
                 groups.push(Vec::new());
             }

@@ -1,6 +1,5 @@
 //! Warns about comparisons with a constant result, such as `leader != N2`, which usually come from a typo.
 
-use super::endpoint::SERVER;
 use super::parser::Parser;
 use super::suggest::{self, unknown};
 use crate::{ClientField, Expr, Field, Literal, OUTCOMES, Part, Value};
@@ -118,7 +117,7 @@ impl Parser<'_> {
                 let digits = word.trim_start_matches(|c: char| !c.is_ascii_digit());
                 let near = servers.iter().find(|server| server.get(1..) == Some(digits));
                 let hint = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
-                Some((format!("unknown server `{}`{hint}", suggest::excerpt(&word)), SERVER.into()))
+                Some((format!("unknown server `{}`{hint}", suggest::excerpt(&word)), self.expected_server()))
             }
             ValueKind::Word(words) => (!words.contains(&word.as_str()))
                 .then(|| (unknown("value", &word, "possible values:", &words), String::new())),

@@ -9,9 +9,6 @@ use crate::{LookAt, limits};
 use protocol::{ClientId, NodeId, TimerId};
 use sim::{Filter, Kind, MessageRef, Place, Target};
 
-pub(super) const SERVER: &str = "a server: n1, leader, follower.1 or last-crashed";
-pub(super) const ENDPOINT: &str = "a server or a client: n1, leader, follower.1, last-crashed or c1";
-
 /// The names of the two message kinds that every protocol has.
 pub(crate) const REQUEST: &str = "ClientRequest";
 pub(crate) const REPLY: &str = "ClientReply";
@@ -28,10 +25,29 @@ pub(super) fn is_server(word: &str) -> bool {
 }
 
 impl Parser<'_> {
+    /// Lists the servers for an error, or returns `None` if none has a given name.
+    fn named_servers(&self) -> Option<String> {
+        let Scope { names, servers, .. } = *self.scope;
+        let name = |node: NodeId| names.get(node.slot()).cloned().unwrap_or_else(|| node.to_string());
+        (!names.is_empty()).then(|| (1..=servers).map(NodeId).map(name).collect::<Vec<_>>().join(", "))
+    }
+
+    /// Says how to write a server.
+    pub(super) fn expected_server(&self) -> String {
+        let servers = self.named_servers().unwrap_or_else(|| "n1".to_owned());
+        format!("a server: {servers}, leader, follower.1 or last-crashed")
+    }
+
+    /// Says how to write a server or a client.
+    pub(super) fn expected_endpoint(&self) -> String {
+        let servers = self.named_servers().unwrap_or_else(|| "n1".to_owned());
+        format!("a server or a client: {servers}, leader, follower.1, last-crashed or c1")
+    }
+
     /// Parses a server or a client.
     pub(super) fn endpoint(&mut self) -> ParseResult<Place> {
         self.offer_endpoints();
-        self.endpoint_or(ENDPOINT)
+        self.endpoint_or(Self::expected_endpoint)
     }
 
     /// Offers every server and client as completions.
@@ -57,13 +73,13 @@ impl Parser<'_> {
         self.cursor.offer(self.scope.names.iter().zip(&servers).map(|(given, own)| (&**given, &**own)));
     }
 
-    fn endpoint_or(&mut self, expected: &str) -> ParseResult<Place> {
+    fn endpoint_or(&mut self, expected: fn(&Self) -> String) -> ParseResult<Place> {
         if let Some(server) = self.given_name()? {
             return Ok(Place::Server(server));
         }
 
         let at = self.cursor.here();
-        let Some(word) = self.cursor.peek_word() else { return Err(self.cursor.unexpected(expected)) };
+        let Some(word) = self.cursor.peek_word() else { return Err(self.cursor.unexpected(&expected(self))) };
         if let Some(place) = self.named_endpoint(word)? {
             return Ok(place);
         }
@@ -76,7 +92,7 @@ impl Parser<'_> {
         let mut known = vec!["leader", "follower.1", "last-crashed"];
         known.extend(self.scope.names.iter().map(String::as_str));
         let hint = did_you_mean(word, &known);
-        Err(self.cursor.error(at, format!("`{}` isn't a server{hint}", excerpt(word)), expected))
+        Err(self.cursor.error(at, format!("`{}` isn't a server{hint}", excerpt(word)), &expected(self)))
     }
 
     /// Parses a server or client if `word`, which must be the next word, starts one.
@@ -138,9 +154,10 @@ impl Parser<'_> {
 
         let plural = if count == 1 { "" } else { "s" };
         let message = format!("there is no {}: this cluster has {count} {things}{plural}", excerpt(name));
-        let expected = match count {
-            0 => String::new(),
-            1 => format!("{letter}1"),
+        let expected = match (self.named_servers().filter(|_| letter == "n"), count) {
+            (Some(servers), _) => format!("one of {servers}"),
+            (None, 0) => String::new(),
+            (None, 1) => format!("{letter}1"),
             _ => format!("{letter}1 to {letter}{count}"),
         };
         self.cursor.error(at, message, &expected)
@@ -150,9 +167,11 @@ impl Parser<'_> {
     pub(super) fn target(&mut self) -> ParseResult<Target> {
         let at = self.cursor.here();
         self.offer_servers();
-        match self.endpoint_or(SERVER)? {
+        match self.endpoint_or(Self::expected_server)? {
             Place::Server(target) => Ok(target),
-            Place::Client(client) => Err(self.cursor.error(at, format!("{client} is a client"), SERVER)),
+            Place::Client(client) => {
+                Err(self.cursor.error(at, format!("{client} is a client"), &self.expected_server()))
+            }
         }
     }
 
