@@ -419,7 +419,7 @@ fn names_that_do_not_fit_the_servers_only_get_a_hint() {
             "",
             "3 hint: there are more names than servers, so no server is called `D` or `E`",
             "3 hint: this only names 1 of the 3 servers; list them all, or write a range such as `S1 to S3`",
-            "3 hint: this isn't a range like `S1 to S3` or `A to C`, so n2 is called `to`",
+            "3 hint: this isn't a range like `S1 to S3` or `A to C`, so a server is called `to`",
         ]
     );
 }

@@ -1,6 +1,6 @@
 // Types for calling a method by its name, so that a misspelt name or a wrong argument fails the type checker.
 
-import type { NamedBranch, Run } from "./types";
+import type { NamedBranch, Remark, Run } from "./types";
 
 /** The methods that `RemoteRun.do` accepts. A host with further methods adds them to this interface. */
 export interface Calls extends Run {}
@@ -12,6 +12,7 @@ interface HostMethods {
   fromFiles(files: File[]): null;
   fromBranches(branches: NamedBranch[], seen: { time: number; steps: number }): null;
   repairLink(link: string): string;
+  failedLines(text: string): Remark[];
 }
 
 /** A method's arguments. `Parameters` would only see the last of `submit`'s three overloads. */

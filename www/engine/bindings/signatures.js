@@ -5,6 +5,7 @@ export const KINDS = {"Place":["string","a server or client such as \"n1\""],"Se
 export const SIGNATURES = {"Run":{"fromText":{"text":"Scenario"},
 "fromLink":{"fragment":"Link"},
 "repairLink":{"link":"Link"},
+"failedLines":{"text":"Scenario"},
 "frame":{},
 "step":{},
 "run":{"until":"Instant"},

@@ -15,7 +15,7 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
     let named: Vec<&str> =
         written.iter().filter(|line| !is_caption(line)).flat_map(|line| servers(line, false)).collect();
 
-    let mut remarks = Vec::from_iter(names_hint(&written, &source.scenario));
+    let mut remarks = Vec::from_iter(names_hint(&text, &source.scenario));
     for (number, (line, place)) in lines.iter().zip(&source.places).enumerate() {
         // Consecutive captions share the `expect` that follows the last one.
         let is_check = |line: Option<&Line>| matches!(line, Some(Line::Expect(_) | Line::ExpectViolation(_)));
@@ -48,15 +48,16 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
 }
 
 /// Returns a hint if the `names` line doesn't have one name for each server.
-fn names_hint(written: &[&str], Scenario { names, config, .. }: &Scenario) -> Option<Remark> {
-    let (line, _) = (1..).zip(written).find(|(_, line)| line.trim_start().starts_with("names"))?;
+pub(super) fn names_hint(text: &str, Scenario { names, config, .. }: &Scenario) -> Option<Remark> {
+    let text = scenario::with_line_feeds(text);
+    let (line, _) = (1..).zip(text.lines()).find(|(_, line)| line.trim_start().starts_with("names"))?;
     let servers = usize::from(config.servers);
     // A liar's second copy needs no name of its own.
     let needed = servers - usize::from(config.liar.is_some());
 
     let hint = match &names[..] {
         [_, to, _] if to == "to" => {
-            "this isn't a range like `S1 to S3` or `A to C`, so n2 is called `to`".to_owned()
+            "this isn't a range like `S1 to S3` or `A to C`, so a server is called `to`".to_owned()
         }
         _ if names.len() > servers => {
             format!(

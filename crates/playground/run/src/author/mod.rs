@@ -4,6 +4,7 @@
 //! recorded run as the script that a person would have written.
 
 mod hints;
+mod opening;
 mod verify;
 mod written;
 

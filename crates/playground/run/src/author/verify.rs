@@ -161,18 +161,22 @@ impl Protocols {
     }
 }
 
-fn failures(run: &dyn Run) -> Vec<(usize, String)> {
+/// Returns the failures of the lines that a run has played, each with the index of its line.
+pub(super) fn failures(run: &dyn Run) -> Vec<(usize, String)> {
     run.failures().into_iter().map(|(line, at, found)| (line, format!("{found} (at {at})"))).collect()
+}
+
+/// Plays a story's restored ending and returns its last line, or `None` if the story doesn't have one.
+pub(super) fn play_ending(run: &mut dyn Run) -> Option<usize> {
+    let last = run.scenario().lines.len().saturating_sub(1);
+    run.scenario().restores_at().filter(|invitation| *invitation != last)?;
+    run.seek_line(last);
+    Some(last)
 }
 
 /// Plays a story's restored ending, if it has one, and returns to the start of the story.
 fn findings_in_ending(run: &mut dyn Run) -> Findings {
-    let last = run.scenario().lines.len().saturating_sub(1);
-    if run.scenario().restores_at().is_none_or(|invitation| invitation == last) {
-        return Findings::default();
-    }
-
-    run.seek_line(last);
+    let Some(last) = play_ending(run) else { return Findings::default() };
     let mut failed = failures(run);
     let expected = run.expects_violations();
     for (key, at, words) in run.violations() {
