@@ -11,6 +11,7 @@ import { hasPicture } from "./attributes.js";
 import { bandContent, figureBar, figureContent } from "./controls.js";
 import { liveAnnouncement, renderLiveControls } from "./live-band.js";
 import { figureNotes } from "./notes.js";
+import { keyword } from "./properties.js";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -65,7 +66,7 @@ function renderPicture(figure, caption) {
     return html`
       <playground-lanes ?trackless=${survey !== null && !hasTimeline(figure)} .survey=${survey}
         .caption=${caption} .player=${player} .renderKey=${renderKey}
-        ?plain=${figure.host.getAttribute("labels") === "plain"}
+        ?plain=${keyword(figure.host.getAttribute("labels")) === "plain"}
         @answer=${(/** @type {CustomEvent} */ { detail }) => figure.reportErrors(presenter.answer(detail))}
       ></playground-lanes>`;
   if (!hasPicture(parts)) return nothing;

@@ -3,6 +3,7 @@
 import { isBuiltIn } from "../../content/scenarios.js";
 import { decidesOneValue } from "../../engine/terms.js";
 import { logNeedsOf } from "../../views/log-grid/picture-layout.js";
+import { keyword } from "./properties.js";
 
 /** @import { Info } from "../../engine/types" */
 /** @import { Figure } from "./figure.js" */
@@ -49,7 +50,7 @@ export function chooseLogNeeds(figure, info) {
  * @param {Info} info
  */
 export function isPlain({ host }, info) {
-  const labels = host.getAttribute("labels");
+  const labels = keyword(host.getAttribute("labels"));
   return labels ? labels === "plain" : info.story.length > 0 && isBuiltIn(info.title);
 }
 

@@ -6,6 +6,24 @@ export const USUAL_PARTS = ["stage", "caption", "transport", "rows", "actions", 
 /** The valid values in the `show` attribute. `stage` leaves the choice of servers and logs to the figure. */
 export const PARTS = [...USUAL_PARTS, "servers", "logs", "messages"];
 
+/** The attributes that embed.html accepts in its URL, as in `embed.html?theme=dark#LINK`. */
+export const PARAMETERS = ["src", "theme", "show", "labels", "autoplay", "sandbox"];
+
+/**
+ * Returns an attribute's value in the form in which keywords are compared.
+ * @param {string | null} value
+ */
+export const keyword = (value) => value?.trim().toLowerCase() ?? "";
+
+/**
+ * Returns the length in `600` or `600px`, or 0 if the value isn't one.
+ * @param {string | null} value
+ */
+export function pixels(value) {
+  const length = Number(keyword(value).replace(/px$/, ""));
+  return length > 0 && Number.isFinite(length) ? length : 0;
+}
+
 /**
  * @typedef {{ read: (element: Element, name: string) => unknown, write: (value: unknown) => string |
  *   null }} Kind
@@ -20,7 +38,7 @@ const toAttribute = (value) => (value === null || value === undefined ? null : S
 /** @type {Kind} */
 const TEXT = { read: (element, name) => element.getAttribute(name) ?? "", write: toAttribute };
 /** @type {Kind} */
-const NUMBER = { read: (element, name) => Number(element.getAttribute(name)), write: toAttribute };
+const NUMBER = { read: (element, name) => pixels(element.getAttribute(name)), write: toAttribute };
 /**
  * A boolean attribute: as in HTML, only its presence matters.
  * @type {Kind}
