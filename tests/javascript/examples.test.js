@@ -21,10 +21,15 @@ test("every figure reserves its height before the script has loaded", () => {
 });
 
 test("a figure with a scenario inside is in a div, which closes it after Pandoc has moved its end tag", () => {
-  const examples = blocks.filter((code) => /<consensus-playground\b[^>]*>\s*(<script|<div|```)/.test(code));
+  const examples = blocks.filter((code) => /<consensus-playground\b[^>]*>\s*(<pre|<div|```)/.test(code));
   expect(examples).not.toEqual([]);
   for (const code of examples)
     expect(code).toMatch(/<div>\s*<consensus-playground.*<\/consensus-playground>\s*<\/div>/s);
+});
+
+test("no scenario is written where a minifier would join its lines", () => {
+  for (const code of [...blocks, readFileSync(at("www/article.html"), "utf8")])
+    expect(code).not.toMatch(/<script type="text\/plain"|<template|\btext="[^"]*\n/);
 });
 
 test("no figure listens through a prop, which React doesn't attach when it hydrates a page", () => {

@@ -16,6 +16,6 @@ test.each(Object.keys(TOOLS))("the docs have a recipe for %s", (name) => {
   const written = recipe(name, "https://here.example/").join("\n");
   expect(written).toContain("https://here.example/embed.js");
   expect(written, "the figure names a scenario file or contains the scenario").toMatch(
-    /<consensus-playground(?: :?src=|[^>]*>\s*<script type="text\/plain">)/,
+    /<consensus-playground(?: :?src=|[^>]*>\s*<pre hidden>)/,
   );
 });

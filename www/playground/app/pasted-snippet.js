@@ -9,7 +9,7 @@ const FIGURE = /<iframe\s[^<]*embed\.html[^<]*|<(consensus-playground)[\s>](?:(?
 const TAG = /^(?:"[^"]*"|'[^']*'|[“”][^“”]*[“”]|[^>])*/;
 const ATTRIBUTE = /\s([\w-]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|[“”]([^“”]*)[“”]|(\S+)))?/g;
 const ANCHOR = /<a\s.*/is;
-const INLINE = /<script\s+type=["']?text\/plain["']?>(.*?)<\/script>/is;
+const INLINE = /<script\s+type=["']?text\/plain["']?>(.*?)<\/script>|<pre\b[^>]*>(.*?)<\/pre>/is;
 /** Matches the start of a scenario, whose comments and captions may quote embed code. */
 const SCENARIO = /^(?:\s*#.*\r?\n)*\s*consensus\s+\d/;
 
@@ -33,7 +33,8 @@ export function figureIn(pasted) {
     const attributes = src ? { width, height, ...Object.fromEntries(new URLSearchParams(query)) } : own;
     if (given) return { run: { link: fragmentOf(given) }, attributes };
 
-    const [, text] = INLINE.exec(figure) ?? [];
+    const [, inScript, inPre] = INLINE.exec(figure) ?? [];
+    const text = inScript ?? inPre?.replaceAll("&lt;", "<").replaceAll("&gt;", ">").replaceAll("&amp;", "&");
     if (text) return { run: { text }, attributes };
     if (!src && address) return { run: { link: fragmentOf(address) }, attributes };
   }

@@ -52,6 +52,9 @@ test("a scenario inside the element is found too", () => {
   const figure =
     '<consensus-playground><script type="text/plain">consensus 1</script></consensus-playground>';
   expect(figureIn(`${figure}<a href="#next">`).run).toEqual({ text: "consensus 1" });
+
+  const inPre = "<consensus-playground><pre hidden>cut n1&lt;->n2</pre></consensus-playground>";
+  expect(figureIn(inPre).run).toEqual({ text: "cut n1<->n2" });
 });
 
 test("anything else is pasted as usual", () => {

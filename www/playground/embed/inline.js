@@ -39,9 +39,9 @@ const TYPOGRAPHIC = { "“": "”", "„": "“", "«": "»" };
  */
 export function inlineSource(element) {
   const held = [...element.querySelectorAll(HOLDERS)].map(textOf);
-  const script = element.querySelector("script[type='text/plain']");
-  const text = plainText(held.find((one) => BEGINNING.test(one)) ?? textOf(script ?? element));
-  const link = BEGINNING.test(text) ? undefined : linkIn(element, text, script);
+  const hidden = element.querySelector("script[type='text/plain'], pre[hidden]");
+  const text = plainText(held.find((one) => BEGINNING.test(one)) ?? textOf(hidden ?? element));
+  const link = BEGINNING.test(text) ? undefined : linkIn(element, text, hidden);
   if (link) return { link: fragmentOf(link) };
   return text ? { text } : null;
 }
@@ -50,14 +50,14 @@ export function inlineSource(element) {
  * Returns the address of the first link in a figure that leads to a run.
  * @param {Element} element
  * @param {string} text the figure's text, which may be a scenario without its first line
- * @param {Element | null} script
+ * @param {Element | null} hidden the element that holds the scenario, if readers never see it
  */
-function linkIn(element, text, script) {
+function linkIn(element, text, hidden) {
   const addresses = [...element.querySelectorAll("a")].map((anchor) => anchor.getAttribute("href") ?? "");
 
-  // A scenario may mention a lesson's page, in a link beside its script or in a caption that Markdown has linked.
+  // A scenario may mention a lesson's page, in a link beside it or in a caption that Markdown has linked.
   const isMention = (/** @type {string} */ address) =>
-    Boolean(script) || text.match(QUOTED)?.some((quoted) => quoted.includes(address));
+    Boolean(hidden) || text.match(QUOTED)?.some((quoted) => quoted.includes(address));
   return addresses.find((address) => linksToRun(address) && (address.includes("#") || !isMention(address)));
 }
 

@@ -75,8 +75,8 @@ function element(nodeName, children, href) {
     selector === "*" ||
     selector
       .toUpperCase()
-      .split(/[ ,[]+/)
-      .includes(one.nodeName);
+      .split(", ")
+      .some((part) => part.split("[")[0] === one.nodeName && (one.hidden || !part.includes("[HIDDEN]")));
   return {
     nodeType: 1,
     nodeName,
@@ -118,6 +118,7 @@ test("a scenario isn't replaced by a lesson that it mentions", () => {
   const sourceOf = (...children) => inlineSource(element("CONSENSUS-PLAYGROUND", children));
   expect(sourceOf('caption "See ', link, '"')).toEqual({ text: `caption "See ${LESSON_PAGE}"` });
   expect(sourceOf(element("SCRIPT", ["servers 5"]), link)).toEqual({ text: "servers 5" });
+  expect(sourceOf({ ...element("PRE", ["servers 5"]), hidden: true }, link)).toEqual({ text: "servers 5" });
 });
 
 test("somebody else's lesson is ignored, but not a run on a site in the same folder", () => {
