@@ -1,6 +1,8 @@
 // Loads a lesson's scenario text. The table of lesson URLs is a separate module because the first screen
 // doesn't need it.
 
+import { editDistance } from "../ui/letters.js";
+
 /** @type {Record<string, () => Promise<string>>} */
 const LESSONS = /** @type {any} */ (
   import.meta.glob("../lessons/*/*.scenario", { query: "?raw", import: "default" })
@@ -25,26 +27,10 @@ export async function lessonText(key) {
  * @param {string} key
  */
 function nearest(key) {
-  const candidates = [...KEYS.keys()].map((name) => ({ name, count: distance(key, name) }));
+  const candidates = [...KEYS.keys()].map((name) => ({ name, count: editDistance(key, name) }));
   const [near] = candidates.sort((a, b) => a.count - b.count);
   if (near.count <= key.length / 3) return near.name;
 
   const completions = candidates.filter(({ name }) => name.startsWith(key));
   return completions.length === 1 ? completions[0].name : "";
-}
-
-/**
- * Returns the Levenshtein distance between two strings.
- * @param {string} one
- * @param {string} other
- */
-function distance(one, other) {
-  let row = Array.from({ length: other.length + 1 }, (_, n) => n);
-  for (const [n, letter] of [...one].entries()) {
-    const next = [n + 1];
-    for (const [m, wanted] of [...other].entries())
-      next.push(Math.min(row[m] + Number(letter !== wanted), row[m + 1] + 1, next[m] + 1));
-    row = next;
-  }
-  return row[other.length];
 }

@@ -10,7 +10,7 @@ import { describeScreen, restoreScreen } from "./memory.js";
 import { openFrontPage, openLink } from "./open-link.js";
 import { findPoster, replacePoster } from "./poster.js";
 import { Router } from "./router.js";
-import { isFirstStory } from "./run-kind.js";
+import { isFirstStory, isStory } from "./run-kind.js";
 
 /** @import { Cursor } from "../../views/player/cursor.js" */
 /** @import { OpenRun } from "../../views/player/open-run.js" */
@@ -174,6 +174,9 @@ export class PageOpener {
     for (const mode of modes) mode.receive?.();
     enter?.();
     await prepared;
+
+    const isAuthors = isStory(run) && !run.source.lesson && !lesson.isFirst;
+    if (isAuthors && !isRestored) app.mistakes.checkScenario(run);
 
     const differs = run.frame && !run.isFixed && !isRestored && (await run.do("differs"));
     if (differs) app.notify(differs, true);

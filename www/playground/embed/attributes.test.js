@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { partsOf, readUpTo, sourceOf, unknownPartsError } from "./attributes.js";
+import { partsOf, readUpTo, sourceOf } from "./attributes.js";
 
 test("a response is only read up to the scenario size limit", async () => {
   let sent = 0;
@@ -18,7 +18,7 @@ test("a response is only read up to the scenario size limit", async () => {
   expect(new TextDecoder().decode(bytes ?? undefined)).toBe("a".repeat(1_000));
 });
 
-test("unknown parts in `show` are reported", () => {
+test("`show` chooses the parts", () => {
   expect([...partsOf(null).parts]).toEqual([
     "stage",
     "caption",
@@ -28,10 +28,7 @@ test("unknown parts in `show` are reported", () => {
     "story",
     "link",
   ]);
-  expect([...partsOf(" stage, rows ").parts]).toEqual(["stage", "rows"]);
-  expect(partsOf("stage  lanes").unknown).toEqual(["lanes"]);
-  expect(unknownPartsError(["lanes"])).toContain("“lanes”");
-  expect(unknownPartsError([])).toBe("");
+  expect([...partsOf(" Stage, rows lanes").parts]).toEqual(["stage", "rows"]);
 });
 
 test("the `text` attribute can leave out the header, like text inside the element", async () => {

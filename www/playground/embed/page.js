@@ -3,12 +3,10 @@
 
 import { EVENTS } from "./events.js";
 import { narrowPolicy } from "./narrow-policy.js";
+import { PARAMETERS } from "./properties.js";
 import "./element.js";
 
 /** @import { ConsensusPlayground } from "./element.js" */
-
-/** The options accepted in the URL, as in `embed.html?theme=dark#LINK`. */
-const OPTIONS = ["src", "theme", "show", "labels", "autoplay", "sandbox"];
 
 const figure = /** @type {ConsensusPlayground} */ (
   /** @type {Element | null} */ (document.querySelector("consensus-playground"))
@@ -38,7 +36,7 @@ narrowPolicy();
 figure.failureNotice.ownsPage = true;
 document.body.classList.toggle("unframed", parent === window);
 for (const [name, value] of new URLSearchParams(location.search))
-  if (OPTIONS.includes(name)) figure.setAttribute(name, value);
+  if (PARAMETERS.includes(name)) figure.setAttribute(name, value);
 for (const name of EVENTS) figure.addEventListener(name, forward);
 addEventListener("hashchange", follow);
 follow();

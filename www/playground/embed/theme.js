@@ -2,6 +2,7 @@
 
 import { colourRules, contrast, PALETTE, sizeRules } from "../../ui/colour.js";
 import { unsafeCSS } from "../../ui/element.js";
+import { keyword } from "./properties.js";
 
 /** @import { Theme } from "../../ui/colour.js" */
 
@@ -22,7 +23,7 @@ const sheets = new Map();
 export function themeFor(element) {
   if (forcedColours?.matches) return prefersDark?.matches ? "dark" : "light";
 
-  const wanted = element.getAttribute("theme");
+  const wanted = keyword(element.getAttribute("theme"));
   if (wanted === "light" || wanted === "dark") return wanted;
 
   const background = backgroundOf(element);

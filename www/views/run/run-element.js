@@ -18,6 +18,7 @@ import { Player } from "../player/player.js";
 import { Presenter } from "../player/presenter.js";
 import { Story } from "../player/story/story.js";
 import { MAX_FRAME_MS } from "../player/time/playback.js";
+import { MistakeReporter } from "./mistakes.js";
 
 /** @import { Call, Host } from "../../engine/worker-host.js" */
 /** @import { Cursor } from "../player/cursor.js" */
@@ -117,6 +118,7 @@ export class RunElement extends BaseElement {
   player = new Player(() => this.onChange());
   story = new Story();
   presenter = new Presenter(this.player, this.story, (task) => this.reportErrors(task));
+  mistakes = new MistakeReporter(this);
   isFrameRequested = false;
   /** The screen time at which the last animation frame was drawn, in milliseconds. */
   drawnAt = 0;
@@ -369,6 +371,7 @@ export class RunElement extends BaseElement {
     this.isPreparingRun = true;
     this.player.show(run);
     this.presenter.reset();
+    this.mistakes = new MistakeReporter(this);
     this.story.begin(run.info ?? { story: [], synthetic: "" });
     this.why?.close();
     this.menus?.close();
