@@ -31,7 +31,10 @@ test.each([
 });
 
 test("a story's restored ending is checked, but its violation needs no `expect`", () => {
-  const story = readFileSync(at(""), "utf8").replace(/^expect violation .*\n/gm, "");
+  const story = readFileSync(
+    at("www/content/rules/multi-paxos/accepted-survives-crash.scenario"),
+    "utf8",
+  ).replace(/^expect violation .*\n/gm, "");
   expect(reported(story)).toEqual([]);
   expect(reported(`${story}\nexpect leaders == 9\nstop`)).toEqual([expect.stringContaining("leaders == 9")]);
 });
