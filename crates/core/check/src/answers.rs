@@ -70,20 +70,19 @@ impl Checker {
         else {
             return;
         };
+        if !self.invariant_keys.has(Invariant::NoStaleReads) {
+            return;
+        }
 
-        // A version ends where the next one is written. The read is only suspect if every version with its
-        // value had ended before the read began.
-        let versions = self.clients.versions(key);
-        let end = |slot: usize| versions.get(slot + 1).map(|next| (next.index, next.by));
-        let same = versions.iter().enumerate().filter(|(_, version)| version.value == *value);
-        let ends: Vec<_> = same.map(|(slot, _)| end(slot)).collect();
-        let is_old = ends.iter().all(|end| end.is_some_and(|(index, _)| index <= invocation.floor));
-        let Some(Some((index, by))) = ends.last().filter(|_| is_old) else { return };
+        // The read is only suspect if the newest version with its value had ended before the read began.
+        let record = &self.clients.keys[key];
+        let newest = record.versions().find(|version| version.value == value.as_ref());
+        let old = newest.filter(|version| !version.outlasts(invocation.floor));
+        let Some((index, by)) = old.and_then(|version| version.end) else { return };
 
-        let is_new = |slot: &usize| end(*slot).is_none_or(|(index, _)| index > invocation.floor);
-        let new = (0..versions.len()).filter(is_new).map(|slot| versions[slot].value.clone());
-        if !self.may_result_from_open_writes(request, new.collect()) {
-            self.report_stale_read(request, invocation, *index, *by);
+        let new = record.versions().take_while(|version| version.outlasts(invocation.floor));
+        if !self.may_result_from_open_writes(request, new.map(|version| version.value.cloned()).collect()) {
+            self.report_stale_read(request, invocation, index, by);
         }
     }
 
@@ -133,7 +132,8 @@ impl Checker {
     }
 
     /// Checks the history of the request's key, unless the log explains every result for that key.
-    pub(crate) fn check_history(&mut self, request: &Request, explained: bool) {
+    /// `is_alone` says that the request didn't overlap any other operation on the key.
+    pub(crate) fn check_history(&mut self, request: &Request, explained: bool, is_alone: bool) {
         if !self.invariant_keys.has(Invariant::Linearizability) {
             return;
         }
@@ -143,9 +143,8 @@ impl Checker {
             self.clients.suspect(key);
         }
 
-        let Some(slot) = self.clients.suspects.iter().position(|suspect| suspect.key == *key) else {
-            return;
-        };
+        let record = &self.clients.keys[key];
+        let Some(slot) = record.suspect else { return };
         let suspect = self.clients.suspects[slot].clone();
         if suspect.given_up
             || request.outcome == Outcome::Unknown
@@ -154,13 +153,17 @@ impl Checker {
             return;
         }
 
+        if self.tries_log_order && !record.contradicts_log {
+            return self.discard_checked_history(slot, request, is_alone);
+        }
+
         let (operations, calls) = self.history(&suspect);
         match check_linearizable(suspect.value.clone(), &calls, BUDGET) {
-            Verdict::Linearizable(_) => self.discard_checked_history(slot, request, &operations),
+            Verdict::Linearizable(_) => self.discard_checked_history(slot, request, is_alone),
             Verdict::Unknown
                 if calls.len() <= MAX_RECHECKED && self.log_order_fits(&suspect, &operations, &calls) =>
             {
-                self.discard_checked_history(slot, request, &operations);
+                self.discard_checked_history(slot, request, is_alone);
             }
             Verdict::Unknown => Arc::make_mut(&mut self.clients.suspects)[slot].given_up = true,
             Verdict::Not(partial) => self.report_not_linearizable(request, &partial, &operations),
@@ -230,22 +233,8 @@ impl Checker {
 
     /// Discards the history before `request` if it didn't overlap any other operation and its result reveals
     /// the key's value.
-    fn discard_checked_history(
-        &mut self,
-        slot: usize,
-        request: &Request,
-        operations: &[(Request, Invocation)],
-    ) {
-        let (Some(invocation), Some((until, _))) = (request.invocation, request.completion) else { return };
-
-        let is_finished = |other: &Request| {
-            let ended_before = other.completion.is_some_and(|(until, _)| until < invocation.tick);
-            other.command == request.command || ended_before && matches!(other.outcome, Outcome::Done(_))
-        };
-
-        if let Some(value) = value_after(request)
-            && operations.iter().all(|(other, _)| is_finished(other))
-        {
+    fn discard_checked_history(&mut self, slot: usize, request: &Request, is_alone: bool) {
+        if is_alone && let (Some((until, _)), Some(value)) = (request.completion, value_after(request)) {
             let suspect = &mut Arc::make_mut(&mut self.clients.suspects)[slot];
             (suspect.since, suspect.value) = (until, value);
         }

@@ -5,9 +5,12 @@
 //! linearizable if every reply matches the replay, and every operation comes after all those that completed
 //! before it began. Both conditions are checked in O(1) as replies arrive.
 //!
-//! **The slow path searches.** A reply that the log doesn't explain marks its key as suspect. From then on,
-//! every reply for that key triggers a short search of its history (see [`crate::history`]), until a
-//! violation is found. [`Checker::resume_searches`] runs a longer search if the short one gives up.
+//! **Reads outside the log are fitted into it.** A reply that the log doesn't explain marks its key as
+//! suspect. The log order may still account for it, which [`crate::keys`] checks one reply at a time.
+//!
+//! **The slow path searches.** Once that fails, every reply for the key triggers a short search of its
+//! history (see [`crate::history`]), until a violation is found. [`Checker::resume_searches`] runs a longer
+//! search if the short one gives up.
 //!
 //! An operation begins when its client first sends it, and retries are part of the same operation. If the
 //! client gives up, the operation stays open.
@@ -16,6 +19,7 @@ use crate::answers::{Searches, Suspect};
 use crate::checker::Checker;
 use crate::history::{Call, Response};
 use crate::invariant::Invariant;
+use crate::keys::Keys;
 use crate::sessions::Sessions;
 use crate::violation::{EventTime, Evidence, Subject, Witness};
 use protocol::{Answer, ClientId, Command, Content, Index, NodeId, Op, Reply, StateMachine};
@@ -33,14 +37,6 @@ impl CommandId {
     pub(crate) fn of(command: &Command) -> CommandId {
         CommandId { client: command.client(), seq: command.seq() }
     }
-}
-
-/// A value that a key had at some point in the log.
-pub(crate) struct Version {
-    pub(crate) value: Option<Arc<str>>,
-    /// The index at which the value was written. `by` is the command that wrote it.
-    pub(crate) index: Index,
-    pub(crate) by: CommandId,
 }
 
 /// A client operation, combining the client's view with its position in the log.
@@ -65,6 +61,9 @@ pub(crate) struct Invocation {
     /// The highest log index of any operation that had completed by then. `floor_of` is that operation.
     pub(crate) floor: Index,
     pub(crate) floor_of: CommandId,
+    /// The highest log index that any reply about the same key reflected by then, including reads outside
+    /// the log.
+    pub(crate) key_floor: Index,
     /// The number of entries that were committed by then.
     pub(crate) committed: usize,
 }
@@ -83,6 +82,7 @@ pub(crate) struct Clients {
     pub(crate) store: StateMachine,
     /// The last index whose command a server reported as skipped.
     pub(crate) skipped: Index,
+    pub(crate) keys: Keys,
     /// The keys with a result that the log doesn't explain.
     pub(crate) suspects: Arc<Vec<Suspect>>,
     pub(crate) searches: Searches,
@@ -101,6 +101,7 @@ impl Default for Clients {
             replayed: AppendOnlyList::default(),
             store: StateMachine::default(),
             skipped: 0,
+            keys: Keys::default(),
             suspects: Arc::default(),
             searches: Searches::default(),
             answered_by: NodeId(1),
@@ -125,7 +126,8 @@ impl Clients {
 
     /// Marks a key as having a result that the log doesn't explain.
     pub(crate) fn suspect(&mut self, key: &Arc<str>) {
-        if self.suspects.iter().all(|suspect| suspect.key != *key) {
+        if self.keys[key].suspect.is_none() {
+            self.keys.record(key).suspect = Some(self.suspects.len());
             Arc::make_mut(&mut self.suspects).push(Suspect::of(key.clone()));
         }
     }
@@ -137,10 +139,9 @@ impl Clients {
         // A command has no effect once a later one from the same client has run.
         let Some(Answer::Done(reply)) = self.store.apply(&Content::Command(command)) else { return };
 
-        let Some(request) = self.get_mut(id) else { return };
-        if request.in_log.is_some() {
-            return;
-        }
+        let request = self.requests.get_mut(id.client.slot()).and_then(|own| own.get_mut(slot(id.seq)));
+        let Some(request) = request.filter(|request| request.in_log.is_none()) else { return };
+        self.keys.record(&key).on_replayed(request, index, &reply);
         request.in_log = Some((index, reply));
 
         match request.outcome {
@@ -156,24 +157,6 @@ impl Clients {
         let denied = |request: &&Request| request.outcome == Outcome::Failed && request.in_log.is_some();
         let mut all = self.requests.iter().flat_map(AppendOnlyList::iter).filter(denied);
         all.find(|request| request.command.op().key() == key)
-    }
-
-    /// Returns the successive values of a key, in log order.
-    pub(crate) fn versions(&self, key: &Arc<str>) -> Vec<Version> {
-        let mut versions = vec![Version { value: None, index: 0, by: self.floor_of }];
-        for (index, id) in (1..).zip(self.replayed.iter()) {
-            let Some(request) = id.and_then(|id| self.get(id)) else { continue };
-            let is_first = request.in_log.as_ref().is_some_and(|(first, _)| *first == index);
-            if !is_first || request.command.op().key() != key {
-                continue;
-            }
-
-            let before = versions.last().and_then(|version| version.value.as_ref());
-            if let (_, Some(value)) = request.command.op().run(before) {
-                versions.push(Version { value: Some(value), index, by: CommandId::of(&request.command) });
-            }
-        }
-        versions
     }
 
     /// Iterates over the operations on a key that were sent and didn't definitely fail.
@@ -304,8 +287,9 @@ impl Checker {
         }
 
         let tick = self.clients.tick();
+        let key_floor = self.clients.keys.record(command.op().key()).on_sent();
         if let Some(request) = self.clients.get_mut(id) {
-            request.invocation = Some(Invocation { tick, moment, floor, floor_of, committed });
+            request.invocation = Some(Invocation { tick, moment, floor, floor_of, key_floor, committed });
         }
     }
 
@@ -387,6 +371,8 @@ impl Checker {
         request.outcome = operation.outcome.clone();
         let request = request.clone();
         let Some(invocation) = request.invocation else { return };
+        let key = request.command.op().key();
+        let is_alone = self.clients.keys.record(key).on_concluded(&request, invocation, tick);
 
         self.note_tested(&[Invariant::Linearizability]);
         if matches!(request.command.op(), Op::Get { .. }) {
@@ -417,6 +403,6 @@ impl Checker {
         }
 
         self.check_session(&request, invocation);
-        self.check_history(&request, explained);
+        self.check_history(&request, explained, is_alone);
     }
 }

@@ -123,18 +123,12 @@ impl Checker {
 
     /// Finds the earliest state at or after `floor` in which `key` has this value.
     fn read_from(&self, key: &Arc<str>, value: Option<&Arc<str>>, floor: Index) -> Read {
-        let versions = self.clients.versions(key);
-        let mut read = Read::Nowhere;
-        for (slot, version) in versions.iter().enumerate() {
-            if version.value.as_ref() != value {
-                continue;
-            }
-            if versions.get(slot + 1).is_none_or(|next| next.index > floor) {
-                return Read::From(version.index.max(floor));
-            }
-            read = Read::Before;
+        let record = &self.clients.keys[key];
+        match record.earliest(floor, |stored| stored == value) {
+            Some(index) => Read::From(index),
+            None if record.versions().any(|version| version.value == value) => Read::Before,
+            None => Read::Nowhere,
         }
-        read
     }
 
     fn report_stale_state(&mut self, invariant: Invariant, request: &Request, floor_of: CommandId) {

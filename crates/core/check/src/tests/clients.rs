@@ -1,7 +1,8 @@
 //! Invariants about the results that clients see.
 
 use super::*;
-use protocol::Reply;
+use crate::history::{BUDGET, Verdict, check_linearizable};
+use protocol::{Answer, Content, Reply, StateMachine};
 use sim::{Operation, Outcome};
 
 fn op(text: &str) -> Op {
@@ -10,6 +11,7 @@ fn op(text: &str) -> Op {
         ["set", key, value] => Op::Set { key: key.into(), value: value.into() },
         ["get", key] => Op::Get { key: key.into() },
         ["append", key, value] => Op::Append { key: key.into(), value: value.into() },
+        ["cas", key, old, new] => Op::Cas { key: key.into(), old: old.into(), new: new.into() },
         ["incr", key] => Op::Incr { key: key.into() },
         ["sync", key] => Op::Sync { key: key.into() },
         _ => panic!("{text}"),
@@ -304,6 +306,92 @@ fn a_long_history_that_the_log_never_explains_is_checked_incrementally() {
     assert_eq!(clients.run.checker.undecided_reason("linearizability"), None);
     clients.completes(2, "get x", value("2998"));
     assert!(!clients.run.checker.holds("linearizability"));
+}
+
+#[test]
+fn overlapping_reads_after_an_unanswered_write_need_no_search() {
+    let mut clients = Clients::new();
+    clients.leave_open(["set x=lost".to_owned()]);
+    for number in 0..6_000 {
+        let write = clients.submits(1, &format!("set x={number}"));
+        let read = clients.submits(2, "get x");
+        clients.applies(&write);
+        clients.receives(&read, value(&number.to_string()));
+        clients.receives(&write, STORED);
+    }
+
+    // The search after each reply would have run out of steps by now.
+    assert_eq!(clients.run.checker.undecided_reason("linearizability"), None);
+    clients.run.assert_no_violation();
+}
+
+/// Plays a random run whose reads bypass the log. One reply in `honesty` is a guess, which may be wrong.
+fn random_run(seed: u64, honesty: usize, engine: u16) -> Checker {
+    const OPS: [&str; 10] = [
+        "get x",
+        "get x",
+        "get x",
+        "get y",
+        "set x=1",
+        "set x=2",
+        "set y=1",
+        "incr x",
+        "append x 1",
+        "cas x 1 2",
+    ];
+    let mut draws = 0;
+    let mut below = |end: usize| {
+        draws += 1;
+        usize::try_from(Digest::of((seed, draws)) % end as u64).expect("it's below `end`")
+    };
+
+    let mut clients = Clients::new();
+    clients.run.checker = clients.run.checker.of_engine(engine);
+    let mut store = StateMachine::default();
+    let mut current: [Option<(Command, Option<Reply>)>; 3] = Default::default();
+    for _ in 0..60 {
+        let client = [1, 1, 1, 2, 2, 3][below(6)];
+        let slot = &mut current[usize::from(client) - 1];
+        match slot.take() {
+            None => *slot = Some((clients.submits(client, OPS[below(OPS.len())]), None)),
+            Some((command, _)) if below(honesty) == 0 => {
+                let guess = command.op().run([None, Some("1".into()), Some("2".into())][below(3)].as_ref()).0;
+                clients
+                    .receives(&command, if below(4) == 0 { Outcome::Failed } else { Outcome::Done(guess) });
+            }
+            Some((command, _)) if below(20) == 0 => clients.receives(&command, Outcome::Unknown),
+            Some((command, Some(reply))) => clients.receives(&command, Outcome::Done(reply)),
+            Some((command, None)) => {
+                let Some(Answer::Done(reply)) = store.apply(&Content::Command(command.clone())) else {
+                    panic!()
+                };
+                if command.op().writes() {
+                    clients.applies(&command);
+                }
+                *slot = Some((command, Some(reply)));
+            }
+        }
+    }
+    clients.run.checker
+}
+
+#[test]
+fn following_the_log_order_gives_the_same_results_as_searching_after_every_reply() {
+    let mut violated = 0;
+    for (seed, honesty) in (0..600).zip([usize::MAX, 30, 10].into_iter().cycle()) {
+        // Engine 4 never uses the log order.
+        let [fast, searching] = [5, 4].map(|engine| random_run(seed, honesty, engine));
+        assert_eq!(fast.violations(), searching.violations(), "seed {seed}");
+
+        let is_linearizable = ["x", "y"].map(Into::into).iter().all(|key| {
+            let calls: Vec<_> = fast.clients.on_key(key).map(|(request, sent)| request.call(sent)).collect();
+            matches!(check_linearizable(None, &calls, BUDGET), Verdict::Linearizable(_))
+        });
+        assert_eq!(fast.holds("linearizability"), is_linearizable, "seed {seed}");
+        assert!(honesty < usize::MAX || fast.violations().is_empty(), "seed {seed}");
+        violated += usize::from(!is_linearizable);
+    }
+    assert!((120..360).contains(&violated), "both verdicts are common: {violated}");
 }
 
 #[test]
