@@ -214,6 +214,15 @@ impl Packed {
         values.find(|(field, _)| field.name == name)
     }
 
+    /// Adds `steps` to the number in the first four bytes.
+    #[inline]
+    pub(crate) fn counted_up(mut self, steps: u16) -> Packed {
+        let [a, b, c, d, ..] = self.0;
+        let number = u32::from_le_bytes([a, b, c, d]).wrapping_add(steps.into());
+        self.0[..4].copy_from_slice(&number.to_le_bytes());
+        self
+    }
+
     /// Clears everything except the given leading fields.
     pub(crate) fn truncated_to(mut self, fields: &[FieldInfo]) -> Packed {
         self.0[fields.iter().map(|field| field.size).sum()..].fill(0);

@@ -229,6 +229,13 @@ impl Firing {
         (self.rule, self.packed.truncated_to(&self.schema.fields[..self.schema.subject]))
     }
 
+    /// Returns the firing for the index, slot or zxid that comes `steps` later, if the first field is one.
+    #[inline]
+    #[must_use]
+    pub fn counted_up(self, steps: u16) -> Firing {
+        Firing { packed: self.packed.counted_up(steps), ..self }
+    }
+
     /// Returns a firing for each verdict and each combination of sample values. Only used by tests.
     pub fn samples<R: Rule>(rule: RuleId) -> Vec<Firing> {
         samples(rule, Schema::of::<R>(), R::samples())
@@ -261,6 +268,7 @@ fn samples(rule: RuleId, schema: &'static Schema, mut samples: Vec<Vec<u64>>) ->
 }
 
 impl PartialEq for Firing {
+    #[inline]
     fn eq(&self, other: &Firing) -> bool {
         (self.rule, self.verdict, self.packed) == (other.rule, other.verdict, other.packed)
     }

@@ -5,11 +5,13 @@
 
 use super::colours::TermColours;
 use super::rows::{LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
+use super::series::Series;
 use crate::{Addr, Body, Event, Fate, Flight, Loss, Sim, Watch, What};
 use protocol::{
     Answer, Digest, Durable, Fact, Firing, Grade, Index, Message, NodeId, Observer, Protocol, ProtocolSpec,
     RoleKind, Status, Term, Time, Verdict,
 };
+use std::ops::Range;
 
 /// The recorded history of a run so far.
 #[derive(Clone, Debug)]
@@ -19,7 +21,7 @@ pub struct Trace {
     /// Every event, indexed by position.
     pub records: Vec<Record>,
     /// Every rule firing, in order.
-    pub firings: Vec<(NodeId, Firing)>,
+    pub firings: Vec<Series>,
     /// Every message, indexed by id.
     pub messages: Vec<MessageRow>,
     /// Every change in the appearance of a lane, in order.
@@ -104,12 +106,17 @@ impl Trace {
         last.map_or(0, |record| record.fingerprint)
     }
 
-    /// Returns the rule firings of an event.
-    pub fn firings_of(&self, position: u32) -> &[(NodeId, Firing)] {
-        let at = position as usize;
-        let from = self.records[at].firings_from as usize;
-        let to = self.records.get(at + 1).map_or(self.firings.len(), |next| next.firings_from as usize);
-        &self.firings[from..to]
+    /// Returns the rule firings of some events, as they are stored.
+    pub fn series_in(&self, events: Range<u32>) -> &[Series] {
+        let first_row = |event: u32| {
+            self.records.get(event as usize).map_or(self.firings.len(), |record| record.firings_from as usize)
+        };
+        &self.firings[first_row(events.start)..first_row(events.end)]
+    }
+
+    /// Iterates over the rule firings of an event.
+    pub fn firings_of(&self, position: u32) -> impl DoubleEndedIterator<Item = (NodeId, Firing)> {
+        self.series_in(position..position + 1).iter().flat_map(Series::firings)
     }
 
     /// Whether all log entries that an event appended were on disk by the end of that event.
@@ -150,8 +157,8 @@ impl Trace {
         self.messages.truncate(sent);
         self.answers.truncate(self.answers.partition_point(|(id, ..)| *id < sent));
         self.role_changes.truncate(self.role_changes.partition_point(|(event, ..)| *event < position));
-        for message in &mut self.messages {
-            message.end = message.end.filter(|(_, ended_in, _)| *ended_in < position);
+        for (_, flight) in sim.flights.iter() {
+            self.messages[flight.id as usize].end = None;
         }
 
         self.lanes.truncate(self.lanes.partition_point(|row| row.position < position));
@@ -306,7 +313,10 @@ impl Observer for Trace {
     const FACTS: bool = true;
 
     fn rule(&mut self, node: NodeId, firing: Firing) {
-        self.firings.push((node, firing));
+        let from = self.records.last().map_or(0, |record| record.firings_from as usize);
+        if !self.firings[from..].last_mut().is_some_and(|series| series.extend(node, firing)) {
+            self.firings.push(Series { node, first: firing, count: 1 });
+        }
     }
 
     fn fact(&mut self, node: NodeId, fact: Fact) {
@@ -468,8 +478,10 @@ impl<P: Protocol> Watch<P> for Trace {
 
         let record = &mut self.records[event.position as usize];
         let (before, firings) = self.firings.split_at(record.firings_from as usize);
-        let news = firings.iter().filter(|one| !self.is_heartbeat || !is_repeated(before, one));
-        let highest = news.map(|(_, firing)| sim.spec().rule(firing.rule).grade(firing.verdict)).max();
+        let is_news =
+            |series: &&Series| !self.is_heartbeat || series.firings().any(|one| !is_repeated(before, one));
+        let news = firings.iter().filter(is_news).map(|series| &series.first);
+        let highest = news.map(|firing| sim.spec().rule(firing.rule).grade(firing.verdict)).max();
         record.grade = self.grade.max(highest.unwrap_or_default());
 
         self.digest = Digest::from(self.digest.finish());
@@ -489,11 +501,11 @@ const REPEAT_WINDOW: usize = 64;
 
 /// Whether the same server made an identical refusal recently, as it does on every heartbeat while its disk
 /// hangs.
-fn is_repeated(before: &[(NodeId, Firing)], one: &(NodeId, Firing)) -> bool {
-    let (node, firing) = one;
-    let is_same = |(by, earlier): &(NodeId, Firing)| {
+fn is_repeated(before: &[Series], (node, firing): (NodeId, Firing)) -> bool {
+    let is_same = |(by, earlier): (NodeId, Firing)| {
         (by, earlier.rule, earlier.verdict) == (node, firing.rule, firing.verdict)
             && earlier.subject() == firing.subject()
     };
-    firing.verdict == Verdict::Refused && before.iter().rev().take(REPEAT_WINDOW).any(is_same)
+    let earlier = before.iter().flat_map(Series::firings).rev();
+    firing.verdict == Verdict::Refused && earlier.take(REPEAT_WINDOW).any(is_same)
 }

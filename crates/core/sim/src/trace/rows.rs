@@ -17,7 +17,7 @@ pub struct Record {
     pub grade: Grade,
     /// The lane in which the event happened, if any.
     pub lane: Option<u8>,
-    /// The index of the event's first firing in [`crate::Trace::firings`]. Its firings end where the next
+    /// The index of the event's first row in [`crate::Trace::firings`]. Its rows end where the next
     /// record's begin.
     pub firings_from: u32,
     /// The fingerprint of the run up to and including this event.

@@ -100,14 +100,14 @@ fn count_words(text: &str) -> usize {
 
 /// Returns an event's firings, leaving out any refusal that was reversed in the same event. That happens when a
 /// rule waits for a disk whose writes take no time.
-pub(crate) fn final_firings(firings: &[Fired]) -> Vec<&Fired> {
+pub(crate) fn final_firings(session: &RunSession, event: u32) -> Vec<Fired> {
     let mut later = BTreeSet::new();
-    let is_final = |(node, firing): &&Fired| {
+    let is_final = |(node, firing): &Fired| {
         let is_last = later.insert((*node, firing.subject()));
         is_last || firing.verdict != Verdict::Refused
     };
 
-    let mut kept: Vec<&Fired> = firings.iter().rev().filter(is_final).collect();
+    let mut kept: Vec<Fired> = session.trace.firings_of(event).rev().filter(is_final).collect();
     kept.reverse();
     kept
 }
@@ -118,7 +118,7 @@ pub(crate) fn final_firings(firings: &[Fired]) -> Vec<&Fired> {
 /// dropped as needed to stay within the word limit.
 pub(crate) fn sentence(session: &RunSession, position: u32) -> (String, Option<&'static RuleInfo>) {
     let summary = EventSummary::of(session, position);
-    let firings = final_firings(session.trace.firings_of(position));
+    let firings = &final_firings(session, position);
     let mut draft = Draft { session, head: summary.head(), summary, firings, wait_rule: None };
 
     let mut wait = draft.summary.wait_reason();
@@ -188,7 +188,7 @@ struct Draft<'a> {
     summary: EventSummary<'a>,
     /// The opening sentence; may be empty.
     head: String,
-    firings: Vec<&'a Fired>,
+    firings: &'a [Fired],
     /// The firing that explains why a client has to wait. It is never dropped.
     wait_rule: Option<&'a Fired>,
 }
@@ -214,7 +214,7 @@ impl<'a> Draft<'a> {
     }
 
     fn find_wait_rule(&self) -> Option<&'a Fired> {
-        let ranked = self.firings.iter().filter_map(|fired| Some((self.wait_rank(fired)?, *fired)));
+        let ranked = self.firings.iter().filter_map(|fired| Some((self.wait_rank(fired)?, fired)));
         ranked.min_by_key(|(rank, _)| *rank).map(|(_, fired)| fired)
     }
 
@@ -234,7 +234,7 @@ impl<'a> Draft<'a> {
                     || changes.iter().any(|change| self.announces(fired, change))
             }
         };
-        let candidates: Vec<&Fired> = self.firings.iter().copied().filter(is_candidate).collect();
+        let candidates: Vec<&Fired> = self.firings.iter().filter(is_candidate).collect();
         let max = if self.head.is_empty() { 2 } else { 1 };
         let min = usize::from(self.head.is_empty() || self.wait_rule.is_some());
 

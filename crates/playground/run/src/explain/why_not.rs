@@ -177,16 +177,17 @@ impl ClusterView<'_> {
 
     /// Describes the most recent rule firing that stopped a server from committing this entry.
     fn commit_blocker(&self, node: NodeId, index: Index) -> Option<String> {
-        let trace = &self.session.trace;
-        let end = trace.records.get(self.cluster.position() as usize);
-        let end = end.map_or(trace.firings.len(), |record| record.firings_from as usize);
-        let mut latest_first = trace.firings[..end].iter().rev();
-
-        let (_, firing) = latest_first.find(|(by, firing)| {
-            let reaches = || firing.field::<Index>("index").is_some_and(|up_to| up_to >= index);
-            let holds_back = self.spec().rule(firing.rule).keeps_from_committing && reaches();
-            *by == node && firing.verdict == Verdict::Refused && holds_back
-        })?;
+        let holds_back = |series: &&sim::Series| {
+            let firing = &series.first;
+            series.node == node
+                && firing.verdict == Verdict::Refused
+                && self.spec().rule(firing.rule).keeps_from_committing
+        };
+        let refusals = self.session.trace.series_in(0..self.cluster.position()).iter().filter(holds_back);
+        let reaches = |up_to: Index| up_to >= index;
+        let (_, firing) = refusals
+            .flat_map(sim::Series::firings)
+            .rfind(|(_, firing)| firing.field("index").is_some_and(reaches))?;
 
         let rule = self.spec().rule(firing.rule);
         Some(format!("{} ({})", with_full_stop(firing.sentence(node)), rule.source))

@@ -243,7 +243,7 @@ impl<'a> Why<'a> {
     fn fired_rule(&mut self, verdict: Verdict) -> Option<RuleId> {
         let Narrator { session, spec, .. } = self.narrator;
         let event = self.event.moment.position - 1;
-        let firings = session.trace.firings_of(event).iter();
+        let firings = session.trace.firings_of(event);
         let fired @ (_, firing) =
             firings.filter(|(_, firing)| firing.verdict == verdict).max_by_key(|(_, firing)| {
                 (Some(firing.rule) == self.rule, spec.rule(firing.rule).grade(verdict))
@@ -256,15 +256,15 @@ impl<'a> Why<'a> {
     /// Adds the protocol's own sentence for the rule that usually explains the event. Returns false if it didn't apply.
     fn usual_rule(&mut self) -> bool {
         let event = self.event.moment.position - 1;
-        let mut firings = self.narrator.session.trace.firings_of(event).iter();
+        let mut firings = self.narrator.session.trace.firings_of(event);
         let Some(fired) = firings.rfind(|(_, firing)| Some(firing.rule) == self.rule) else { return false };
         self.add_firing(event, fired);
         true
     }
 
     /// Adds the protocol's own sentence for a firing in an event of the trace.
-    fn add_firing(&mut self, event: u32, (node, firing): &(NodeId, Firing)) {
-        let sentence = with_full_stop(firing.sentence(*node));
+    fn add_firing(&mut self, event: u32, (node, firing): (NodeId, Firing)) {
+        let sentence = with_full_stop(firing.sentence(node));
         self.add(self.after(event), say("{0}", &[&sentence]));
     }
 
@@ -351,7 +351,7 @@ impl<'a> Why<'a> {
         }
 
         let departure_in = |event| {
-            let mut firings = session.trace.firings_of(event).iter();
+            let mut firings = session.trace.firings_of(event);
             Some((event, firings.find(|(_, firing)| firing.verdict == Verdict::Overridden)?))
         };
         let departures: Vec<_> = (0..self.event.moment.position).rev().filter_map(departure_in).collect();
@@ -368,7 +368,7 @@ impl<'a> Why<'a> {
             .find(|(event, _)| departures.len() == 1 || is_evidence(*event))
             .or(at_its_servers);
         if let Some((event, fired)) = cause {
-            self.add_firing(*event, fired);
+            self.add_firing(*event, *fired);
         }
         self.rule = cause.or(departures.first()).map(|(_, (_, firing))| firing.rule);
 

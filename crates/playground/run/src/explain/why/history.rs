@@ -80,7 +80,11 @@ impl Recorder for Collector {
     fn fact(&mut self, node: NodeId, fact: Fact) {
         if !matches!(
             fact,
-            Fact::Holds { .. } | Fact::Committed { .. } | Fact::Counted { .. } | Fact::TermAdopted { .. }
+            Fact::Ran { .. }
+                | Fact::Holds { .. }
+                | Fact::Committed { .. }
+                | Fact::Counted { .. }
+                | Fact::TermAdopted { .. }
         ) {
             self.reports.push(Report { event: self.event, node, fact });
         }

@@ -282,7 +282,7 @@ impl Seen {
         };
 
         // A majority for an earlier term's entry changes nothing, but it's still the reply that completes a majority.
-        let firings = session.trace.firings_of(event).iter();
+        let firings = session.trace.firings_of(event);
         let rules: Vec<_> = firings.map(|(_, firing)| (firing.rule, firing.verdict)).collect();
         let is_held_back = rules.iter().any(|(rule, verdict)| {
             *verdict == Verdict::Refused && session.spec().is_about(*rule, Topic::EarlierTerm)

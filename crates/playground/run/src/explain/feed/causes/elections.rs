@@ -103,16 +103,11 @@ impl<'a> Why<'a> {
 
     /// Returns the change of vote that best explains why a voter backs the winner. If its last changes only broke ties,
     /// that is an earlier one in which a better log made it give up on another candidate.
-    fn decisive_change(
-        &self,
-        voter: NodeId,
-        winner: NodeId,
-        start: u32,
-    ) -> Option<(u32, &'a (NodeId, Firing))> {
+    fn decisive_change(&self, voter: NodeId, winner: NodeId, start: u32) -> Option<(u32, (NodeId, Firing))> {
         let Narrator { spec, session, .. } = self.narrator;
         let events = (start..self.event.moment.position).rev();
         let firings =
-            events.flat_map(|event| session.trace.firings_of(event).iter().map(move |fired| (event, fired)));
+            events.flat_map(|event| session.trace.firings_of(event).map(move |fired| (event, fired)));
         let mut changes = firings.filter(|(_, (node, firing))| {
             *node == voter && firing.verdict == Verdict::Held && spec.is_about(firing.rule, Topic::BetterVote)
         });

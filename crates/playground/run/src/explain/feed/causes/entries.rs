@@ -118,10 +118,10 @@ impl<'a> Why<'a> {
 
     /// Finds the firing that made a server discard entries, and its event. Either the server compared the logs
     /// itself, or its leader did so before it sent the message.
-    fn rule_behind_discard(&self, node: NodeId) -> Option<(u32, &'a (NodeId, Firing))> {
+    fn rule_behind_discard(&self, node: NodeId) -> Option<(u32, (NodeId, Firing))> {
         let narrator = self.narrator;
         let find = |event: u32, is_wanted: &dyn Fn(&Firing) -> bool| {
-            let mut firings = narrator.session.trace.firings_of(event).iter();
+            let mut firings = narrator.session.trace.firings_of(event);
             Some((event, firings.find(|(_, firing)| is_wanted(firing))?))
         };
         // In a slot, the rule about discarding is the one for choosing a value, which compares nothing.
