@@ -16,7 +16,7 @@ use crate::play::repeats::Stops;
 use crate::play::script::{Progress, ScriptRunner, waits};
 use crate::play::trace_line::TraceLineWriter;
 use protocol::{ProtocolSpec, Time};
-use scenario::{Invitation, Line, Moment, Scenario, limits, print, print_action};
+use scenario::{Invitation, Line, Moment, Scenario, ScriptSize, limits, print_action};
 use sim::{Action, Refusal, Trace, What};
 use std::cell::OnceCell;
 
@@ -66,6 +66,8 @@ pub(crate) struct Branch {
 /// A run with its past, its computed future and its branches.
 pub(crate) struct RunSession {
     pub(crate) scenario: Scenario,
+    /// The size of the script, or zero until the user has first changed it.
+    pub(super) measured: ScriptSize,
     pub(crate) head: ScriptRunner,
     pub(crate) trace: Trace,
     pub(crate) past_actions: Vec<PastAction>,
@@ -101,6 +103,7 @@ impl RunSession {
 
         let mut session = RunSession {
             trace: Trace::new(spec, scenario.config.servers),
+            measured: ScriptSize::default(),
             head: start.clone(),
             cursor: start.clone(),
             diagram_replay: None,
@@ -405,39 +408,40 @@ impl RunSession {
         (waits && line >= self.waits_from).then_some(line)
     }
 
-    /// Returns the lines before the cursor, including a goal that the user is about to attempt.
-    pub(crate) fn lines_done(&self) -> Vec<Line> {
+    /// Returns the number of lines before the cursor, including a goal that the user is about to attempt.
+    fn lines_done(&self) -> usize {
         let line = self.cursor.line;
         let goal = self.waits_at().is_some() && matches!(self.scenario.lines[line], Line::Goal { .. });
-        self.scenario.lines[..line + usize::from(goal)].iter().map(without_ending).collect()
+        line + usize::from(goal)
     }
 
-    /// Checks that a scenario with these lines could be saved and parsed again.
+    /// Checks that a scenario could be saved and parsed again if its script were one of size `before`, followed
+    /// by `lines`. Returns that script's size.
     ///
     /// # Errors
     /// Fails if the scenario would exceed a limit, and says which one.
-    pub(crate) fn check_size(&self, lines: &[Line]) -> Result<(), Refusal> {
+    pub(crate) fn check_size(&self, before: ScriptSize, lines: &[Line]) -> Result<ScriptSize, Refusal> {
         let refuse = |why: &str| Err(Refusal(why.to_owned()));
         if self.at > limits::MOMENT {
             return refuse("a run is limited to 24 hours");
         }
 
-        let actions = lines.iter().filter(|line| matches!(line, Line::Act { .. } | Line::Invite { .. }));
-        if lines.len() > limits::LINES || actions.count() > limits::ACTIONS {
+        let size = before.with(lines, self.whole(), self.spec());
+        if size.lines > limits::LINES || size.actions > limits::ACTIONS {
             return refuse("this run has reached the maximum number of actions in a scenario");
         }
 
-        let whole = Scenario { lines: lines.to_vec(), ..self.saved() };
-        if print(&whole, self.spec()).len() > limits::TEXT {
+        if size.printed(self.whole(), self.left(), self.spec()) > limits::TEXT {
             return refuse("this run has reached the maximum size of a scenario");
         }
-        Ok(())
+        Ok(size)
     }
 
-    /// Returns the lines that lead to the cursor. An unfinished `deliver all` is replaced by its deliveries
-    /// so far, and an unfinished wait by the current time.
-    pub(crate) fn lines_to_here(&self) -> Vec<Line> {
-        let mut lines = self.lines_done();
+    /// Returns the lines that lead to the cursor, except for the first `skipped`. An unfinished `deliver all` is
+    /// replaced by its deliveries so far, and an unfinished wait by the current time.
+    pub(crate) fn lines_to_here(&self, skipped: usize) -> Vec<Line> {
+        let done = &self.scenario.lines[skipped..self.lines_done()];
+        let mut lines: Vec<Line> = done.iter().map(without_ending).collect();
         let delivered = &self.cursor.progress.delivered;
         lines.extend(delivered.iter().map(|action| Line::Act { action: action.clone(), tolerant: false }));
 
@@ -455,31 +459,25 @@ impl RunSession {
         self.cursor.cluster.check(&action)?;
 
         // The action becomes a scenario line and is played like any other, so a link replays it exactly.
-        let mut lines = self.lines_to_here();
-        lines.push(Line::Act { action, tolerant: false });
-        self.check_size(&lines)?;
-
-        self.keep_branch();
-
         let target = self.position() + 1;
-        self.replace_script(lines);
+        self.end_script_here(Some(Line::Act { action, tolerant: false }))?;
         self.seek(target);
         Ok(())
     }
 
     /// Saves the current run as a branch if it has actions or story steps after the cursor.
-    pub(crate) fn keep_branch(&mut self) {
+    fn keep_branch(&mut self) {
         let line = self.cursor.line;
         let matters = |line: &Line| matches!(line, Line::Act { .. } | Line::Caption(_)) || waits(line);
-        // The deliveries of an unfinished `deliver all` become lines, but they aren't the user's actions.
-        let fork = self.users_first_line().min(line + self.cursor.progress.delivered.len());
-
-        if self.two_runs.is_some() || self.scenario.lines[line..].iter().any(matters) {
+        let has_more = self.two_runs.is_some() || self.scenario.lines[line..].iter().any(matters);
+        if has_more {
             self.keep(self.to_branch());
             self.two_runs = None;
-            self.forks_at = Some(fork);
-        } else if self.forks_at.is_some() {
-            self.forks_at = Some(fork);
+        }
+
+        if has_more || self.forks_at.is_some() {
+            // The deliveries of an unfinished `deliver all` become lines, but they aren't the user's actions.
+            self.forks_at = Some(self.users_first_line().min(line + self.cursor.progress.delivered.len()));
         }
     }
 
@@ -512,9 +510,27 @@ impl RunSession {
         }
     }
 
-    /// Replaces the script. The new lines must match the old ones up to the cursor.
-    pub(crate) fn replace_script(&mut self, lines: Vec<Line>) {
-        self.scenario.lines = lines;
+    /// Ends the script at the cursor, or after one more line. The previous continuation becomes a branch.
+    ///
+    /// # Errors
+    /// Fails, and changes nothing, if the scenario would exceed a limit.
+    pub(super) fn end_script_here(&mut self, last: Option<Line>) -> Result<(), Refusal> {
+        // Unless the user has gone back, the lines up to their previous action needn't be looked at again.
+        let kept =
+            if self.measured.lines <= self.lines_done() { self.measured } else { ScriptSize::default() };
+        let mut lines = self.lines_to_here(kept.lines);
+        lines.extend(last);
+        self.measured = self.check_size(kept, &lines)?;
+
+        self.keep_branch();
+        self.scenario.lines.truncate(kept.lines);
+        self.scenario.lines.append(&mut lines);
+        self.discard_future();
+        Ok(())
+    }
+
+    /// Forgets what was computed beyond the cursor, after the script has changed there.
+    fn discard_future(&mut self) {
         self.unswitched = None;
         self.diagram_replay = None;
         self.stops.truncate(self.position());
@@ -533,7 +549,7 @@ impl RunSession {
         // An unfinished `deliver all` has been replaced by one line per delivery.
         self.cursor.line += progress.delivered.len();
 
-        self.past_actions.retain(|done| done.position < position);
+        self.past_actions.truncate(self.past_actions.partition_point(|done| done.position < position));
         self.cursor.cluster.truncate_trace(&mut self.trace);
         self.head = self.cursor.clone();
     }
@@ -598,8 +614,12 @@ impl RunSession {
 
     /// Returns the scenario to save, including the point where the user left the story.
     pub(crate) fn saved(&self) -> Scenario {
-        let left = self.forks_at.map(|fork| fork.min(self.scenario.lines.len()));
-        Scenario { left, ..self.whole().clone() }
+        Scenario { left: self.left(), ..self.whole().clone() }
+    }
+
+    /// Returns the [`Scenario::left`] of the scenario to save.
+    fn left(&self) -> Option<usize> {
+        self.forks_at.map(|fork| fork.min(self.scenario.lines.len()))
     }
 
     /// Returns the cursor's moment in the form that links store.

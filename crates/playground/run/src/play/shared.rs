@@ -5,7 +5,7 @@ use crate::play::ending::without_ending;
 use crate::play::session::RunSession;
 use crate::text::{as_caption, truncate_title};
 use protocol::{Span, Time};
-use scenario::{Line, Scenario, print};
+use scenario::{Line, Scenario, ScriptSize, print};
 use sim::Refusal;
 
 /// The caption that marks a cut while the scenario is printed.
@@ -21,7 +21,7 @@ pub(crate) fn for_sharing(session: &RunSession, title: &str, sentence: &str) -> 
     let sentence = one_line(sentence);
     if !sentence.is_empty() {
         add_caption(session, &mut scenario, &sentence);
-        session.check_size(&scenario.lines)?;
+        session.check_size(ScriptSize::default(), &scenario.lines)?;
     }
     Ok(scenario)
 }
@@ -43,7 +43,7 @@ pub(crate) fn cut_at(session: &mut RunSession, moments: &[(Time, u32)]) -> Vec<S
         let is_later_line = session.cursor.line > line;
         lines.extend(remainder.filter(|_| is_later_line));
         let copied = line + if is_later_line { 1 } else { deliveries };
-        lines.extend(session.lines_to_here().into_iter().skip(copied));
+        lines.extend(session.lines_to_here(0).into_iter().skip(copied));
         lines.push(Line::Caption(as_caption(MARKER)));
 
         line = session.cursor.line;
@@ -65,7 +65,7 @@ fn add_caption(session: &RunSession, scenario: &mut Scenario, sentence: &str) {
     scenario.config = session.scenario.config.clone();
 
     let mut lines =
-        if session.waits_at().is_some() { scenario.lines[..line].to_vec() } else { session.lines_to_here() };
+        if session.waits_at().is_some() { scenario.lines[..line].to_vec() } else { session.lines_to_here(0) };
     lines.push(Line::Caption(as_caption(sentence)));
     let added = lines.len() - line;
     lines.extend(rest.iter().map(without_ending));

@@ -92,14 +92,11 @@ impl RunSession {
 
     /// Leaves the script at the cursor. Its remaining lines are kept as a branch.
     pub(crate) fn leave(&mut self) {
-        let lines = self.lines_to_here();
         // Leaving is impossible during a `deliver all` with more deliveries than a scenario can list.
-        if self.cursor.script_done(&self.scenario) || self.check_size(&lines).is_err() {
+        if self.cursor.script_done(&self.scenario) || self.end_script_here(None).is_err() {
             return;
         }
 
-        self.keep_branch();
-        self.replace_script(lines);
         self.cursor.settle(&self.scenario, self.at, self.waits_from);
         self.head = self.cursor.clone();
     }

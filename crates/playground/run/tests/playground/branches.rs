@@ -2,6 +2,7 @@
 
 use playground::{Run, Time};
 use protocols::PROTOCOLS;
+use scenario::limits;
 
 const RUN: &str = "consensus 1
 protocol multi-paxos
@@ -206,4 +207,32 @@ fn a_rival_is_named_after_its_title_or_else_numbered() {
     let with_rival = |title: &str| opened(&format!("{}\nrival\n{}", half("Mine", "A"), half(title, "B")));
     assert_eq!(names(&*with_rival("Theirs")), ["Theirs", "Mine"]);
     assert_eq!(names(&*with_rival("Mine")), ["No actions (2)", "No actions (1)"]);
+}
+
+#[test]
+fn actions_are_accepted_up_to_the_last_byte_of_the_size_limit_on_every_branch() {
+    let submit = |length: usize| format!("submit c1 set x={}", "a".repeat(length));
+    let captions = format!("caption \"{}\"\n", "a".repeat(490)).repeat(520);
+    let mut run = opened(&format!("consensus 1\ntitle \"Full\"\nprotocol raft\n{captions}crash n1\n"));
+    let fill = |run: &mut dyn Run| {
+        while limits::TEXT - run.text().len() > 200 {
+            run.act(&submit(100)).expect("there is room");
+        }
+        let room = limits::TEXT - run.text().len() - submit(0).len() - 1;
+        assert!(run.act(&submit(room + 1)).is_err_and(|error| error.contains("maximum size")));
+        run.act(&submit(room)).expect("it fits exactly");
+        assert_eq!(run.text().len(), limits::TEXT);
+    };
+
+    // The first action leaves the story, which adds a `leave` line.
+    run.act("pause n2").expect("a valid action");
+    fill(&mut *run);
+
+    run.seek(4);
+    run.act("resume n2").expect("the discarded lines no longer count");
+    fill(&mut *run);
+
+    run.back_to_story();
+    run.seek(2);
+    fill(&mut *run);
 }
