@@ -31,3 +31,26 @@ export function crowded() {
   const fires = Array.from({ length: 9 }, (_, n) => `try fire n${n + 1} election\n`);
   return `consensus 1\nprotocol raft\nservers 9\nat 2s\n${asks.join("")}${fires.join("")}`;
 }
+
+/**
+ * One client writes a key while another reads it outside the log. `end` is in microseconds.
+ * @param {number} pairs
+ */
+export function overlappingReads(pairs) {
+  const asks = Array.from({ length: pairs }, (_, n) => `submit c1 set x=${n}\nsubmit c2 get x\nrun 300ms\n`);
+  const text = `consensus 1\nprotocol raft\nclients 2\noption reads read-index\nrun 2s\n${asks.join("")}`;
+  return { text, end: 2_000_000 + pairs * 300_000 };
+}
+
+/**
+ * A follower restarts again and again, and applies the whole log each time. `end` is in microseconds.
+ * @param {string} protocol
+ * @param {number} writes
+ * @param {number} crashes
+ */
+export function restarts(protocol, writes, crashes) {
+  const asks = Array.from({ length: writes }, (_, n) => `submit x=${n}\nrun 150ms\n`);
+  const faults = "crash follower.1\nrestart last-crashed\nrun 500ms\n".repeat(crashes);
+  const text = `consensus 1\nprotocol ${protocol}\nrun 2s\n${asks.join("")}${faults}`;
+  return { text, end: 2_000_000 + writes * 150_000 + crashes * 500_000 };
+}

@@ -115,9 +115,12 @@ export function isBuilt(name) {
 /**
  * Loads a built engine into this process, and returns its classes and its memory.
  * @param {EngineName} [name]
+ * @param {string} [instance] each different name gives an engine with its own memory
  */
-export async function loadEngine(name = "engine") {
-  const bindings = await import(pathToFileURL(path.join(OUT, `${name}.js`)).href);
+export async function loadEngine(name = "engine", instance = "") {
+  const url = pathToFileURL(path.join(OUT, `${name}.js`));
+  url.search = instance;
+  const bindings = await import(url.href);
   const { memory } = bindings.initSync({ module: readFileSync(path.join(OUT, `${name}_bg.wasm`)) });
   return { ...bindings, memory };
 }
