@@ -36,15 +36,15 @@ fn a_restart_counts_and_explains_every_entry_that_it_applies_again() {
     let crashed = run.ahead_to_script_end();
     run.seek(crashed);
     let applied = |run: &mut dyn Run| run.rules().iter().find(|rule| rule.key == RULE).map(|rule| rule.held);
-    assert_eq!(applied(&mut *run), Some(3 * 101));
+    assert_eq!(applied(&mut *run), Some(0), "the rule only matters when several entries are waiting");
 
     run.act("restart last-crashed").expect("a valid action");
     assert!(run.to_firing(RULE, true));
-    assert_eq!(applied(&mut *run), Some(4 * 101));
+    assert_eq!(applied(&mut *run), Some(100));
 
     let sentences = run.explain(run.position()).expect("the event exists").sentences;
     let last_words =
         sentences.iter().filter(|one| one.rule.key == RULE).map(|one| one.text.rsplit(' ').next());
     let entries: Vec<_> = last_words.flatten().collect();
-    assert_eq!(entries, (1..=101).map(|index| format!("{index}.")).collect::<Vec<_>>());
+    assert_eq!(entries, (1..=100).map(|index| format!("{index}.")).collect::<Vec<_>>());
 }
