@@ -180,6 +180,8 @@ pub enum Symptom {
     Unreachable(NodeId, Option<LinkError>),
     /// It can't reach this address, which can't be matched to a known server.
     UnreachableAddress(String, Option<LinkError>),
+    /// It can't resolve this host name, which it needs in order to start or to find its peers.
+    Unresolved(String),
     /// It can reach this peer again, or no longer needs to.
     Reconnected(NodeId),
     /// It's the leader, and this peer replied with a higher term.

@@ -100,7 +100,17 @@ impl Program {
 const MARKERS: [(Program, &[&str]); 18] = [
     (
         Program::Etcd,
-        &["etcdserver", "etcdmain", "rafthttp", "[etcd] ", "local-member-id", "embed/etcd.go", "etcd["],
+        &[
+            "etcdserver",
+            "etcdmain",
+            "rafthttp",
+            "[etcd] ",
+            "local-member-id",
+            "embed/etcd.go",
+            "etcd[",
+            "pkg/netutil",
+            "netutil/netutil.go",
+        ],
     ),
     (Program::Consul, &["agent.server", "] consul: ", "Consul agent", "consul["]),
     (Program::Nomad, &["] nomad:", "] nomad.", "nomad.raft", "\"@module\":\"nomad", "Nomad agent", "nomad["]),

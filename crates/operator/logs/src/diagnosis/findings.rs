@@ -162,6 +162,7 @@ impl Collector<'_> {
         let mut findings = Vec::from_iter(self.space_alarm());
         findings.extend(self.clocks());
         findings.extend(self.misconfiguration());
+        findings.extend(self.failed_lookups());
         findings.extend(self.unjoined_winner());
         if let (State::Leader { .. }, Some(leadership)) = (self.state, self.context.leaderships.last()) {
             findings.extend(self.previous_leader(leadership));
@@ -250,6 +251,21 @@ impl Collector<'_> {
             .max_by_key(|(_, quote)| quote.at)
             .map(|(kind, quote)| Fact::Refused(*kind, quote.clone()).at(quote.at));
         mismatch.filter(|_| !is_cause).into_iter().chain(refusal).collect()
+    }
+
+    /// Reports the host names that have failed to resolve since a leader was last seen. Healthy clusters also log
+    /// a few failed lookups as they start.
+    fn failed_lookups(&self) -> Vec<Finding> {
+        let context = self.context;
+        let leader_seen = context.lines.iter().rposition(Line::shows_leader).map(|at| context.times[at]);
+        let finding = |(&server, hosts): (&NodeId, &BTreeMap<String, Position>)| {
+            let failing = hosts.iter().filter(|(_, at)| Some(context.last_seen(**at)) > leader_seen);
+            let (hosts, lines): (Vec<String>, Vec<Position>) =
+                failing.map(|(host, at)| (host.clone(), at)).unzip();
+            let last = lines.into_iter().max_by_key(|at| context.last_seen(*at))?;
+            Some(Fact::Unresolved { server, hosts }.at(Citation::LastRepeat(last)))
+        };
+        self.current.failed_lookups.iter().filter(|_| !self.state.has_leader()).filter_map(finding).collect()
     }
 
     fn unjoined_winner(&self) -> Option<Finding> {

@@ -369,6 +369,8 @@ pub(crate) enum Fact {
     Unreachable(BrokenLinks),
     /// A server couldn't connect to addresses that can't be matched to any known server.
     UnknownAddresses { server: NodeId, addresses: Vec<String>, error: Option<LinkError> },
+    /// A server couldn't resolve these host names, and no leader has been seen since.
+    Unresolved { server: NodeId, hosts: Vec<String> },
     /// A server and its peer belong to different clusters.
     ClusterMismatch { server: NodeId, peer: NodeId },
     /// Running voters rejected a candidate.

@@ -76,6 +76,8 @@ pub(super) struct Symptoms {
     pub(super) failed_links: ByPeer<FailedLink>,
     /// The addresses that each server couldn't reach, where they can't be matched to a known server.
     pub(super) failed_addresses: BTreeMap<NodeId, BTreeMap<String, (Position, Option<LinkError>)>>,
+    /// The host names that each server couldn't resolve, and the last line about each.
+    pub(super) failed_lookups: BTreeMap<NodeId, BTreeMap<String, Position>>,
     /// The last line in which each ZooKeeper server gave up on an election's winner, which may be itself.
     pub(super) failed_joins: BTreeMap<NodeId, Position>,
     pub(super) starting_peers: ByPeer<Position>,
@@ -221,6 +223,9 @@ impl Symptoms {
             Symptom::UnreachableAddress(address, error) => {
                 self.failed_addresses.entry(server).or_default().insert(address.clone(), (at, error.clone()));
             }
+            Symptom::Unresolved(host) => {
+                self.failed_lookups.entry(server).or_default().insert(host.clone(), at);
+            }
             Symptom::Reconnected(peer) => self.restore_link(server, *peer),
             Symptom::PeerStarting(peer) => {
                 self.starting_peers.entry(server).or_default().insert(*peer, at);
@@ -293,6 +298,7 @@ impl Symptoms {
         self.lost_data.remove(&server);
         self.failed_links.remove(&server);
         self.failed_addresses.remove(&server);
+        self.failed_lookups.remove(&server);
         self.failed_joins.remove(&server);
         self.mismatches.remove(&server);
 

@@ -1,6 +1,7 @@
 //! Classifies the reason that a line gives for a failed connection.
 
 use super::fields::quoted_field;
+use super::pattern;
 use super::quote::MAX_MESSAGE;
 use crate::line::LinkErrorKind::{Authentication, Dns, Interrupted, Mismatch, Other, Refused, Tls};
 use crate::line::{LinkError, LinkErrorKind};
@@ -69,6 +70,14 @@ const ERRORS: &[(&str, LinkErrorKind, &str)] = &[
     ("Socket closed", Interrupted, "connection closed"),
 ];
 
+/// Patterns that capture the name in a failed lookup, as Go and Java report it.
+const LOOKUPS: [&str; 2] = ["dial tcp: lookup $", "UnknownHostException: $"];
+
+/// Returns an address without its port.
+pub(super) fn host(address: &str) -> &str {
+    address.rsplit_once(':').map_or(address, |(host, _)| host)
+}
+
 pub(super) fn phrases() -> impl Iterator<Item = &'static str> {
     ERRORS.iter().map(|(phrase, ..)| *phrase)
 }
@@ -84,7 +93,11 @@ pub(super) fn known(text: &str) -> Option<(LinkErrorKind, &'static str)> {
 /// Returns a known error, or else the last part of the line's `error` field.
 pub(super) fn parse(text: &str) -> Option<LinkError> {
     if let Some((kind, description)) = known(text) {
-        return Some(LinkError { kind, description: description.to_owned() });
+        let description = match (kind == Dns).then(|| pattern::find_any(&LOOKUPS, text)).flatten() {
+            Some(lookup) => format!("{description}: {}", host(lookup.servers[0])),
+            None => description.to_owned(),
+        };
+        return Some(LinkError { kind, description });
     }
 
     let error = quoted_field(text, "error")?.replace("\\\"", "\"");

@@ -58,6 +58,8 @@ pub(super) enum Meaning {
     UnreachableBecause(LinkErrorKind, &'static str),
     /// It can't reach the leader at this address, by which no other line refers to a server.
     LeaderUnreachable,
+    /// It can't resolve the captured host name.
+    Unresolved,
     /// It can reach the peer, or no longer needs to. This only matters after a failure.
     Reconnected,
     /// It's the leader, and the peer has replied.
@@ -254,6 +256,7 @@ impl Meaning {
             Self::LeaderUnreachable => {
                 Symptom::UnreachableAddress(address?.to_owned(), link_errors::parse(text))
             }
+            Self::Unresolved => Symptom::Unresolved(link_errors::host(address?).to_owned()),
             Self::Refused(kind) => Symptom::Refused(kind, quote::message(text, start)),
             Self::SpaceAlarm => Symptom::SpaceAlarm,
             Self::SpaceAlarmCleared => Symptom::SpaceAlarmCleared,

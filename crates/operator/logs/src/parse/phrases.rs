@@ -101,7 +101,9 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
         _ => (None, meaning),
     };
     let address = match meaning {
-        Meaning::Both(_, Meaning::LeaderUnreachable) => found.servers.pop(),
+        Meaning::Unresolved | Meaning::Both(_, Meaning::LeaderUnreachable | Meaning::Unresolved) => {
+            found.servers.pop()
+        }
         _ => None,
     };
 

@@ -30,7 +30,7 @@ const MAX_INHERITED: usize = 20;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Subject {
     Peer(NodeId),
-    /// The first words of a message.
+    /// The first words of a message, or a host name.
     Message(String),
     SpaceAlarm,
 }
@@ -176,7 +176,8 @@ impl GroupLines {
             text.find("Exception").and_then(|end| text[..end].rfind(['.', ' '])).map_or(0, |at| at + 1);
         let exception = quote::message(text, class);
         let symptom = match (problem.symptom, link_errors::parse(text)) {
-            (Some(Symptom::Unreachable(..) | Symptom::UnreachableAddress(..)), None) => return false,
+            (Some(Symptom::Unreachable(..) | Symptom::UnreachableAddress(..)), None)
+            | (Some(Symptom::Unresolved(_)), _) => return false,
             (Some(Symptom::UnreachableAddress(address, _)), error) => {
                 Symptom::UnreachableAddress(address, error)
             }
@@ -240,6 +241,7 @@ impl GroupLines {
             Some(Symptom::Unreachable(peer, _)) if self.is_leftover(line, *peer, message) => return true,
             Some(Symptom::Unreachable(peer, error)) => (Subject::Peer(*peer), error.clone()),
             Some(Symptom::Reconnected(peer)) => return !self.record_contact(line, *peer),
+            Some(Symptom::Unresolved(host)) => (Subject::Message(host.clone()), None),
             Some(Symptom::SpaceAlarm) => (Subject::SpaceAlarm, None),
             Some(
                 Symptom::DiskProblem(_, quote)

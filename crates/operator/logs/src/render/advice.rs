@@ -47,6 +47,9 @@ pub enum Remedy {
     Start,
     /// Check a disk.
     Disk,
+    /// Make the host names resolve.
+    #[serde(rename = "network")]
+    HostNames,
     /// Check the member list, or form the cluster.
     Membership,
     /// Find out why the candidates are rejected or compete.
@@ -110,7 +113,13 @@ impl Writer<'_> {
 
         // Failed connections and elections may only be the effect of a peer that refuses to talk.
         let is_symptom = cause.remedy >= Remedy::Membership;
-        let refusals = findings.filter(|advice| is_symptom && advice.remedy <= Remedy::Certificates);
+        // A failed connection has its own error, which says more than an earlier lookup.
+        let has_own_error = cause.remedy == Remedy::Network;
+        let refusals = findings.filter(|advice| {
+            is_symptom
+                && (advice.remedy <= Remedy::Certificates
+                    || (advice.remedy == Remedy::HostNames && !has_own_error))
+        });
         Some(refusals.min_by_key(|advice| advice.remedy).unwrap_or(cause))
     }
 
@@ -304,6 +313,7 @@ impl Writer<'_> {
                 QUORUM,
             ),
             Fact::Unreachable(ref links) => self.restore_links(std::slice::from_ref(links), None),
+            Fact::Unresolved { .. } => advice(Remedy::HostNames, self.check_host_names(), None),
             Fact::Elected(_) => advice(Remedy::Network, JOIN_WINNER, None),
             Fact::UnknownAddresses { ref error, .. } => {
                 let text = format!(
@@ -367,9 +377,7 @@ impl Writer<'_> {
 
         let is_refused = best == Some(LinkErrorKind::Refused);
         let text = match best {
-            Some(LinkErrorKind::Dns) => {
-                format!("Check that the host names resolve. {}", self.check_addresses())
-            }
+            Some(LinkErrorKind::Dns) => self.check_host_names(),
             _ => self.find_broken_link(links, is_refused, is_refused && kinds.max() == best),
         };
         advice(Remedy::Network, text, lesson)
@@ -432,6 +440,10 @@ impl Writer<'_> {
     /// A sealed Vault refuses its peers' connections, just as a stopped one does.
     fn running(&self) -> &'static str {
         if self.logs.program == Some(Program::Vault) { "running and unsealed" } else { "running" }
+    }
+
+    fn check_host_names(&self) -> String {
+        format!("Check that the host names resolve. {}", self.check_addresses())
     }
 
     fn check_addresses(&self) -> String {

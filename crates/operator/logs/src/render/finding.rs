@@ -97,6 +97,11 @@ impl Writer<'_> {
         format!("couldn't connect to {}{}", list(addresses.iter(), "or"), link_error(error))
     }
 
+    fn unresolved(&self, server: NodeId, hosts: &[String], at: Citation) -> String {
+        let hosts = list(hosts.iter().map(|host| format!("“{host}”")), "or");
+        format!("{} couldn't resolve {hosts}{}", self.name(server), self.most_recently(at))
+    }
+
     pub(super) fn finding(&self, finding: &Finding) -> String {
         let at = finding.line;
         match finding.fact {
@@ -141,6 +146,7 @@ impl Writer<'_> {
             Fact::UnknownAddresses { server, ref addresses, ref error } => {
                 self.did(server, &self.unknown_addresses(addresses, error.as_ref()), at)
             }
+            Fact::Unresolved { server, ref hosts } => self.unresolved(server, hosts, at),
             Fact::ClusterMismatch { server, peer } => {
                 self.did(server, &format!("reported a cluster mismatch with {}", self.name(peer)), at)
             }

@@ -327,6 +327,7 @@ fn finding_facts(finding: &Finding) -> Facts {
         Fact::Sealed(server) => about("sealed", server),
         Fact::LogEnds(server) => about("log-ends", server),
         Fact::Unreachable(ref links) => ("unreachable", links.from.clone(), links.to.clone()),
+        Fact::Unresolved { server, .. } => about("unresolved-host", server),
         Fact::UnknownAddresses { server, .. } => about("unreachable-address", server),
         Fact::ClusterMismatch { server, peer, .. } => about_pair("cluster-mismatch", server, peer),
         Fact::Rejected(ref rejected) => {

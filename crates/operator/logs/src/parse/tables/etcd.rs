@@ -50,6 +50,10 @@ pub(super) const UNMARKED: Rows = &[
     ("x509: &get cluster response", WRONG_CERTIFICATE),
     ("tls: &rejected connection", Error),
     ("TLS handshake failed &ServerHandshake", Error),
+    // etcd resolves its own peer URLs before it starts Raft, and a new member also asks the others for the cluster.
+    ("failed resolving host $ (&netutil", Meaning::Unresolved),
+    ("failed to resolve URL Host& host=$", Meaning::Unresolved),
+    ("get cluster response&dial tcp: lookup $", Meaning::Unresolved),
     ("prober detected unhealthy status&remote-peer-id=$", Unreachable),
     ("peer became inactive&peer-id=$", Unreachable),
     ("peer $ became inactive", Unreachable),

@@ -68,6 +68,10 @@ pub(super) const UNMARKED: Rows = &[
     ("autopilot: Promoting ", ActsAsLeader),
     ("acquired lock, enabling active operation", BecameLeader),
     ("stepping down from active operation to standby", STEPPED_DOWN_WITH_ERROR),
+    (
+        "error during raft bootstrap init call&dial tcp: lookup $",
+        Meaning::Both(&Meaning::Ineligible(Ineligibility::NoCluster), &Meaning::Unresolved),
+    ),
     ("security barrier not initialized", Meaning::Ineligible(Ineligibility::NoCluster)),
     (
         "failed to retry join raft cluster&err=\"failed to get raft challenge\"",
@@ -249,6 +253,9 @@ pub(super) const UNMARKED: Rows = &[
     ("ailed to bootstrap cluster&error=", NO_CLUSTER),
     ("has conflicting node ID", Error),
     ("No known Consul servers", Error),
+    // Consul's WAN pool connects datacentres, which elect their leaders without it.
+    ("memberlist: Failed to resolve &memberlist.wan", Error),
+    ("memberlist: Failed to resolve $: ", Meaning::Unresolved),
     ("memberlist: Failed to resolve ", Error),
     ("error looking up Nomad servers in Consul", Error),
     ("memberlist: failed to receive: *o installed keys could decrypt", WRONG_CREDENTIALS),
