@@ -265,7 +265,7 @@ impl Collector<'_> {
             let last = lines.into_iter().max_by_key(|at| context.last_seen(*at))?;
             Some(Fact::Unresolved { server, hosts }.at(Citation::LastRepeat(last)))
         };
-        self.current.failed_lookups.iter().filter(|_| !self.state.has_leader()).filter_map(finding).collect()
+        self.current.failed_lookups.iter().filter_map(finding).collect()
     }
 
     fn unjoined_winner(&self) -> Option<Finding> {
