@@ -34,6 +34,8 @@ pub(crate) struct Selection {
     pub(crate) group: Option<Group>,
     /// The lines that were dropped because they mention too many servers.
     pub(crate) skipped: Vec<SkippedLine>,
+    /// The lines that were dropped because any of several servers may have written them.
+    pub(crate) unattributed: Vec<Line>,
 }
 
 /// Selects the requested group, or else the one that matters most.
@@ -101,7 +103,7 @@ type Partition = BTreeMap<String, BTreeSet<(usize, usize)>>;
 impl Selection {
     /// Identifies the servers in the lines that were filed under `name`, and narrows those lines down to one group.
     fn resolved(mut self, name: &str, wanted: Option<&str>, logs: &Logs) -> Result<Selection, String> {
-        crate::resolve::resolve(&mut self.files, &mut self.names, logs);
+        self.unattributed = crate::resolve::resolve(&mut self.files, &mut self.names, logs);
         if name.is_empty() {
             self.select_unnamed(wanted.filter(|wanted| !wanted.is_empty()), &logs.sources)?;
         }

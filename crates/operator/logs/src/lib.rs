@@ -4,8 +4,8 @@
 //! [`Observed::read`] takes the log files as they are, and passes them through these stages:
 //!
 //! 1. `parse` streams the files and translates each relevant line, whichever program wrote it, into the terms
-//!    of the Raft paper: a [`line::Line`]. It reads a log's rotated files as one, and also keeps each log's most
-//!    recent warnings and errors.
+//!    of the Raft paper: a [`line::Line`]. It reads a log's rotated files as one and joined logs as several, and
+//!    also keeps each log's most recent warnings and errors.
 //! 2. `groups` selects one Raft group, preferring one with a violation, and `names` and `resolve` work out which IDs are
 //!    the same server.
 //! 3. `order` merges the files. Clocks differ, so terms and causality take precedence over timestamps. Then
@@ -113,6 +113,8 @@ pub struct Observed {
     pub verdict: Verdict,
     /// The files as they were given, in the order in which they were read.
     parts: Vec<parse::Part>,
+    /// The line that matters most among those whose server isn't known: the latest stop, or else the latest of all.
+    unattributed: Option<Line>,
     own_format: parse::OwnFormat,
     /// True if there were too many lines to keep the other Raft groups.
     has_dropped_groups: bool,
@@ -164,6 +166,8 @@ impl Observed {
         logs.skipped.append(&mut selection.skipped);
         selection.files.resize_with(logs.files.len(), Vec::new);
 
+        let unattributed = logs.unattributed.into_iter().chain(selection.unattributed.drain(..));
+        let unattributed = unattributed.max_by_key(|line| (line.stops_server(), line.at));
         let group = selection.group.take();
         let Merged { ordered, identities, mentioned, members } = Merged::of(selection);
         let Ordered { mut lines, times, start, clocks } = ordered;
@@ -206,6 +210,7 @@ impl Observed {
             servers,
             clock_shifts: clocks.shifts,
             group,
+            unattributed,
             mentioned,
         })
     }

@@ -203,6 +203,15 @@ impl Names {
         servers.first().map(|server| self.id(*server))
     }
 
+    /// Returns the IDs and configured names that the writers of a log have given themselves.
+    pub(crate) fn own_names(&self, file: usize) -> impl Iterator<Item = &str> {
+        let writers = (file, 0)..(file + 1, 0);
+        let ids = self.identified.range(writers.clone()).flat_map(|(_, servers)| servers);
+        let all = ids.clone().chain(self.placeholders.range(writers).map(|(_, placeholder)| placeholder));
+        let names = all.filter_map(|server| self.configured.get(self.id(*server)).map(String::as_str));
+        ids.map(|server| self.id(*server)).chain(names)
+    }
+
     /// Records an alias of the current writer, if its ID is known.
     pub(crate) fn add_writer_alias(&mut self, alias: &str) {
         if let Some(id) = self.writer_id().map(str::to_owned) {

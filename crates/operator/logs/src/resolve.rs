@@ -7,8 +7,8 @@ use crate::{MAX_SKEW, SECOND};
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Attributes every line to a real server, and drops the lines that could belong to several.
-pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) {
+/// Attributes every line to a real server. Removes and returns the lines that could belong to several.
+pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) -> Vec<Line> {
     link_nats_ids(files, names);
     identify_leaders(files, names);
     names.name_writers(&logs.files, &logs.sources);
@@ -16,9 +16,12 @@ pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) {
     names.resolve_configured_names(&resolved);
 
     let resolver = Resolver::new(files, names, &resolved);
+    let mut unattributed = Vec::new();
     for lines in files {
+        unattributed.extend(lines.extract_if(.., |line| resolved[line.server.slot()].is_none()));
         lines.retain_mut(|line| resolver.apply(line));
     }
+    unattributed
 }
 
 /// In debug mode, NATS logs each new leader twice in a row: by its Raft ID, and then by its name.

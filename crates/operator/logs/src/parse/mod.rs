@@ -1,9 +1,10 @@
 //! Streams log files and translates their lines into [`Line`]s. Each line is parsed on its own, so a file
 //! may mix formats.
 //!
-//! `direction` ensures that the oldest line comes first. Most lines of most logs are irrelevant, and files may
-//! be larger than memory, so `scan` rejects lines in a single cheap pass. The rest are unwrapped from their log
-//! collector's format, routed to their Raft group and parsed by `formats`. Finally `retain` drops the repeats.
+//! `direction` ensures that the oldest line comes first, and `seams` separates logs that were joined. Most lines
+//! of most logs are irrelevant, and files may be larger than memory, so `scan` rejects lines in a single cheap
+//! pass. The rest are unwrapped from their log collector's format, routed to their Raft group and parsed by
+//! `formats`. Finally `retain` drops the repeats.
 
 mod direction;
 mod docker;
@@ -25,6 +26,7 @@ mod quote;
 mod retain;
 mod rotation;
 mod scan;
+mod seams;
 mod simulator;
 mod survivors;
 mod tables;
@@ -149,6 +151,9 @@ pub struct Logs {
     pub(crate) recogniser: Recogniser,
     /// The last warnings and errors of each finished file.
     pub(crate) errors: Vec<ErrorLine>,
+    /// The lines after a step back in time that may be another server's, but were read as the same one's.
+    pub(crate) unattributed: Vec<Line>,
+    seams: seams::Seams,
     /// The vocabulary whose marker was seen last. Other programs' phrases are coincidences then.
     last_marked: Option<&'static Vocabulary>,
     /// The number of lines retained in all groups.
@@ -218,14 +223,13 @@ impl Logs {
         if let Some((log, known)) = log.zip(self.files.last_mut()) {
             log.clone_into(known);
         } else {
-            self.close_log();
-            self.files.push(name.to_owned());
-            self.file_ends.push(None);
+            self.open_log(name.to_owned());
         }
 
         let after = Location { file: self.files.len() - 1, line: self.file.lines };
         self.parts.push(Part { name: name.to_owned(), after, notes: Notes::default(), reversal: None });
         self.file.reader = Some((Reader::default(), Backlog::default()));
+        self.seams = seams::Seams::default();
     }
 
     /// Parses the next chunk of the file. Chunks may have any size.
@@ -248,22 +252,34 @@ impl Logs {
     pub fn end(&mut self) -> Result<(), String> {
         let Some((reader, mut backlog)) = self.file.reader.take() else { return Ok(()) };
         let notes = reader.end(&mut |number, text| self.take(&mut backlog, number, text));
-        let reversal = backlog.end(&mut |number, text| self.line(number, text));
+        let reversal = backlog.end(&mut |number, text| self.line_or_hold(number, text));
+        self.release();
         let notes = notes.map_err(|why| self.unreadable(&why))?;
         if let Some(part) = self.parts.last_mut() {
             part.notes.add(&notes);
             part.reversal = reversal;
         }
 
-        let last = self.file.at.and(formats::unwrap(&self.file.last_line, &mut drop).at);
+        self.file_ends[self.files.len() - 1] = self.file_end(&self.file.last_line, self.file.last_location);
+        self.enforce_limit()
+    }
+
+    /// Describes the end of the current log, given its last line.
+    fn file_end(&self, text: &str, location: Location) -> Option<FileEnd> {
+        let last = self.file.at.and(formats::unwrap(text, &mut drop).at);
         let (end, _) = files::time::following(self.file.at, last);
-        self.file_ends[self.files.len() - 1] = end.map(|end| FileEnd {
-            location: self.file.last_location,
-            text: quote::verbatim(&self.file.last_line),
+        end.map(|end| FileEnd {
+            location,
+            text: quote::verbatim(text),
             at: end.micros,
             is_exact: is_same_time_of_day(last, Some(end)),
-        });
-        self.enforce_limit()
+        })
+    }
+
+    fn open_log(&mut self, name: String) {
+        self.close_log();
+        self.files.push(name);
+        self.file_ends.push(None);
     }
 
     /// Finishes the current log, once no more of its rotated files can follow.
@@ -313,12 +329,11 @@ impl Logs {
                 part.notes.count(wrapping);
             }
         });
-        backlog.push(number, &text, &mut |number, text| self.line(number, text));
+        backlog.push(number, &text, &mut |number, text| self.line_or_hold(number, text));
     }
 
     fn line(&mut self, number: usize, raw: &str) {
-        let number = number + self.parts.last().map_or(0, |part| part.after.line);
-        let location = Location { file: self.files.len() - 1, line: number };
+        let location @ Location { line: number, .. } = self.location(number);
         self.file.lines = number;
         self.has_text = self.has_text || !raw.trim().is_empty();
         if raw.starts_with(|c: char| !c.is_whitespace()) || files::time::leading_time(raw).is_some() {

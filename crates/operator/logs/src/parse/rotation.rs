@@ -17,7 +17,7 @@ const MAX_OVERLAP: i64 = 1_000_000;
 #[derive(Clone, Debug)]
 pub(crate) struct Part {
     pub(crate) name: String,
-    /// Its log, and the number of lines in that log's earlier parts.
+    /// Its first log, and the number of lines in that log's earlier parts.
     pub(crate) after: Location,
     /// What had to be decoded or stripped.
     pub(crate) notes: Notes,
@@ -27,7 +27,7 @@ pub(crate) struct Part {
 
 /// Returns the name of the file that holds a line of a log, and the line's number in that file.
 pub(crate) fn locate(parts: &[Part], location: Location) -> (&str, usize) {
-    let part = parts.iter().rfind(|part| part.after.file == location.file && part.after.line < location.line);
+    let part = parts.iter().rfind(|part| part.after < location);
     let Some(part) = part else { return ("", location.line) };
 
     let number = location.line - part.after.line;

@@ -9,6 +9,7 @@ use crate::diagnosis::{
 };
 use crate::line::{DiskFault, Ineligibility, LinkErrorKind, Rejection};
 use crate::program::Program;
+use protocol::NodeId;
 
 /// The next step for the cluster's operator.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
@@ -84,6 +85,8 @@ const RESTORE_DATA: &str = "Reattach the server's original data, not an older co
                             remove the server and add it as a new member.";
 const JOIN_WINNER: &str = "Check that the servers can reach each other's quorum port, which is the first port in the \
                            `server.N` lines of zoo.cfg. If they can, raise `initLimit`.";
+/// A pod that waits for its cluster isn't ready, and by default Kubernetes gives such a pod no DNS record.
+const UNREADY_PODS: &str = " On Kubernetes, the headless Service needs `publishNotReadyAddresses: true`.";
 
 fn advice(remedy: Remedy, text: impl Into<String>, lesson: impl Into<Option<Lesson>>) -> Advice {
     Advice { remedy, text: text.into(), lesson: lesson.into() }
@@ -111,15 +114,11 @@ impl Writer<'_> {
             };
         };
 
-        // Failed connections and elections may only be the effect of a peer that refuses to talk.
+        // Failed connections and elections may only be the effect of a peer that refuses to talk or can't be found.
         let is_symptom = cause.remedy >= Remedy::Membership;
-        // A failed connection has its own error, which says more than an earlier lookup.
-        let has_own_error = cause.remedy == Remedy::Network;
-        let refusals = findings.filter(|advice| {
-            is_symptom
-                && (advice.remedy <= Remedy::Certificates
-                    || (advice.remedy == Remedy::HostNames && !has_own_error))
-        });
+        let is_root =
+            |advice: &Advice| advice.remedy <= Remedy::Certificates || advice.remedy == Remedy::HostNames;
+        let refusals = findings.filter(|advice| is_symptom && is_root(advice));
         Some(refusals.min_by_key(|advice| advice.remedy).unwrap_or(cause))
     }
 
@@ -313,7 +312,9 @@ impl Writer<'_> {
                 QUORUM,
             ),
             Fact::Unreachable(ref links) => self.restore_links(std::slice::from_ref(links), None),
-            Fact::Unresolved { .. } => advice(Remedy::HostNames, self.check_host_names(), None),
+            Fact::Unresolved { server, .. } if !has_leader || !self.has_seen_leader(server) => {
+                advice(Remedy::HostNames, self.check_host_names() + UNREADY_PODS, None)
+            }
             Fact::Elected(_) => advice(Remedy::Network, JOIN_WINNER, None),
             Fact::UnknownAddresses { ref error, .. } => {
                 let text = format!(
@@ -349,6 +350,10 @@ impl Writer<'_> {
             }
             _ => return None,
         })
+    }
+
+    fn has_seen_leader(&self, server: NodeId) -> bool {
+        self.logs.lines.iter().any(|line| line.server == server && line.shows_leader())
     }
 
     /// Advises on the connection errors in which a peer is reached, but refuses to talk.
@@ -418,7 +423,8 @@ impl Writer<'_> {
             if is_refused {
                 steps.push(format!("If so, check {}.", self.peer_addresses()));
             } else if running.is_empty() {
-                steps.push("If so, look for a stall, a firewall or a network partition.".to_owned());
+                let step = "If so, look for a stall, a firewall or a network partition.";
+                steps.push(self.trace_stop().unwrap_or(step.to_owned()));
             }
         } else if is_refused {
             steps.push(self.check_addresses());
@@ -430,7 +436,22 @@ impl Writer<'_> {
     }
 
     fn look_for_partition(&self, servers: &Servers) -> String {
-        format!("Look for a firewall or a network partition between {}.", self.joined_with_and(servers))
+        let step =
+            format!("Look for a firewall or a network partition between {}.", self.joined_with_and(servers));
+        self.trace_stop().unwrap_or(step)
+    }
+
+    /// Advises on a stop since the last election whose server isn't known. It explains failed connections better
+    /// than the network does.
+    fn trace_stop(&self) -> Option<String> {
+        let elected_at =
+            self.logs.diagnosis.leaderships.last().and_then(|last| self.logs.lines[last.from].at);
+        let stop =
+            self.logs.unattributed.as_ref().filter(|line| line.stops_server() && line.at >= elected_at)?;
+        Some(format!(
+            "Find out which server logged the shutdown or crash in {}.",
+            self.logs.location(stop.location)
+        ))
     }
 
     fn check_running(&self, servers: &Servers) -> String {

@@ -294,7 +294,14 @@ impl Writer<'_> {
             let count = counted(self.logs.skipped_count, "invalid line");
             format!("This answer leaves out {count}, starting with {}.", self.logs.location(first.location))
         });
-        skipped.into_iter().chain(missing).collect()
+        let unattributed = self.logs.unattributed.as_ref().map(|line| {
+            format!(
+                "It's unclear which server wrote some lines, such as {}{}. If that file has the logs of several servers, pass each one separately.",
+                if line.stops_server() { "the shutdown or crash in " } else { "" },
+                self.logs.location(line.location)
+            )
+        });
+        skipped.into_iter().chain(unattributed).chain(missing).collect()
     }
 
     pub(super) fn program(&self) -> Option<String> {

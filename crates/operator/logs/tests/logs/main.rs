@@ -10,6 +10,7 @@ mod identity;
 mod incidents;
 mod inputs;
 mod invariants;
+mod joined;
 mod properties;
 mod safety;
 mod skew;

@@ -1,0 +1,159 @@
+//! Several servers' logs in one file, as `cat` joins them.
+
+use crate::answers::cases;
+use crate::{analyse, assert_mentions, brief, try_analyse};
+use logs::Observed;
+use std::fs::read_to_string;
+use test_files::list_files;
+
+const UNCLEAR: &str = "unclear which server wrote";
+
+/// Returns the whole answer, with the logs called by their numbers.
+fn answer(observed: &Observed) -> String {
+    let logs::Answer { advice, open_questions, .. } = observed.answer();
+    let advice = advice.map(|advice| advice.text).unwrap_or_default();
+    let text =
+        [brief(&observed.summary()), observed.answer().text(), advice, open_questions.concat()].join("\n");
+    let names = observed.files.iter().enumerate().rev();
+    names.fold(text, |text, (index, name)| text.replace(name, &format!("log {index}")))
+}
+
+fn orders<'a>(logs: &[&'a str]) -> Vec<Vec<&'a str>> {
+    if logs.len() == 1 {
+        return vec![logs.to_vec()];
+    }
+    let starting_with = |first: usize| {
+        let rest = orders(&[&logs[..first], &logs[first + 1..]].concat());
+        rest.into_iter().map(move |rest| [vec![logs[first]], rest].concat())
+    };
+    (0..logs.len()).flat_map(starting_with).collect()
+}
+
+/// Returns the answers to some logs as separate files, and as one.
+fn separate_and_joined(logs: &[&str]) -> [String; 2] {
+    [logs, &[&logs.join("\n")]].map(|files| answer(&try_analyse(files).expect("the logs are recognised")))
+}
+
+/// Returns true if time goes back between each log and the next. Otherwise they look like interleaved lines.
+fn has_visible_seams(logs: &[&str]) -> bool {
+    let time = |line| Some(files::unwrap(line, &|_| false, &mut drop).at?.micros);
+    logs.array_windows().all(|[one, next]| {
+        let ends = one.lines().rev().find_map(time).zip(next.lines().find_map(time));
+        ends.is_some_and(|(end, start)| end - start > 1_000_000)
+    })
+}
+
+#[test]
+fn joined_logs_get_the_same_answer_in_any_order_or_say_what_is_unclear() {
+    let example = |name: &str| {
+        let paths =
+            list_files(format!("{}/../../../www/operator/logs/{name}", env!("CARGO_MANIFEST_DIR")), "log");
+        paths.iter().map(|path| read_to_string(path).expect("the file is text")).collect::<Vec<_>>()
+    };
+    let recorded = cases().map(|case| case.logs().into_iter().map(str::to_owned).collect());
+
+    let mut same = 0;
+    for logs in
+        recorded.chain(["quorum-lost", "a-disk-forgets-a-vote"].map(example)).filter(|logs| logs.len() > 1)
+    {
+        for order in orders(&Vec::from_iter(logs.iter().map(String::as_str))) {
+            let [separate, joined] = separate_and_joined(&order);
+            if has_visible_seams(&order) && !joined.contains(UNCLEAR) {
+                assert_eq!(joined, separate, "{}", order.join("\n---\n"));
+            }
+            same += usize::from(joined == separate);
+        }
+    }
+    assert!(same >= 130, "{same} orders");
+}
+
+/// Returns the log of an etcd server, in text or in JSON, in which a1 is elected before `rest` happens.
+fn etcd(id: &str, is_json: bool, rest: &[(&str, &str, &str)]) -> String {
+    let members = format!("{id} switched to configuration voters=(161 162 163)");
+    let elected = format!("raft.node: {id} elected leader a1 at term 2");
+    let start = [("00:01", "info", members.as_str()), ("00:02", "info", elected.as_str())];
+    let line = |(time, level, message): &(&str, &str, &str)| match (is_json, *level) {
+        (true, _) => format!(
+            r#"{{"level":"{level}","ts":"2026-04-02T08:{time}.000Z","caller":"etcdmain/etcd.go:1","msg":"{message}"}}"#
+        ),
+        (false, "fatal") => format!("2026-04-02 08:{time}.000000 C | etcdmain: {message}"),
+        (false, _) => format!("2026-04-02 08:{time}.000000 I | etcdserver: {message}"),
+    };
+    start.iter().chain(rest).map(line).collect::<Vec<_>>().join("\n")
+}
+
+const SHUTDOWN: (&str, &str, &str) = ("01:00", "info", "received terminated signal, shutting down...");
+const FAILED_START: [(&str, &str, &str); 3] = [
+    SHUTDOWN,
+    ("01:10", "info", "starting an etcd server"),
+    ("01:10", "fatal", "cannot access data directory: permission denied"),
+];
+const CUT_OFF: [(&str, &str, &str); 4] = [
+    ("01:01", "warn", "peer became inactive local-member-id=a1 peer-id=a2 i/o timeout"),
+    ("01:01", "warn", "peer became inactive local-member-id=a1 peer-id=a3 i/o timeout"),
+    ("01:02", "warn", "a1 stepped down to follower since quorum is not active"),
+    ("01:20", "info", "a1 became candidate at term 3"),
+];
+
+#[test]
+fn shutdowns_and_crashes_survive_joining_in_both_of_etcds_formats() {
+    for is_json in [false, true] {
+        let logs = [
+            etcd("a1", is_json, &CUT_OFF),
+            etcd("a2", is_json, &[SHUTDOWN]),
+            etcd("a3", is_json, &FAILED_START),
+        ];
+        for order in orders(&logs.each_ref().map(String::as_str)) {
+            let [separate, joined] = separate_and_joined(&order);
+            assert_mentions(&joined, &["cause down(", "a3 crashed", "permission denied"], &[]);
+            assert_eq!(joined, separate);
+        }
+    }
+}
+
+#[test]
+fn a_startup_banner_belongs_to_the_log_below_it() {
+    let vault = |host: u8| {
+        format!(
+            "==> Vault server started! Log data will stream in below:\n\
+             08:00:00.100 [INFO] core: vault is unsealed\n\
+             08:00:00.200 [INFO] storage.raft: entering follower state: follower=\"Node at 10.9.0.{host}:8201 [Follower]\"\n\
+             08:00:30.000 [INFO] storage.raft: entering candidate state: node=\"Node at 10.9.0.{host}:8201 [Candidate]\" term=3"
+        )
+    };
+    let [separate, joined] = separate_and_joined(&[&vault(1), &vault(2)]);
+    assert_eq!(joined, separate);
+}
+
+#[test]
+fn lines_keep_their_numbers_in_the_joined_file() {
+    let observed = analyse(&[&[etcd("a1", false, &CUT_OFF), etcd("a2", false, &[SHUTDOWN])].join("\n")]);
+    let stop = observed.lines.iter().find(|line| line.lifecycle.is_some()).expect("a2 stops");
+    assert_eq!(
+        (observed.name(stop.server), observed.location(stop.location).as_str()),
+        ("a2", "1.log, line 9")
+    );
+}
+
+#[test]
+fn a_stop_among_interleaved_lines_is_pointed_out_and_no_firewall_is_blamed() {
+    let logs = [etcd("a1", false, &CUT_OFF), etcd("a2", false, &[SHUTDOWN]), etcd("a3", false, &[SHUTDOWN])];
+    let mut lines: Vec<&str> = logs.iter().flat_map(|log| log.lines()).collect();
+    lines.sort_unstable();
+    let expected = [UNCLEAR, "Find out which server logged the shutdown or crash in log 0, line 8."];
+    assert_mentions(&answer(&analyse(&[&lines.join("\n")])), &expected, &["firewall", "was shut down"]);
+}
+
+#[test]
+fn a_server_whose_clock_is_set_back_remains_one_server() {
+    let stop = ("00:10", "info", SHUTDOWN.2);
+    let before = ("05:00", "info", "compacted");
+    for (rest, is_unclear) in [
+        (vec![before, ("00:05", "info", "a2 became follower at term 3"), stop], false),
+        (vec![before, stop], true),
+    ] {
+        let observed = try_analyse(&[&etcd("a2", false, &rest)]).expect("the log is recognised");
+        assert_mentions(&brief(&observed.summary()), &["stopped(a2)"], &[]);
+        assert_eq!((observed.files.len(), answer(&observed).contains(UNCLEAR)), (1, is_unclear));
+    }
+}
