@@ -203,9 +203,9 @@ impl Names {
         servers.first().map(|server| self.id(*server))
     }
 
-    /// Returns the IDs and configured names that the writers of a log have given themselves.
-    pub(crate) fn own_names(&self, file: usize) -> impl Iterator<Item = &str> {
-        let writers = (file, 0)..(file + 1, 0);
+    /// Returns the IDs and configured names that the writers have given themselves, from one log onwards.
+    pub(crate) fn own_names(&self, first_log: usize) -> impl Iterator<Item = &str> {
+        let writers = (first_log, 0)..;
         let ids = self.identified.range(writers.clone()).flat_map(|(_, servers)| servers);
         let all = ids.clone().chain(self.placeholders.range(writers).map(|(_, placeholder)| placeholder));
         let names = all.filter_map(|server| self.configured.get(self.id(*server)).map(String::as_str));

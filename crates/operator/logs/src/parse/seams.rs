@@ -11,10 +11,10 @@ use std::collections::BTreeSet;
 
 /// How many bytes are held back while waiting for a server to identify itself.
 const MAX_HELD_BYTES: usize = 8_000_000;
-/// A log whose time goes back more often than this mixes clocks, and is no longer searched for seams.
-const MAX_STEPS_BACK: usize = 16;
+/// A file whose time goes back more often than this mixes clocks, and is no longer searched for seams.
+const MAX_STEPS_BACK: usize = 32;
 
-/// The search for the end of the current log.
+/// The search for the seams in the current file.
 #[derive(Debug, Default)]
 pub(super) struct Seams {
     /// The last line that has a time of day, with its number and its [`clock_digits`].
@@ -93,18 +93,23 @@ impl Logs {
         }
     }
 
-    /// Returns whether the lines of `next` come from another server than the current log, if they show it.
+    /// Returns whether the lines of `next` come from a new server, if they show it. In interleaved lines, the
+    /// same servers keep coming back.
     fn is_followed_by_another(&self, next: &Logs) -> Option<bool> {
         let (before, after) = (self.own_names(), next.own_names());
         if !before.is_empty() && !after.is_empty() {
             return Some(before.is_disjoint(&after));
         }
 
-        // Whatever can't start never gives its ID.
-        let is_whole_log =
+        // A server that fails to start never gives its ID. After a stop, that may be the same server again.
+        let is_start =
             |lines: &Vec<Line>| begins_with_start(lines) || lines.iter().any(|line| line.is_failed_start);
-        let is_joined = self.parts.last().is_some_and(|part| part.after.file < self.files.len() - 1);
-        (is_joined || next.retained_lines().any(is_whole_log)).then_some(true)
+        let own_lines =
+            self.groups.values().filter_map(|group| group.files.get(self.files.len() - 1)).flatten();
+        let has_stopped =
+            own_lines.rev().find(|line| line.lifecycle.is_some()).is_some_and(Line::stops_server);
+        let may_be_restart = has_stopped && !before.is_empty();
+        (next.retained_lines().any(is_start) && !may_be_restart).then_some(true)
     }
 
     /// Ends the current log, and begins another at a line of the same file.
@@ -120,16 +125,16 @@ impl Logs {
         let name = format!("{name} from line {first}");
         self.file_ends[file] = end;
         self.open_log(name);
-        self.seams.steps_back = 0;
 
         if let Some(Line { location, text, .. }) = banner {
             self.line(location.line.saturating_sub(self.location(0).line), &text);
         }
     }
 
-    /// Returns the IDs and names that the current log's writers have given themselves.
+    /// Returns the IDs and names that the current file's writers have given themselves.
     fn own_names(&self) -> BTreeSet<&str> {
-        self.groups.values().flat_map(|group| group.names.own_names(self.files.len() - 1)).collect()
+        let first_log = self.parts.last().map_or(0, |part| part.after.file);
+        self.groups.values().flat_map(|group| group.names.own_names(first_log)).collect()
     }
 
     fn retained_lines(&self) -> impl Iterator<Item = &Vec<Line>> {

@@ -112,6 +112,14 @@ fn shutdowns_and_crashes_survive_joining_in_both_of_etcds_formats() {
 }
 
 #[test]
+fn a_log_with_only_a_failed_start_is_not_taken_for_the_running_servers() {
+    let failed = "2026-04-02 08:01:10.000000 E | etcdmain: error verifying flags, unknown cipher suite";
+    let [separate, joined] = separate_and_joined(&[&etcd("a1", false, &CUT_OFF), failed]);
+    assert_mentions(&joined, &["crashed(the server in log 1)"], &[]);
+    assert_eq!(joined, separate);
+}
+
+#[test]
 fn a_startup_banner_belongs_to_the_log_below_it() {
     let vault = |host: u8| {
         format!(
@@ -145,15 +153,30 @@ fn a_stop_among_interleaved_lines_is_pointed_out_and_no_firewall_is_blamed() {
 }
 
 #[test]
+fn interleaved_lines_with_different_clocks_do_not_add_servers() {
+    let round = |minute: u8| {
+        let line = |(id, second): (&str, u8)| {
+            format!("08:{minute}:{second} {id} became follower at term {minute}\n")
+        };
+        [("a1", 40), ("a2", 30), ("a3", 20)].map(line).concat() + &format!("08:{minute}:10 slow fdatasync\n")
+    };
+    let log: String = (10..50).map(round).collect();
+    let observed = try_analyse(&[&log]).expect("the log is recognised");
+    assert_eq!(observed.servers.len(), 3);
+    assert_mentions(&answer(&observed), &[UNCLEAR], &[]);
+}
+
+#[test]
 fn a_server_whose_clock_is_set_back_remains_one_server() {
     let stop = ("00:10", "info", SHUTDOWN.2);
-    let before = ("05:00", "info", "compacted");
-    for (rest, is_unclear) in [
-        (vec![before, ("00:05", "info", "a2 became follower at term 3"), stop], false),
-        (vec![before, stop], true),
+    let later = ("05:00", "info", "compacted");
+    for (rest, expected, is_unclear) in [
+        ([later, ("00:05", "info", "a2 became follower at term 3"), stop], "stopped(a2)", false),
+        ([later, later, stop], "stopped(a2)", true),
+        ([("05:00", "info", SHUTDOWN.2), FAILED_START[1], FAILED_START[2]], "crashed(a2)", true),
     ] {
         let observed = try_analyse(&[&etcd("a2", false, &rest)]).expect("the log is recognised");
-        assert_mentions(&brief(&observed.summary()), &["stopped(a2)"], &[]);
+        assert_mentions(&brief(&observed.summary()), &[expected], &[]);
         assert_eq!((observed.files.len(), answer(&observed).contains(UNCLEAR)), (1, is_unclear));
     }
 }
