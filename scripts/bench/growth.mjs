@@ -16,12 +16,15 @@ export async function measureGrowth(table) {
   compare(table, "3,000 actions", (scale) => submit(Run, 300 * scale));
 
   for (const protocol of ["raft", "multi-paxos", "zab"]) {
-    const scenario = (scale) => restarts(protocol, 500 * scale, 240 * scale);
-    compare(table, `${protocol}: 5,000 writes and 2,400 restarts`, (scale) => play(Run, scenario(scale)));
+    // A restart applies the whole log again, so ten times the writes and the restarts is a hundred times the work.
+    compare(table, `${protocol}: 2,400 restarts after 5,000 writes`, (scale) =>
+      play(Run, restarts(protocol, 5_000, 240 * scale)),
+    );
 
+    const scenario = (scale) => restarts(protocol, 500 * scale, 240 * scale);
     const [usual, large] = [await megabytesFor(scenario(1)), await megabytesFor(scenario(10))];
     table.row("  engine memory", large, "MB", atMost(200));
-    table.row("  memory relative to a tenth of that", large / usual, "×", TENFOLD);
+    table.row("  memory relative to a tenth of both", large / usual, "×", TENFOLD);
   }
 }
 
