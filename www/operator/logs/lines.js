@@ -116,10 +116,18 @@ class LogDetails extends BaseElement {
         display: grid;
         gap: 16px;
       }
-      :is(.steps, .leaders, .events) button {
+      /* Times differ in length, so the rows share their columns. */
+      :is(.steps, .leaders, .events) {
         display: grid;
         grid-template-columns: max-content 1fr;
-        gap: 12px;
+        column-gap: 12px;
+      }
+      :is(.steps, .leaders, .events) :is(li, button) {
+        display: grid;
+        grid-column: 1 / -1;
+        grid-template-columns: subgrid;
+      }
+      :is(.steps, .leaders, .events) button {
         width: 100%;
         min-height: 28px;
         padding: 4px 0;

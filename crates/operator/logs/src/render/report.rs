@@ -32,7 +32,7 @@ impl Observed {
         });
 
         let evidence = self.diagnosis.evidence.iter().map(|citation| self.quote(*citation));
-        let timeline = timeline.iter().map(|(position, step)| format!("{}  {step}", self.when(*position)));
+        let timeline = self.timed_rows(timeline);
         let mut sections = vec![summary.join("\n"), advice.collect::<Vec<_>>().join("\n")];
         sections.extend(self.violation_sections());
         sections.extend([
@@ -66,9 +66,10 @@ impl Observed {
         sections.join("\n\n")
     }
 
-    /// Formats the time of a line, or its position if the logs have no timestamps.
+    /// Formats the time of a line, or its position if the logs have no timestamps. A whole second has no
+    /// fraction, because its line may come after others from the same second.
     pub fn when(&self, position: usize) -> String {
-        self.when_cited(position.into())
+        self.when_cited(position.into()).trim_end_matches(".000").to_owned()
     }
 
     pub(crate) fn when_cited(&self, citation: Citation) -> String {
@@ -246,13 +247,17 @@ impl Observed {
     fn leader_lines(&self) -> impl Iterator<Item = String> {
         let leaderships = &self.diagnosis.leaderships;
         let omitted = leaderships.len().saturating_sub(MAX_LEADERS);
-        let line = |&Leadership { leader, term, from, .. }: &Leadership| {
-            format!("{}  {}{}", self.when(from), self.names.get(leader), super::in_term(term))
+        let row = |&Leadership { leader, term, from, .. }: &Leadership| {
+            (from, format!("{}{}", self.names.get(leader), super::in_term(term)))
         };
-        (omitted > 0)
-            .then(|| format!("({omitted} earlier)"))
-            .into_iter()
-            .chain(leaderships[omitted..].iter().map(line))
+        let rows = self.timed_rows(leaderships[omitted..].iter().map(row).collect());
+        (omitted > 0).then(|| format!("({omitted} earlier)")).into_iter().chain(rows)
+    }
+
+    /// Puts the time of each row's line in a column before its text.
+    fn timed_rows(&self, rows: Vec<(usize, String)>) -> impl Iterator<Item = String> {
+        let width = rows.iter().map(|(position, _)| self.when(*position).len()).max().unwrap_or(0);
+        rows.into_iter().map(move |(position, text)| format!("{:width$}  {text}", self.when(position)))
     }
 
     fn input_lines(&self) -> impl Iterator<Item = String> {

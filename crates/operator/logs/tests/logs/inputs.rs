@@ -324,7 +324,7 @@ fn a_truncated_json_line_is_still_parsed() {
     let observed = one(&format!(
         r#"{{"ts":"2026-03-05T10:00:00Z","msg":"{A} became leader at term 4","caller":"etcdserv"#
     ));
-    assert_eq!((observed.lines[0].term, observed.when(0)), (Some(4), "10:00:00.000".to_owned()));
+    assert_eq!((observed.lines[0].term, observed.when(0)), (Some(4), "10:00:00".to_owned()));
 }
 
 #[test]

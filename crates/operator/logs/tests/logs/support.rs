@@ -72,6 +72,8 @@ pub(crate) fn check(observed: &Observed) {
         assert_on_line(&outage.until.time, &outage.until.text);
     }
     for (position, _) in observed.answer().timeline {
-        assert_on_line(&observed.when(position), &observed.lines[position].text);
+        let when = observed.when(position);
+        let padding = if when.contains('.') { "" } else { ".000" };
+        assert_on_line(&(when + padding), &observed.lines[position].text);
     }
 }

@@ -33,12 +33,8 @@ fn the_page_gets_each_line_with_its_own_time_or_none() {
     let summary = Recording::new(analyse(&logs), &SPEC).summary().expect("it can be serialized");
     let view: serde_json::Value = serde_json::from_str(&summary).expect("it's JSON");
 
-    assert_mentions(
-        &view["times"].to_string(),
-        &["08:00:09.000", "no timestamp", "08:00:05.000", "08:00:06.000"],
-        &[],
-    );
-    assert_eq!(view["lanes"][1], serde_json::json!({ "0": "08:00:05.000" }));
+    assert_mentions(&view["times"].to_string(), &["08:00:09", "no timestamp", "08:00:05", "08:00:06"], &[]);
+    assert_eq!(view["lanes"][1], serde_json::json!({ "0": "08:00:05" }));
 }
 
 #[test]
@@ -57,6 +53,18 @@ fn a_reply_alone_shows_neither_the_start_of_an_election_nor_a_pre_vote() {
 fn rows_at(time: &str, log: &str) -> String {
     let report = analyse(&[log]).report();
     report.lines().filter(|line| line.trim_start().starts_with(time)).collect()
+}
+
+#[test]
+fn a_whole_second_does_not_seem_to_precede_an_earlier_fraction_of_it() {
+    let log = "08:00:01 ab01 became leader at term 2\n\
+               08:00:05.238 W | rafthttp: peer cd02 became inactive\n\
+               08:00:05 ab01 stepped down to follower since quorum is not active";
+    assert_mentions(
+        &rows_at("08:00:05", log),
+        &["08:00:05.238  ab01 can't reach cd02.  08:00:05      ab01 loses"],
+        &[],
+    );
 }
 
 #[test]
