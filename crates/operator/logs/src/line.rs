@@ -413,6 +413,8 @@ pub struct Line {
     pub is_leader_only: bool,
     /// True if it has the message with which a server gives up starting.
     pub is_failed_start: bool,
+    /// True if it has a fatal error that points to damaged data.
+    pub shows_damaged_data: bool,
 }
 
 impl Line {

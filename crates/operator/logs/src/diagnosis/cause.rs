@@ -33,8 +33,7 @@ pub(super) fn quorum_down(context: &Context) -> Option<Cause> {
     let kind = if context.voters.is_quorum_lost_without(sealed.len()) {
         CauseKind::Sealed(sealed)
     } else {
-        let crash = servers.iter().find_map(|server| super::findings::crash_error(context, *server));
-        CauseKind::Down { servers, crash }
+        CauseKind::Down(servers)
     };
 
     Some(Cause { kind, evidence, is_current: true })

@@ -10,7 +10,7 @@ use super::events::{Event, EventKind, MAX_TRANSFER};
 use super::leadership::Leadership;
 use super::outage::{LOG_LAG, MAX_DETECTION, Outage, SAME_OUTAGE};
 use super::state::MAX_REPLY;
-use super::symptoms::{Search, Symptoms};
+use super::symptoms::{FailedLink, Search, Symptoms};
 use super::{
     Cause, CauseKind, Citation, Departure, Fact, Finding, LONG_OUTAGE, LeaderLoss, LossReason, MINUTE,
     Position, Quote, Servers, State,
@@ -20,8 +20,9 @@ use crate::line::{Kind, Lifecycle, Line, LinkErrorKind, Rejection, Role, Symptom
 use crate::order::TOLERANCE;
 use protocol::NodeId;
 use std::collections::BTreeMap;
+use std::net::SocketAddr;
 
-/// More findings than this would bury the answer.
+/// More findings than this would bury the answer. Crashes are always reported.
 const MAX_FINDINGS: usize = 6;
 /// This many elections are worth pointing out, if they fail or are within `ELECTION_WINDOW` of the end.
 const MANY_ELECTIONS: usize = 3;
@@ -105,9 +106,9 @@ pub(super) fn crash_error(context: &Context, server: NodeId) -> Option<Quote> {
 /// Returns the error with which a server crashed, or which it gave as the reason for shutting down.
 fn exit_error(context: &Context, server: NodeId) -> Option<Quote> {
     let stop = first_stop(context, server)?;
-    let error = context.events.iter().find_map(|event| match &event.kind {
-        EventKind::Symptom(Symptom::Error(message)) if event.server == server && event.position >= stop => {
-            Some(Quote { server, at: event.position, message: message.clone() })
+    let error = context.lines.iter().enumerate().skip(stop).find_map(|(at, line)| match &line.symptom {
+        Some(Symptom::Error(message)) if line.server == server => {
+            Some(Quote { server, at, message: message.clone() })
         }
         _ => None,
     })?;
@@ -128,19 +129,25 @@ fn first_stop(context: &Context, server: NodeId) -> Option<Position> {
     let stops: Vec<Position> = lifecycle.clone().take_while(is_same_stop).collect();
     let first = *stops.last()?;
 
-    // When etcd fails to start, it logs an orderly shutdown first and the fatal error afterwards. The log may lack the
-    // start itself, and then only the error can show that.
+    // A server that fails to start may log an orderly shutdown first, and the fatal error afterwards.
     let has_just_started = lifecycle.clone().nth(stops.len()).is_some_and(|start| {
         context.lines[start].lifecycle == Some(Lifecycle::Started)
             && context.between(start, first) < MAX_REPLY
     });
-    let is_failed_start = has_just_started || stops.iter().any(|stop| context.lines[*stop].is_failed_start);
-    let crash = stops.into_iter().rfind(|stop| is_failed_start && has_crashed(context, *stop));
+    let crash = stops.into_iter().rfind(|stop| has_just_started && has_crashed(context, *stop));
     Some(crash.unwrap_or(first))
 }
 
 fn has_crashed(context: &Context, stop: Position) -> bool {
     context.lines[stop].symptom == Some(Symptom::Crashed)
+}
+
+/// Returns true if a connection went to an address other than a loopback one, and nothing may have been listening there.
+fn is_refused_remotely(lines: &[Line], link: &FailedLink) -> bool {
+    let words = lines[link.error_at].text.split(|c: char| !c.is_ascii_hexdigit() && !".:[]".contains(c));
+    let mut addresses = words.filter_map(|word| word.trim_end_matches([':', '.']).parse::<SocketAddr>().ok());
+    link.error.as_ref().is_none_or(|error| error.kind == LinkErrorKind::Refused)
+        && addresses.any(|address| !address.ip().is_loopback())
 }
 
 /// Collects the findings for a diagnosis whose main parts are known.
@@ -188,7 +195,8 @@ impl Collector<'_> {
         if !self.state.is_outage() && !matches!(self.state, State::Leader { .. } | State::LastSeen { .. }) {
             findings.extend(self.last_activity(findings.is_empty()));
         }
-        findings.truncate(MAX_FINDINGS);
+        let surplus = findings.split_off(findings.len().min(MAX_FINDINGS));
+        findings.extend(surplus.into_iter().filter(|finding| finding.fact.is_crash()));
 
         if let State::NoLeader { since } | State::NoLeaderOn { since, .. } = self.state
             && self.cause.is_none()
@@ -406,20 +414,23 @@ impl Collector<'_> {
         let context = self.context;
         let without_data = self.servers_without_data();
         let finding = |&server: &NodeId| {
-            if let Some(CauseKind::Down { servers, .. } | CauseKind::Sealed(servers)) = self.cause_kind()
-                && servers.contains(&server)
-            {
-                return None;
-            }
+            let is_cause = matches!(self.cause_kind(), Some(CauseKind::Down(servers) | CauseKind::Sealed(servers))
+                if servers.contains(&server));
             if context.cluster[server.slot()].is_sealed {
-                return Some(Fact::Sealed(server).at(context.last_lifecycle(server)?));
+                return context
+                    .last_lifecycle(server)
+                    .filter(|_| !is_cause)
+                    .map(|at| Fact::Sealed(server).at(at));
             }
 
             let at = first_stop(context, server).filter(|_| !without_data.contains_key(&server))?;
-            let is_reported = self
-                .reported_departure(server)
-                .is_some_and(|departure| context.between(departure, at) <= LOG_LAG);
             let has_crashed = has_crashed(context, at);
+            let departure = self.reported_departure(server);
+            let is_reported = if has_crashed {
+                departure == Some(at)
+            } else {
+                is_cause || departure.is_some_and(|departure| context.between(departure, at) <= LOG_LAG)
+            };
             let error = exit_error(context, server);
             (!is_reported).then_some(Fact::Stopped { server, has_crashed, error }.at(at))
         };
@@ -484,24 +495,19 @@ impl Collector<'_> {
         };
 
         let lines = self.context.lines;
-        // Servers on the same machine can reach each other on loopback addresses.
-        let is_remote = |at: Position| !LOOPBACKS.iter().any(|address| lines[at].text.contains(address));
-        let is_missed = |server: NodeId| {
-            symptoms
-                .failed_links
-                .values()
-                .any(|links| links.get(&server).is_some_and(|link| is_remote(link.first)))
-        };
+        let finding = |(&server, &at): (&NodeId, &Position)| {
+            let mut links = symptoms.failed_links.values().filter_map(|links| links.get(&server));
+            if let Some(Symptom::Moved { address, configured }) = lines[at].symptom.clone() {
+                let is_missed =
+                    links.any(|link| !LOOPBACKS.iter().any(|local| lines[link.first].text.contains(local)));
+                return is_missed.then(|| Fact::Moved { server, address, configured }.at(at));
+            }
 
-        let missed = symptoms.suspect_addresses.iter().filter(|(server, _)| is_missed(**server));
-        missed
-            .map(|(&server, &at)| match lines[at].symptom.clone() {
-                Some(Symptom::Moved { address, configured }) => {
-                    Fact::Moved { server, address, configured }.at(at)
-                }
-                _ => Fact::ListensOnLoopback(server).at(at),
-            })
-            .collect()
+            let has_stopped = lines[at..].iter().any(|line| line.server == server && line.stops_server());
+            let is_missed = links.any(|link| link.last >= at && is_refused_remotely(lines, link));
+            (is_missed && !has_stopped).then(|| Fact::ListensOnLoopback(server).at(at))
+        };
+        symptoms.suspect_addresses.iter().filter_map(finding).collect()
     }
 
     /// Reports one disk problem, one stall and one error: the latest of each.

@@ -106,6 +106,11 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
         log_ends: vanished.keys().filter_map(|server| Some((*server, context.log_end(*server)?))).collect(),
         vanished,
         down: coverage::left_down(context),
+        crashes: context
+            .down
+            .iter()
+            .filter_map(|&server| Some((server, findings::crash_error(context, server)?.at)))
+            .collect(),
         expelled: coverage::expelled(context),
         findings,
         evidence: Vec::new(),

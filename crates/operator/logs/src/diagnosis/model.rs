@@ -46,6 +46,8 @@ pub(crate) struct Diagnosis {
     pub(crate) log_ends: BTreeMap<NodeId, u64>,
     /// The servers whose logs end with a shutdown, a crash or a sealed start.
     pub(crate) down: Servers,
+    /// The servers whose logs end with a crash or a failed start, each with the line that has its error.
+    pub(crate) crashes: BTreeMap<NodeId, Position>,
     /// The stopped servers that can't be started again, because they were permanently removed.
     pub(crate) expelled: Servers,
     /// The line at which a ZooKeeper server won the last election, if no quorum is known to have joined it.
@@ -56,6 +58,16 @@ impl Diagnosis {
     /// Returns the loss of the previous leader, if a line shows how it happened.
     pub(crate) fn explained_loss(&self) -> Option<&LeaderLoss> {
         self.leader_loss.as_ref().filter(|loss| !matches!(loss.reason, LossReason::Unknown { .. }))
+    }
+
+    /// Returns the servers that the cause or a finding reports as having lost their data.
+    pub(crate) fn servers_without_data(&self) -> Servers {
+        if let Some(Cause { kind: CauseKind::LostData(servers), .. }) = &self.cause {
+            return servers.clone();
+        }
+        let server =
+            |finding: &Finding| if let Fact::LostData(server) = finding.fact { Some(server) } else { None };
+        self.findings.iter().filter_map(server).collect()
     }
 }
 
@@ -179,8 +191,8 @@ pub(crate) enum CauseKind {
     SelfAddressed(Servers),
     /// A server has a loopback address for a peer.
     LoopbackPeer { server: NodeId, peer: NodeId },
-    /// Too many voters logged a shutdown or a crash. `crash` is the error of one that crashed.
-    Down { servers: Servers, crash: Option<Quote> },
+    /// Too many voters logged a shutdown or a crash.
+    Down(Servers),
     /// A quorum needs these voters, and they have logged nothing since the outage began.
     PeersSilent(Servers),
     /// Too many Vault servers are sealed.
@@ -398,6 +410,10 @@ pub(crate) enum Fact {
 impl Fact {
     pub(super) fn at(self, line: impl Into<Citation>) -> Finding {
         Finding { fact: self, line: line.into() }
+    }
+
+    pub(crate) fn is_crash(&self) -> bool {
+        matches!(self, Fact::Stopped { has_crashed: true, .. })
     }
 }
 

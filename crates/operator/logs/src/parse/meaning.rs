@@ -103,7 +103,7 @@ pub(super) enum Meaning {
     Expelled,
     /// It stops because of an error. The flag is true if the line shows that it was the leader.
     Crashed(bool),
-    /// It crashes during startup, possibly without having logged its start.
+    /// It fails to start, possibly without having logged its start.
     FailedToStart,
     /// It starts sealed.
     Sealed,

@@ -9,7 +9,7 @@ use super::finder::Finder;
 use super::meaning::Phrase;
 use super::pattern::{self, Match};
 use super::tables::{
-    ADDRESSES, CONFIGURED_NAMES, EPOCH, FAILED_START, RETRIED_ELECTION, UNMARKED, VOCABULARIES,
+    ADDRESSES, CONFIGURED_NAMES, DAMAGED_DATA, EPOCH, FATAL_LEVELS, RETRIED_ELECTION, UNMARKED, VOCABULARIES,
     VOTE_NOTIFICATION,
 };
 use crate::line::Ineligibility::NotVoter;
@@ -22,9 +22,6 @@ use std::sync::LazyLock;
 
 /// Phrases are only searched for in this many bytes of a line.
 pub(super) const MAX_LENGTH: usize = 4096;
-
-/// The levels at which a program logs an error just before it exits.
-const FATAL_LEVELS: [&str; 4] = ["[FATAL] ", " C | ", "\tfatal\t", r#"\"level\":\"fatal\""#];
 
 /// A pattern and its meaning.
 type Row = (&'static str, Meaning);
@@ -115,8 +112,10 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
 
     let (line, peers) = parser.line(meaning, location)?;
     let epoch = epoch(text).filter(|_| meaning == Meaning::BecameLeader);
-    let is_failed_start = matches!(meaning, Meaning::Crashed(_)) && text.contains(FAILED_START);
-    let line = Line { join, epoch, is_failed_start, ..line };
+    let is_failed_start = meaning == Meaning::FailedToStart;
+    let is_crash = is_failed_start || matches!(meaning, Meaning::Crashed(_));
+    let shows_damaged_data = is_crash && DAMAGED_DATA.iter().any(|phrase| text.contains(phrase));
+    let line = Line { join, epoch, is_failed_start, shows_damaged_data, ..line };
     let (general, per_peer) = match meaning {
         Meaning::Both(general, per_peer) => (parser.unless_stale(*general), *per_peer),
         Meaning::StartedTakeover => (Meaning::StartedPreVote, Meaning::Error),
@@ -125,12 +124,15 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
         _ => (Meaning::Ignored, meaning),
     };
 
-    let apply = |meaning: Meaning, peer| {
-        meaning.apply(line.clone(), &Phrase { text, start: parser.found.start, peer, address })
-    };
-    let start = (meaning == Meaning::FailedToStart).then_some(Meaning::Started);
+    // A failed start's message is less specific than its error, and may even be misleading.
+    let error = is_failed_start.then(|| fields::quoted_field(text, "error")).flatten();
+    let level = FATAL_LEVELS.iter().find(|level| text[parser.found.start..].starts_with(*level));
+    let start = parser.found.start + level.map_or(0, |level| level.len());
+    let (text, start) = error.map_or((text, start), |error| (error, 0));
+    let apply = |meaning: Meaning, peer| meaning.apply(line.clone(), &Phrase { text, start, peer, address });
+    let started = is_failed_start.then_some(Meaning::Started);
     let mut lines: Vec<Line> =
-        start.into_iter().chain([general]).filter_map(|meaning| apply(meaning, None)).collect();
+        started.into_iter().chain([general]).filter_map(|meaning| apply(meaning, None)).collect();
     if peers.is_empty() {
         lines.extend(apply(per_peer, None));
     }
@@ -139,11 +141,9 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
     Ok(lines)
 }
 
-/// Returns true if the writer exits after this line. etcd's message also identifies it if pasting has changed the tabs
-/// around its level.
+/// Returns true if the writer exits after this line.
 fn is_fatal(text: &str) -> bool {
     FATAL_LEVELS.iter().any(|level| text.contains(level))
-        || (text.contains(FAILED_START) && text.contains("etcdmain/"))
 }
 
 /// Returns the epoch in which a ZooKeeper server starts to lead. It's the upper half of its first zxid.

@@ -242,6 +242,14 @@ impl GroupLines {
             Some(Symptom::Unreachable(peer, error)) => (Subject::Peer(*peer), error.clone()),
             Some(Symptom::Reconnected(peer)) => return !self.record_contact(line, *peer),
             Some(Symptom::Unresolved(host)) => (Subject::Message(host.clone()), None),
+            // Every crash keeps its own error.
+            Some(Symptom::Error(_))
+                if self.files[line.location.file]
+                    .last()
+                    .is_some_and(|last| last.location == line.location && last.stops_server()) =>
+            {
+                return false;
+            }
             Some(Symptom::SpaceAlarm) => (Subject::SpaceAlarm, None),
             Some(
                 Symptom::DiskProblem(_, quote)

@@ -4,8 +4,8 @@
 use super::cause::Tense;
 use super::{Writer, singular_or_plural};
 use crate::diagnosis::{
-    BrokenLinks, CauseKind, Departure, Diagnosis, Doubt, Fact, Finding, LeaderLoss, LossReason, Quote,
-    Rejected, Servers, State,
+    BrokenLinks, CauseKind, Departure, Diagnosis, Doubt, Fact, Finding, LossReason, Quote, Rejected, Servers,
+    State,
 };
 use crate::line::{DiskFault, Ineligibility, LinkErrorKind, Rejection};
 use crate::program::Program;
@@ -81,8 +81,6 @@ const CHECK_QUORUM: Lesson =
 
 const FREE_SPACE: &str = "Free up space with `etcdctl compact`, which discards old revisions, and `etcdctl defrag` on \
                           each server, or raise `--quota-backend-bytes`. Then run `etcdctl alarm disarm`.";
-const RESTORE_DATA: &str = "Reattach the server's original data, not an older copy. Or, while the others have a quorum, \
-                            remove the server and add it as a new member.";
 const JOIN_WINNER: &str = "Check that the servers can reach each other's quorum port, which is the first port in the \
                            `server.N` lines of zoo.cfg. If they can, raise `initLimit`.";
 /// A pod that waits for its cluster isn't ready, and by default Kubernetes gives such a pod no DNS record.
@@ -94,6 +92,22 @@ fn advice(remedy: Remedy, text: impl Into<String>, lesson: impl Into<Option<Less
 
 impl Writer<'_> {
     pub(super) fn advice(&self) -> Option<Advice> {
+        let mut advice = self.most_specific_advice()?;
+        // Whatever else is wrong, a crashed server won't come back by itself.
+        let crashed = self.crashed();
+        if advice.remedy > Remedy::FixCrash && !crashed.is_empty() {
+            advice.text = format!("{} {}", self.for_stopped(&crashed).text, advice.text);
+        }
+        Some(advice)
+    }
+
+    /// Returns the crashed servers that are still members.
+    fn crashed(&self) -> Servers {
+        let Diagnosis { crashes, expelled, .. } = &self.logs.diagnosis;
+        crashes.keys().copied().filter(|server| !expelled.contains(server)).collect()
+    }
+
+    fn most_specific_advice(&self) -> Option<Advice> {
         let Diagnosis { cause, findings, expelled, .. } = &self.logs.diagnosis;
         if !self.logs.verdict.violations.is_empty() {
             let text = "Check that these logs all come from one cluster, and that no data directory was restored or \
@@ -148,7 +162,7 @@ impl Writer<'_> {
 
     /// Advises on the servers whose logs end early, because the cluster can survive fewer failures without them.
     fn for_missing_servers(&self) -> Option<Advice> {
-        let Diagnosis { vanished, down, expelled, leader_loss, .. } = &self.logs.diagnosis;
+        let Diagnosis { vanished, down, expelled, .. } = &self.logs.diagnosis;
         let vanished: Servers = vanished.keys().copied().collect();
         if !vanished.is_empty() {
             let text = format!(
@@ -164,12 +178,9 @@ impl Writer<'_> {
             return (!expelled.is_empty()).then(|| self.add_again(expelled));
         }
 
-        if let Some(LeaderLoss {
-            leader, reason: LossReason::Departed { how: Departure::Crashed, .. }, ..
-        }) = leader_loss
-            && down.contains(leader)
-        {
-            return Some(self.fix_crash(&[*leader].into()));
+        let crashed = self.crashed();
+        if !crashed.is_empty() {
+            return Some(self.for_stopped(&crashed));
         }
 
         let they = singular_or_plural(down, "it was", "they were");
@@ -177,16 +188,53 @@ impl Writer<'_> {
         Some(advice(Remedy::Start, text, QUORUM))
     }
 
-    /// Advises on stopped servers. A removed member would only stop again, so the others come first.
-    fn for_stopped(&self, servers: &Servers, has_crashed: bool) -> Advice {
-        let members = servers - &self.logs.diagnosis.expelled;
-        if members.is_empty() {
-            self.add_again(servers)
-        } else if has_crashed {
-            self.fix_crash(&members)
-        } else {
-            advice(Remedy::Start, self.start_again(&members) + ".", QUORUM)
+    /// Advises on stopped servers, and on any that crashed or lost their data, starting with the quickest remedy.
+    /// A removed member would only stop again, so the others come first.
+    fn for_stopped(&self, servers: &Servers) -> Advice {
+        let Diagnosis { crashes, expelled, .. } = &self.logs.diagnosis;
+        let lost = self.logs.diagnosis.servers_without_data();
+        let stopped = &(&(servers - expelled) - &lost) - &self.crashed();
+        let (damaged, crashed): (Servers, Servers) = self
+            .crashed()
+            .difference(&lost)
+            .partition(|server| self.logs.lines[crashes[server]].shows_damaged_data);
+
+        let mut steps = Vec::new();
+        if !stopped.is_empty() {
+            steps.push(advice(Remedy::Start, self.start_again(&stopped) + ".", QUORUM));
         }
+        if !crashed.is_empty() {
+            steps.push(self.fix_crash(&crashed));
+        }
+        if !damaged.is_empty() {
+            steps.push(self.replace_damaged(&damaged));
+        }
+        if !lost.is_empty() {
+            steps.push(self.restore_data(&lost));
+        }
+
+        let text = Vec::from_iter(steps.iter().map(|step| step.text.as_str())).join(" ");
+        steps.pop().map_or_else(|| self.add_again(servers), |most_specific| Advice { text, ..most_specific })
+    }
+
+    fn replace_damaged(&self, servers: &Servers) -> Advice {
+        let text = format!(
+            "The data of {} seems to be damaged. While the others have a quorum, remove {}, move its data aside and add \
+             it as a new member. If they can't form one, restore the cluster from a backup.",
+            self.joined_with_and(servers),
+            singular_or_plural(servers, "it", "each one")
+        );
+        advice(Remedy::FixCrash, text, EMPTY_DISK)
+    }
+
+    fn restore_data(&self, servers: &Servers) -> Advice {
+        let text = format!(
+            "Reattach the original data of {}, not an older copy. Or, while the others have a quorum, remove {} and add \
+             it as a new member.",
+            self.joined_with_and(servers),
+            singular_or_plural(servers, "it", "each one")
+        );
+        advice(Remedy::RestoreData, text, EMPTY_DISK)
     }
 
     /// This advice doesn't name a command, because programs that embed etcd, such as k3s, manage its members themselves.
@@ -199,10 +247,13 @@ impl Writer<'_> {
         advice(Remedy::Membership, text, MEMBERSHIP)
     }
 
-    /// Returns "Start a and b again". Vault also has to be unsealed.
     fn start_again(&self, servers: &Servers) -> String {
-        let unseal = if self.logs.program == Some(Program::Vault) { " and unseal" } else { "" };
-        format!("Start{unseal} {} again", self.joined_with_and(servers))
+        format!("Start{} {} again", self.and_unseal(), self.joined_with_and(servers))
+    }
+
+    /// Vault also has to be unsealed after a start.
+    fn and_unseal(&self) -> &'static str {
+        if self.logs.program == Some(Program::Vault) { " and unseal" } else { "" }
     }
 
     /// Advises on logs that show neither a cause nor a problem.
@@ -234,12 +285,11 @@ impl Writer<'_> {
 
     fn for_cause(&self, cause: &CauseKind) -> Advice {
         match cause {
-            CauseKind::LostData(_) => advice(Remedy::RestoreData, RESTORE_DATA, EMPTY_DISK),
+            CauseKind::LostData(_) => self.for_stopped(&self.logs.diagnosis.down),
             CauseKind::ClusterMismatch { .. } => self.compare_cluster_identity(),
-            CauseKind::SelfAddressed(_) | CauseKind::LoopbackPeer { .. } => {
-                advice(Remedy::Network, self.check_addresses(), None)
-            }
-            CauseKind::Down { servers, crash } => self.for_stopped(servers, crash.is_some()),
+            CauseKind::SelfAddressed(servers) => self.check_addresses_on(servers),
+            CauseKind::LoopbackPeer { server, .. } => self.check_addresses_on(&[*server].into()),
+            CauseKind::Down(servers) => self.for_stopped(servers),
             CauseKind::PeersSilent(servers) => advice(
                 Remedy::Network,
                 format!("{} If so, look for a stall.", self.check_running(servers)),
@@ -248,9 +298,14 @@ impl Writer<'_> {
             CauseKind::Sealed(servers) => self.unseal(servers),
             CauseKind::Unreachable { links, .. } => self.restore_links(links, Some(QUORUM)),
             CauseKind::NotJoined(_) => advice(Remedy::Network, JOIN_WINNER, None),
-            CauseKind::Ineligible { reason, .. } => self.for_ineligible(*reason),
-            CauseKind::PeersStarting(_) => {
-                advice(Remedy::Start, "Wait for them to start, and follow the progress in their logs.", None)
+            CauseKind::Ineligible { servers, reason } => self.for_ineligible(servers, *reason),
+            CauseKind::PeersStarting(servers) => {
+                let logs = singular_or_plural(servers, "its log", "their logs");
+                let text = format!(
+                    "Wait for {} to start, and follow the progress in {logs}.",
+                    self.joined_with_and(servers)
+                );
+                advice(Remedy::Start, text, None)
             }
             CauseKind::DiskFailure { fault, quote } => self.for_disk(*fault, self.name(quote.server)),
             CauseKind::Rejected(rejected) => self.for_rejection(rejected),
@@ -300,9 +355,13 @@ impl Writer<'_> {
     fn for_finding(&self, finding: &Finding) -> Option<Advice> {
         let has_leader = self.logs.diagnosis.state.has_leader();
         Some(match finding.fact {
-            Fact::LostData(_) => advice(Remedy::RestoreData, RESTORE_DATA, EMPTY_DISK),
+            Fact::LostData(server) | Fact::Stopped { server, has_crashed: true, .. } => {
+                // During an outage, the servers that were only shut down are needed too.
+                let Diagnosis { state, down, .. } = &self.logs.diagnosis;
+                let others = down.iter().copied().filter(|_| state.is_outage());
+                self.for_stopped(&others.chain([server]).collect())
+            }
             Fact::SpaceAlarm(_) => advice(Remedy::Quota, FREE_SPACE, None),
-            Fact::Stopped { server, has_crashed: true, .. } => self.for_stopped(&[server].into(), true),
             Fact::Sealed(server) => self.unseal(&[server].into()),
             Fact::ClusterMismatch { .. } | Fact::SeparateCluster(_) => self.compare_cluster_identity(),
             Fact::Refused(kind, _) => self.for_refusal(kind)?,
@@ -335,7 +394,7 @@ impl Writer<'_> {
                 let text = format!("Check the connection between {} and the leader.", self.name(server));
                 advice(Remedy::Network, text, PRE_VOTE)
             }
-            Fact::Ineligible { reason, .. } => self.for_ineligible(reason),
+            Fact::Ineligible { server, reason } => self.for_ineligible(&[server].into(), reason),
             Fact::Stall(Quote { server, .. }) => {
                 let text =
                     format!("Check {} for CPU throttling, swapping and slow disk writes.", self.name(server));
@@ -389,7 +448,13 @@ impl Writer<'_> {
     }
 
     fn fix_crash(&self, servers: &Servers) -> Advice {
-        let text = format!("Fix the error that caused the crash. {} afterwards.", self.start_again(servers));
+        let text = format!(
+            "Fix the {} that stopped {}, and then start{} {} again.",
+            singular_or_plural(servers, "error", "errors"),
+            self.joined_with_and(servers),
+            self.and_unseal(),
+            singular_or_plural(servers, "it", "them")
+        );
         advice(Remedy::FixCrash, text, QUORUM)
     }
 
@@ -471,6 +536,14 @@ impl Writer<'_> {
         format!("Check {}.", self.peer_addresses())
     }
 
+    fn check_addresses_on(&self, servers: &Servers) -> Advice {
+        advice(
+            Remedy::Network,
+            format!("On {}, check {}.", self.joined_with_and(servers), self.peer_addresses()),
+            None,
+        )
+    }
+
     fn peer_addresses(&self) -> String {
         let setting = match self.logs.program {
             Some(Program::Etcd) => " (`--listen-peer-urls` and the URLs that the members joined with)",
@@ -503,34 +576,51 @@ impl Writer<'_> {
         );
 
         // The finding also covers a server that was only demoted, which can still be unsealed.
-        let is_removal =
-            |finding: &Finding| matches!(&finding.fact, Fact::Removed(server) if servers.contains(server));
-        if self.logs.diagnosis.findings.iter().any(is_removal) {
-            text +=
-                " A server that was removed from the cluster has to join again with an empty data directory.";
+        let is_removed = |server: &NodeId| {
+            self.logs.diagnosis.findings.iter().any(|finding| finding.fact == Fact::Removed(*server))
+        };
+        for server in servers.iter().copied().filter(is_removed) {
+            let name = self.name(server);
+            text += &format!(
+                " If {name} was removed from the cluster, it has to join again with an empty data directory."
+            );
         }
         advice(Remedy::Unseal, text, QUORUM)
     }
 
-    fn for_ineligible(&self, reason: Ineligibility) -> Advice {
+    fn for_ineligible(&self, servers: &Servers, reason: Ineligibility) -> Advice {
+        let names = self.joined_with_and(servers);
         let text = match (reason, self.logs.program) {
             (Ineligibility::NoCluster, Some(Program::Consul | Program::Nomad)) => format!(
                 "Check that as many servers are running as `bootstrap_expect` requires. If so, check {}.",
                 self.peer_addresses()
             ),
             (Ineligibility::NoCluster, Some(Program::Vault)) => {
-                "Check `retry_join`, and that the active node is unsealed. Without auto-unseal, a joining server must be \
-                 unsealed too. Only run `vault operator init` if this is a new cluster."
-                    .to_owned()
+                format!(
+                    "Check `retry_join` on {names}, and that the active node is unsealed. Without auto-unseal, unseal \
+                 {names} too. Only run `vault operator init` if this is a new cluster."
+                )
             }
             (Ineligibility::NoCluster, Some(Program::MongoDb)) => {
-                "Run `rs.add()` on the primary. Only run `rs.initiate()` if this is a new replica set.".to_owned()
+                format!(
+                    "Add {names} with `rs.add()` on the primary. Only run `rs.initiate()` if this is a new replica set."
+                )
             }
-            (Ineligibility::NoCluster, _) => format!("Check that the cluster was initialised. {}", self.check_addresses()),
-            (Ineligibility::NotVoter, _) => "Check the member list, and the logs of the servers that do vote.".to_owned(),
-            (Ineligibility::PendingChange, _) => "Find out why committed entries aren't being applied.".to_owned(),
+            (Ineligibility::NoCluster, _) => {
+                format!("Check that the cluster was initialised. {}", self.check_addresses())
+            }
+            (Ineligibility::NotVoter, _) => format!(
+                "Look for {names} in the member list, and check the logs of the servers that do vote."
+            ),
+            (Ineligibility::PendingChange, _) => {
+                format!("Find out why committed entries aren't being applied on {names}.")
+            }
             (Ineligibility::NoQuorum, _) => {
-                return advice(Remedy::Network, format!("Check that the other servers are running. {}", self.check_addresses()), QUORUM);
+                return advice(
+                    Remedy::Network,
+                    format!("Check that the other servers are running. {}", self.check_addresses()),
+                    QUORUM,
+                );
             }
         };
         advice(Remedy::Membership, text, MEMBERSHIP)

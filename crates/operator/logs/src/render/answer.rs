@@ -3,8 +3,8 @@
 use super::cause::Tense;
 use super::{Writer, duration, in_term, singular_or_plural};
 use crate::diagnosis::{
-    CauseKind, Citation, Departure, Diagnosis, Doubt, Fact, LeaderLoss, LossReason, MissingLogs, Onset,
-    PastOutage, Position, Quote, Servers, Span, State,
+    Citation, Departure, Diagnosis, Doubt, Fact, LeaderLoss, LossReason, MissingLogs, Onset, PastOutage,
+    Position, Quote, Servers, Span, State,
 };
 use crate::groups::Group;
 use crate::line::LinkError;
@@ -38,6 +38,11 @@ impl Writer<'_> {
             .partition(|finding| matches!(finding.fact, Fact::SpaceAlarm(_)) || Some(*finding) == decisive);
         clauses.extend(urgent.iter().map(|finding| self.finding(finding)));
         clauses.extend(cause.iter().map(|cause| self.cause(cause)));
+
+        // The crashes say why the servers in the cause are missing.
+        let (crashes, findings): (Vec<_>, Vec<_>) =
+            findings.into_iter().partition(|finding| cause.is_some() && finding.fact.is_crash());
+        clauses.extend(crashes.iter().map(|crash| self.finding(crash)));
         clauses.extend(self.logs.diagnosis.explained_loss().and_then(|loss| self.leader_loss(loss)));
         clauses.extend(past_outages.iter().map(|outage| self.past_outage(outage)));
 
@@ -203,10 +208,7 @@ impl Writer<'_> {
 
         Some(match reason {
             LossReason::Departed { how, at, error } => {
-                let cause = self.logs.diagnosis.cause.as_ref().map(|cause| &cause.kind);
-                let is_quoted = matches!(cause, Some(CauseKind::Down { crash, .. }) if crash == error);
-                let action =
-                    self.departure(*how, Tense::Past) + &parenthesised(error.as_ref().filter(|_| !is_quoted));
+                let action = self.departure(*how, Tense::Past) + &parenthesised(error.as_ref());
                 match state {
                     State::SuccessorUnknown { .. } if *how == Departure::SteppedDown && error.is_none() => {
                         return None;

@@ -62,9 +62,7 @@ impl Writer<'_> {
                 tense.pick("is trying", "was trying"),
                 self.logs.servers[peer.slot()]
             ),
-            CauseKind::Down { servers, crash } => {
-                self.quorum_lost(servers, self.down(), tense) + &self.crash(crash.as_ref())
-            }
+            CauseKind::Down(servers) => self.quorum_lost(servers, self.down(), tense),
             CauseKind::PeersSilent(servers) => format!(
                 "{} {} logged nothing since then, and there is no quorum without {}",
                 self.joined_with_and(servers),
@@ -111,12 +109,6 @@ impl Writer<'_> {
     /// Vault logs the same lines when it's sealed as when it shuts down.
     fn down(&self) -> &'static str {
         if self.logs.program == Some(Program::Vault) { "sealed or down" } else { "down" }
-    }
-
-    fn crash(&self, error: Option<&Quote>) -> String {
-        error.map_or(String::new(), |quote| {
-            format!("; {} crashed{}", self.name(quote.server), parenthesised(error))
-        })
     }
 
     fn unreachable(&self, links: &[BrokenLinks], voters: Option<usize>, tense: Tense) -> String {

@@ -28,6 +28,7 @@ impl Writer<'_> {
 
     fn stopped(&self, server: NodeId, at: Citation, has_crashed: bool, error: Option<&Quote>) -> String {
         let action = match error {
+            _ if self.logs.lines[at.position()].is_failed_start => "failed to start".to_owned(),
             _ if has_crashed => "crashed".to_owned(),
             Some(_) => "shut itself down".to_owned(),
             None => format!("was {}", self.shut_down()),

@@ -261,7 +261,7 @@ fn cause_facts(cause: &CauseKind) -> Facts {
         CauseKind::ClusterMismatch { server, peers } => ("cluster-mismatch", [*server].into(), peers.clone()),
         CauseKind::SelfAddressed(servers) => about_all("self-addressed", servers),
         CauseKind::LoopbackPeer { server, peer } => about_pair("loopback-peer", *server, *peer),
-        CauseKind::Down { servers, .. } => about_all("down", servers),
+        CauseKind::Down(servers) => about_all("down", servers),
         CauseKind::PeersSilent(servers) => about_all("silent", servers),
         CauseKind::Sealed(servers) => about_all("sealed", servers),
         CauseKind::Unreachable { links, .. } => {

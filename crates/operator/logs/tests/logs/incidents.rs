@@ -98,7 +98,14 @@ fn a_failed_start_is_a_crash_even_if_the_server_shuts_down_cleanly() {
     };
     for error in ["cannot access data directory: read-only file system", "walpb: crc mismatch"] {
         let answer = summary(&[&etcd("a1"), &failing("a2", error), &failing("a3", error)]);
-        assert_mentions(&answer, &[&format!("a2 crashed (“{error}”)"), "Fix the error"], &[]);
+        assert_mentions(
+            &answer,
+            &["a2", "a3"]
+                .map(|id| format!("{id} crashed at 08:01:00.300 (“{error}”)"))
+                .each_ref()
+                .map(String::as_str),
+            &[],
+        );
     }
 }
 
@@ -236,7 +243,11 @@ fn a_critical_error_in_etcds_text_log_is_a_crash() {
     let error = "mvcc/backend: cannot commit tx (write db: no space left on device)";
     let logs = ["a1", "a2", "a3"].map(|id| etcd(id) + &format!("08:01:00.100 C | {error}"));
     let answer = summary(&[&logs[0], &logs[1], &logs[2]]);
-    assert_mentions(&answer, &["The cluster has had no leader", &format!("crashed (“{error}”)")], &[]);
+    assert_mentions(
+        &answer,
+        &["The cluster has had no leader", &format!("a3 crashed at 08:01:00.100 (“{error}”)")],
+        &[],
+    );
 }
 
 #[test]
@@ -245,7 +256,7 @@ fn a_failed_start_does_not_inherit_the_timestamp_of_the_previous_process() {
                ==> Starting Nomad agent...\n\
                ==> Error starting agent: server setup failed: read-only file system\n\
                08:05:00.100 [INFO]  nomad: shutting down server";
-    assert_mentions(&summary(&[log]), &["crashed at an unknown time"], &["08:00:02"]);
+    assert_mentions(&summary(&[log]), &["failed to start at an unknown time"], &["08:00:02"]);
 }
 
 #[test]
@@ -253,7 +264,11 @@ fn consul_may_fail_to_start_without_logging_a_start() {
     let log = "08:00:02.100 [INFO] agent.server.raft: entering follower state: follower=\"Node at 10.9.0.1:8300 [Follower]\"\n\
                08:05:00.100 [INFO] agent.server: shutting down server\n\
                08:05:00.200 [ERROR] agent: Error starting agent: error=\"Failed to start Consul server: read-only\"";
-    assert_mentions(&summary(&[log]), &["crashed at 08:05:00.200", "Fix the error"], &["was shut down"]);
+    assert_mentions(
+        &summary(&[log]),
+        &["failed to start at 08:05:00.200", "Fix the error"],
+        &["was shut down"],
+    );
 }
 
 #[test]

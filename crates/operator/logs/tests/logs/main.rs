@@ -5,6 +5,7 @@ mod diagnosis;
 mod diagram;
 mod direction;
 mod evidence;
+mod failed_starts;
 mod formats;
 mod identity;
 mod incidents;

@@ -3,7 +3,11 @@
 //! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use crate::parse::phrases::{Meaning, Rows};
-use Meaning::{Crashed, DiskProblem, Error, Ignored, Stalled};
+use Meaning::{Crashed, DiskProblem, Error, FailedToStart, Ignored, Stalled};
+
+/// The levels at which a program logs an error just before it exits.
+pub(in crate::parse) const FATAL_LEVELS: [&str; 4] =
+    ["[FATAL] ", " C | ", "\tfatal\t", r#"\"level\":\"fatal\""#];
 
 /// Phrases that mark a serious problem, whatever level they are logged at.
 pub(in crate::parse) const CRITICAL_PHRASES: [&str; 12] = [
@@ -23,6 +27,12 @@ pub(in crate::parse) const CRITICAL_PHRASES: [&str; 12] = [
 
 pub(super) const UNMARKED: Rows = &[
     ("Detected pause in JVM", Stalled),
+    // Go's flag parser
+    ("flag provided but not defined: -", FailedToStart),
+    ("flag needs an argument: -", FailedToStart),
+    ("bad flag syntax: -", FailedToStart),
+    ("invalid value \"*\" for flag -", FailedToStart),
+    ("invalid boolean value \"*\" for -", FailedToStart),
     // Go's HTTP and gRPC servers recover from a panic in a handler.
     ("panic serving", Ignored),
     ("panic: &ecover", Ignored),
@@ -31,6 +41,7 @@ pub(super) const UNMARKED: Rows = &[
     ("fatal error: runtime: ", Crashed(false)),
     ("fatal error: concurrent map", Crashed(false)),
     ("[FATAL] ", Crashed(false)),
+    (" C | *: ", Crashed(false)),
     ("[fatal] ", Crashed(false)),
     ("[FTL] ", Crashed(false)),
     ("panicked at ", Crashed(false)),

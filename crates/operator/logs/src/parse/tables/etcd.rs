@@ -10,21 +10,54 @@ use crate::line::Ineligibility;
 use crate::parse::phrases::{Meaning, Rows};
 use Meaning::{
     ActsAsFollower, ActsAsLeader, AwaitingLeader, BecameCandidate, BecameFollower, BecameLeader,
-    ClusterMismatch, Crashed, DiscoveredLeader, DiskProblem, Error, FollowerUnreachable, FollowsLeader,
-    Ignored, LostData, NoLeader, NoLeaderError, OwnAlias, Reconnected, RequestServed, ShutDown, Stalled,
-    Started, SteppedDown, TransferFinished, TransferStarted, Unreachable, VoteDenied,
+    ClusterMismatch, Crashed, DiscoveredLeader, DiskProblem, Error, FailedToStart, FollowerUnreachable,
+    FollowsLeader, Ignored, LostData, NoLeader, NoLeaderError, OwnAlias, Reconnected, RequestServed,
+    ShutDown, Stalled, Started, SteppedDown, TransferFinished, TransferStarted, Unreachable, VoteDenied,
 };
 
-/// The message of etcd's fatal error when it accepts its settings but can't start.
-pub(in crate::parse) const FAILED_START: &str = "discovery failed";
+/// Phrases in a fatal error that point to a damaged database, write-ahead log or snapshot.
+pub(in crate::parse) const DAMAGED_DATA: [&str; 11] = [
+    "invalid database",
+    "[signal SIGBUS",
+    "freepages: failed to get all reachable pages",
+    "of the backend is missing",
+    "does not match with snapshot",
+    "backend from snapshot",
+    "crc mismatch",
+    "wal: max entry size",
+    "wal: file not found",
+    "WAL, cannot be repaired",
+    "cannot use none as id",
+];
 
 pub(super) const UNMARKED: Rows = &[
-    // etcd exits before it logs its start if it rejects its settings. Go's flag parser writes the last two.
-    ("failed to verify flags", Meaning::FailedToStart),
-    ("error verifying flags, ", Meaning::FailedToStart),
-    ("conflicting environment variable &ETCD_", Meaning::FailedToStart),
-    ("flag provided but not defined: -", Meaning::FailedToStart),
-    ("invalid value \"*\" for flag -", Meaning::FailedToStart),
+    ("has already been bootstrapped", LostData),
+    // The ways in which a start fails without a fatal level, or before etcd has logged that it's starting.
+    ("failed to verify flags", FailedToStart),
+    ("error verifying flags, ", FailedToStart),
+    ("conflicting environment variable &ETCD_", FailedToStart),
+    ("invalid value \"*\" for ETCD_", FailedToStart),
+    (" C | embed: ", FailedToStart),
+    ("unexpected error setting up *-urls: ", FailedToStart),
+    ("unexpected error setting up *lag: ", FailedToStart),
+    ("panic: unknown level \"", FailedToStart),
+    ("panic: unrecognized level: \"", FailedToStart),
+    ("etcd on unsupported platform without", FailedToStart),
+    ("Refusing to run etcd on unsupported", FailedToStart),
+    ("failed to list data directory", FailedToStart),
+    ("invalid datadir", FailedToStart),
+    ("failed to get * self-signed certs", FailedToStart),
+    ("file descriptor limit of etcd process is too low", FailedToStart),
+    ("registered with discovery service&member ", FailedToStart),
+    ("member with duplicated name has ", FailedToStart),
+    ("failed to join discovery cluster", FailedToStart),
+    ("--initial-cluster must include ", FailedToStart),
+    // etcd gives this message to any other error at startup, after logging an orderly shutdown.
+    ("[FATAL] discovery failed", FailedToStart),
+    ("discovery failed&etcdmain/", FailedToStart),
+    // It waits for as long as its database is locked.
+    ("db file is flocked by another process", FailedToStart),
+    ("another etcd process is using ", FailedToStart),
     ("cluster ID mismatch: peer[$]", ClusterMismatch),
     ("cluster ID mismatch: remote[$]", ClusterMismatch),
     ("cluster ID mismatch&remote-peer-id=$", ClusterMismatch),
@@ -129,7 +162,6 @@ pub(super) const UNMARKED: Rows = &[
     ("discovery: found * peer(s), waiting for", NO_CLUSTER),
     ("removed member $ from cluster", Reconnected),
     ("ignored a MsgVote message with lower term from $ ", Meaning::ReceivedVoteRequest),
-    ("has already been bootstrapped", LostData),
     ("data-dir used by this member must be removed", Meaning::Expelled),
     ("member was removed from the cluster", Meaning::Ineligible(Ineligibility::NotVoter)),
     ("failed to publish local member to cluster through raft", AwaitingLeader),
@@ -215,6 +247,7 @@ pub(super) const UNMARKED: Rows = &[
     ("listening for peers on 127.", Meaning::ListensLocally),
     ("listening for peers on http*://127.", Meaning::ListensLocally),
     ("listening for peers on http*://localhost:", Meaning::ListensLocally),
+    ("stopp* serving peer traffic", Ignored),
     ("serving peer traffic&address=127.", Meaning::ListensLocally),
     ("etcdmain: etcd Version: ", Started),
     ("starting an etcd server", Started),
@@ -297,11 +330,7 @@ pub(super) const UNMARKED: Rows = &[
     ("Unable to connect to a healthy Zero leader", AwaitingLeader),
     ("Got Zero leader: $", RequestServed),
     ("I've become the leader", ActsAsLeader),
-    // Any other fatal error in a text log. In JSON, the level is enough.
-    ("discovery failed&etcdmain/", Crashed(false)),
+    // Any other fatal error in the console format, or as k0s relays it.
     ("etcdmain/&\tfatal\t", Crashed(false)),
     (r#"etcdmain/&\"level\":\"fatal\""#, Crashed(false)),
-    ("etcdmain: & C | etcdmain: ", Crashed(false)),
-    ("etcdserver: & C | etcdserver: ", Crashed(false)),
-    ("mvcc/backend: & C | mvcc/backend: ", Crashed(false)),
 ];

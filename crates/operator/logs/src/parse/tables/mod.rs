@@ -18,8 +18,8 @@ mod yugabytedb;
 mod zookeeper;
 
 pub(super) use cockroachdb::{FIRST_RANGE, GOSSIP, REPLICAS};
-pub(super) use common::CRITICAL_PHRASES;
-pub(super) use etcd::FAILED_START;
+pub(super) use common::{CRITICAL_PHRASES, FATAL_LEVELS};
+pub(super) use etcd::DAMAGED_DATA;
 pub(super) use zookeeper::EPOCH;
 
 use super::phrases::{Meaning, Rows, Vocabulary};
