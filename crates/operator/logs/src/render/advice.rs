@@ -609,9 +609,9 @@ impl Writer<'_> {
             (Ineligibility::NoCluster, _) => {
                 format!("Check that the cluster was initialised. {}", self.check_addresses())
             }
-            (Ineligibility::NotVoter, _) => format!(
-                "Look for {names} in the member list, and check the logs of the servers that do vote."
-            ),
+            (Ineligibility::NotVoter, _) => {
+                format!("Look for {names} in the member list, and check the voters' logs.")
+            }
             (Ineligibility::PendingChange, _) => {
                 format!("Find out why committed entries aren't being applied on {names}.")
             }

@@ -37,12 +37,12 @@ impl Writer<'_> {
             .iter()
             .partition(|finding| matches!(finding.fact, Fact::SpaceAlarm(_)) || Some(*finding) == decisive);
         clauses.extend(urgent.iter().map(|finding| self.finding(finding)));
-        clauses.extend(cause.iter().map(|cause| self.cause(cause)));
 
-        // The crashes say why the servers in the cause are missing.
+        // The crashes share the cause's sentence, which the page shows next to the next step.
         let (crashes, findings): (Vec<_>, Vec<_>) =
             findings.into_iter().partition(|finding| cause.is_some() && finding.fact.is_crash());
-        clauses.extend(crashes.iter().map(|crash| self.finding(crash)));
+        let crashes: String = crashes.iter().map(|crash| format!("; {}", self.finding(crash))).collect();
+        clauses.extend(cause.iter().map(|cause| self.cause(cause) + &crashes));
         clauses.extend(self.logs.diagnosis.explained_loss().and_then(|loss| self.leader_loss(loss)));
         clauses.extend(past_outages.iter().map(|outage| self.past_outage(outage)));
 
