@@ -57,14 +57,40 @@ export function answersOf(op) {
 }
 
 /**
- * Describes an operation's state in several lengths, longest first.
+ * Returns the value that a read, an increment or a refused compare-and-set has reported, or null if there is none.
+ * @param {OpView} op
+ */
+export function toldValue({ reply, replyKind, found }) {
+  if (replyKind === "missing") return "nothing";
+  return replyKind === "value" ? reply : (found ?? null);
+}
+
+/**
+ * Returns the shortest states of an operation that still have the value it was told, longest first.
  * @param {OpView | undefined} op
  * @param {Frame} frame
  * @param {Pick<Info, "struck">} info
- * @param {(reply: string) => string} [shorten] fits a long value into the card
+ * @param {(value: string) => string} [shorten] fits a long value into the card
+ * @returns {string[]} empty if it wasn't told a value
+ */
+export function toldStates(op, frame, info, shorten = (value) => value) {
+  const value = op ? toldValue(op) : null;
+  if (!op || value === null) return [];
+
+  const sign = signOf(op, frame, info);
+  return [`→ ${value} ${sign}`, `${shorten(value)} ${sign}`].map((state) => state.trimEnd());
+}
+
+/**
+ * Describes an operation's state in several lengths, longest first. If it was told a value, every length has that.
+ * Otherwise the last one is a sign.
+ * @param {OpView | undefined} op
+ * @param {Frame} frame
+ * @param {Pick<Info, "struck">} info
+ * @param {(value: string) => string} [shorten] fits a long value into the card
  * @returns {string[]}
  */
-export function statesOf(op, frame, { struck }, shorten = (reply) => reply) {
+export function statesOf(op, frame, { struck }, shorten) {
   if (!op) return ["no requests yet", "idle"];
   const { outcome, replyKind, tries, isWrong } = op;
   const sign = signOf(op, frame, { struck });
@@ -76,13 +102,16 @@ export function statesOf(op, frame, { struck }, shorten = (reply) => reply) {
 
   if (replyKind !== "done" || op.summary) {
     const [answer, short] = answersOf(op);
-    // If replies only contradict each other, no single one can be called wrong.
-    if (isWrong && frame.harm?.falseAnswers.length !== 0)
-      return [`wrong: ${answer}`, `wrong: ${short}`, "wrong", sign];
-    if (replyKind === "refused") return [answer, op.reply, `refused ${sign}`, sign];
+    const told = toldStates(op, frame, { struck }, shorten);
+    const toldOr = (/** @type {string[]} */ ...states) => (told.length > 0 ? told : states);
 
-    const reply = replyKind === "value" ? shorten(op.reply) : op.reply;
-    return [`${answer} ${sign}`, `${short} ${sign}`, `→ ${reply} ${sign}`, sign || short];
+    // If replies only contradict each other, no single one can be called wrong.
+    if (isWrong && frame.harm?.falseAnswers.length !== 0) {
+      const wrong = [answer, short, toldValue(op) ?? short].map((text) => `wrong: ${text}`);
+      return [...wrong, ...toldOr("wrong", sign)];
+    }
+    if (replyKind === "refused") return [answer, op.reply, ...toldOr(`refused ${sign}`, sign)];
+    return [`${answer} ${sign}`, `${short} ${sign}`, ...toldOr(`→ ${op.reply} ${sign}`, sign || short)];
   }
 
   const done = `${successOf(op)} ${sign}`;
