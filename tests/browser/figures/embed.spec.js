@@ -374,6 +374,20 @@ test("an invariant violation fires an event and appears above the stage", async 
   await expect(page.locator(".marks .broken")).toContainText(violation.name);
 });
 
+test("on a phone, the banner says in full that a read was stale", async ({ page, show }) => {
+  await page.setViewportSize({ width: 320, height: 664 });
+  await show(
+    figureWith(
+      read("tests/data/counterexamples/raft/a-leader-that-asks-nobody-answers-an-old-value.scenario"),
+    ),
+  );
+  await page.locator("consensus-playground").evaluate((figure) => figure.seekTime(60_000_000));
+
+  const banner = page.locator(".marks .broken");
+  await expect(banner).toHaveText("✕ c3 read a stale value: x is 1. That breaks Fresh reads.");
+  expect(await banner.evaluate((line) => line.scrollWidth - line.clientWidth)).toBe(0);
+});
+
 test("at the Share dialog's sizes, the first story's ring of servers doesn't move when x=1 is lost", async ({
   page,
   show,

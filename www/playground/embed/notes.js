@@ -3,6 +3,7 @@
 
 import { html, nothing } from "../../ui/element.js";
 import { capitalise } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { changedRules } from "../../views/player/captions.js";
 import { isBeforeFailure, renderStruckLines, struckState } from "../../views/player/story/struck.js";
 import { hasPicture } from "./attributes.js";
@@ -23,25 +24,37 @@ export function figureNotes(figure, parts, content) {
   // A violation isn't repeated if the story bar reports it, or given away before a rule's story reaches it.
   const { isWithoutRule } = figure.player;
   const omitsViolation = isWithoutRule || content?.tone === "failure" || isBeforeFailure(info, frame);
-  const [broken] = omitsViolation ? [] : frame.checks.broken;
+  const broken = omitsViolation ? "" : bannerOf(frame, info);
   // The rule that a story is about stays as the user left it.
   const struck = struckState(info, (figure.live.isOn && figure.story.last) || frame);
   const rules = struck || (isWithoutRule && frame.storyWaits) ? [] : changedRules(frame);
 
   const lines = [...(hasPicture(parts) ? [] : highlightedEntries(frame, info)), ...rules];
-  // A story that leads to a violation keeps a line free for it, so that the picture doesn't move.
-  const willBreak = figure.survey?.steps.some((step) => step.frame.checks.broken.length > 0);
+  // A story that leads to a violation keeps room for its longest banner, so that the picture doesn't move.
+  const samples = new Set(figure.survey?.steps.flatMap((step) => bannerOf(step.frame, info) || []));
+  const willBreak = samples.size > 0;
   if (!broken && !willBreak && !struck && lines.length === 0) return nothing;
 
-  const violation = broken
-    ? html`<p class="broken" title=${broken.text}>✕ ${broken.name} is broken: ${broken.text}</p>`
-    : html`<p class="reserved"></p>`;
+  const violation = html`
+    <div class="banner">
+      ${[...samples].map((text) => html`<p class="reserved" data-text=${text}></p>`)}
+      ${broken ? html`<p class="broken">${broken}</p>` : nothing}
+    </div>`;
   return html`
     <div class="marks">
       ${struck ? renderStruckLines(struck) : nothing}
       ${broken || willBreak ? violation : nothing}
       ${lines.map((line) => html`<p>${line}</p>`)}
     </div>`;
+}
+
+/**
+ * Says what went wrong and names the invariant. Returns an empty string if all invariants hold.
+ * @param {Frame} frame
+ * @param {Info} info
+ */
+function bannerOf({ harm }, info) {
+  return harm ? withNames(`✕ ${harm.harm} That breaks ${harm.promise}.`, info) : "";
 }
 
 /**

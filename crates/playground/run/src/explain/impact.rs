@@ -19,6 +19,7 @@ use crate::explain::words::{
 };
 use crate::frame::{Fault, Frame, ImpactView, NodeFrame};
 use crate::play::cluster::{Cluster, Server};
+use crate::play::plainest::plainest;
 use crate::play::session::RunSession;
 use crate::text::{listed, with_full_stop};
 use check::{Checker, Evidence, Subject, Violation, Witness};
@@ -84,7 +85,8 @@ pub(crate) fn impact(session: &RunSession, frame: &Frame, violations: &[&Violati
         broken.witnesses.iter().filter_map(|one| one.command.as_ref()).map(stored).collect()
     });
     let acknowledged = scene.acknowledged(&writes);
-    let invariant = frame.checks.promises.iter().find(|invariant| invariant.key == broken.promise)?;
+    let named = if cluster.spec().is_program() { broken } else { plainest(broken, checker.violations()) };
+    let invariant = frame.checks.promises.iter().find(|invariant| invariant.key == named.promise)?;
 
     Some(ImpactView {
         harm: impact,

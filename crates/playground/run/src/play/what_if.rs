@@ -5,6 +5,7 @@
 //! question describe the original run, so they are dropped. Expectations for the resulting violations are
 //! added instead, so that the new scenario passes `verify`.
 
+use crate::play::plainest::plainest;
 use crate::play::recorder::RecordTo;
 use crate::play::schedule::describe_violation;
 use crate::play::schedule::{keep_times, times};
@@ -179,6 +180,7 @@ fn ending(spec: &ProtocolSpec, violations: &[Violation]) -> Vec<Line> {
     let worst = violations
         .iter()
         .min_by_key(|broken| broken.harm)
+        .map(|broken| plainest(broken, violations))
         .map(|broken| describe_violation(broken, name(broken.promise)));
     let mut lines: Vec<Line> = worst.map(|text| Line::Caption(as_caption(&text))).into_iter().collect();
 
