@@ -4,6 +4,7 @@ import { withNames } from "../../ui/names.js";
 import { changedRules } from "../player/captions.js";
 import { detailsOf } from "../player/headline.js";
 import { struckState } from "../player/story/struck.js";
+import { recapNote } from "../stage/recap-note.js";
 import { stepPicture } from "./story.js";
 
 /** @import { PictureInput } from "./image.js" */
@@ -24,7 +25,9 @@ export function momentPicture(moment, appearance = {}, sentence = "") {
 
   // The picture has no earlier steps to explain how its run differs from an ordinary one.
   const rules = struckState(info, frame) ? [] : changedRules(frame);
+  const { servers = true, messages, preset } = appearance;
   const notes = [
+    { text: servers && !messages ? recapNote(frame, info, preset) : "", colour: "dim" },
     { text: given && withNames(violation, info), colour: "red" },
     { text: [info.synthetic, ...rules].join(" ").trim(), colour: "dim" },
   ].filter(({ text }) => text);
