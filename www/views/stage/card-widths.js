@@ -4,7 +4,7 @@
 import { overlap } from "../draw/geometry.js";
 import { boxAt, textWidth } from "../draw/labels.js";
 import { crosses } from "./border.js";
-import { toldValue } from "./client-text.js";
+import { returnedValue } from "./client-text.js";
 
 /** @import { ClientFrame } from "../../engine/types" */
 /** @import { Box, Point } from "../draw/geometry.js" */
@@ -27,7 +27,7 @@ const TIGHT = { x: 2, y: 0, edge: 2 };
 const STEP = 2;
 
 /**
- * Returns the widths of a client's longest command, refusal and told value so far, in ems. A card doesn't shrink
+ * Returns the widths of a client's longest command, refusal and returned value so far, in ems. A card doesn't shrink
  * again for a shorter one.
  * @param {ClientFrame} client
  */
@@ -36,7 +36,7 @@ export function textWidthsOf({ ops }) {
   const widest = (labels) =>
     Math.min(TEXT.max, Math.max(TEXT.min, ...labels.map((text) => textWidth(text, TEXT_SCALE))));
   const refusals = ops.filter(({ replyKind }) => replyKind === "refused").map(({ reply }) => reply);
-  const values = ops.map((op) => textWidth(toldValue(op) ?? "", TEXT_SCALE));
+  const values = ops.map((op) => textWidth(returnedValue(op) ?? "", TEXT_SCALE));
   return [widest(ops.map(({ chip }) => chip)), widest(refusals), Math.max(0, ...values)];
 }
 

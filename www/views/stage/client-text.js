@@ -60,7 +60,7 @@ export function answersOf(op) {
  * Returns the value that a read, an increment or a refused compare-and-set has reported, or null if there is none.
  * @param {OpView} op
  */
-export function toldValue({ reply, replyKind, found }) {
+export function returnedValue({ reply, replyKind, found }) {
   if (replyKind === "missing") return "nothing";
   return replyKind === "value" ? reply : (found ?? null);
 }
@@ -73,8 +73,8 @@ export function toldValue({ reply, replyKind, found }) {
  * @param {(value: string) => string} [shorten] fits a long value into the card
  * @returns {string[]} empty if it wasn't told a value
  */
-export function toldStates(op, frame, info, shorten = (value) => value) {
-  const value = op ? toldValue(op) : null;
+export function valueStates(op, frame, info, shorten = (value) => value) {
+  const value = op ? returnedValue(op) : null;
   if (!op || value === null) return [];
 
   const sign = signOf(op, frame, info);
@@ -102,16 +102,16 @@ export function statesOf(op, frame, { struck }, shorten) {
 
   if (replyKind !== "done" || op.summary) {
     const [answer, short] = answersOf(op);
-    const told = toldStates(op, frame, { struck }, shorten);
-    const toldOr = (/** @type {string[]} */ ...states) => (told.length > 0 ? told : states);
+    const withValue = valueStates(op, frame, { struck }, shorten);
+    const valueOr = (/** @type {string[]} */ ...states) => (withValue.length > 0 ? withValue : states);
 
     // If replies only contradict each other, no single one can be called wrong.
     if (isWrong && frame.harm?.falseAnswers.length !== 0) {
-      const wrong = [answer, short, toldValue(op) ?? short].map((text) => `wrong: ${text}`);
-      return [...wrong, ...toldOr("wrong", sign)];
+      const wrong = [answer, short, returnedValue(op) ?? short].map((text) => `wrong: ${text}`);
+      return [...wrong, ...valueOr("wrong", sign)];
     }
-    if (replyKind === "refused") return [answer, op.reply, ...toldOr(`refused ${sign}`, sign)];
-    return [`${answer} ${sign}`, `${short} ${sign}`, ...toldOr(`→ ${op.reply} ${sign}`, sign || short)];
+    if (replyKind === "refused") return [answer, op.reply, ...valueOr(`refused ${sign}`, sign)];
+    return [`${answer} ${sign}`, `${short} ${sign}`, ...valueOr(`→ ${op.reply} ${sign}`, sign || short)];
   }
 
   const done = `${successOf(op)} ${sign}`;
