@@ -26,7 +26,9 @@ export function chooseViews(figure, parts, info) {
   const isAutomatic = parts.has("stage"); // this part lets the figure choose its picture
   // The course's lessons were written for the entries next to the servers, and a single value always fits there.
   const wantsLogs = survey
-    ? survey.needsLogs || (!isPlain(figure, info) && namesEntries(survey) && !decidesOneValue(info))
+    ? survey.needsLogs ||
+      survey.hasReads ||
+      (!isPlain(figure, info) && namesEntries(survey) && !decidesOneValue(info))
     : true;
 
   return {
