@@ -19,7 +19,7 @@ function played(lines, settings = "protocol raft") {
   return { frame: run.frame(), info: run.info(), losses: new Map(), size: SIZE };
 }
 
-/** Returns the state column's title and its different texts. */
+/** Returns the state column's title and its distinct labels. */
 function columnOf(input) {
   const { columns, values, sideWidth, rows } = gridOf(input);
   const widths = [...columns, ...values].map(({ width }) => width);
