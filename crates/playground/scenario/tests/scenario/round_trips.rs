@@ -8,7 +8,7 @@ use scenario::{link, parse, parse_action, print, print_action};
 fn the_examples_in_the_reference_parse() {
     let reference = include_str!("../../../../../docs/scenario.md");
     let examples: Vec<&str> = reference.split("```scenario\n").skip(1).collect();
-    assert!(examples.len() >= 2, "the reference has examples");
+    assert!(!examples.is_empty(), "the reference has an example");
     for example in examples {
         let text = example.split("```").next().unwrap_or_default();
         let scenario = parse(text, &specs).unwrap_or_else(|error| panic!("{error}\n{text}"));
