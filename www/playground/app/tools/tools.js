@@ -74,7 +74,7 @@ function renderWrite({ actOn }, frame) {
   if (isAtGoal(frame)) return renderMenuButton("Write…", client);
 
   const save = () =>
-    actOn((latest) => [["submit", [clientFor(latest, null), null, latest.nextRequests.write]]]);
+    actOn((latest) => [["submit", [clientFor(latest, null) ?? client, null, latest.nextRequests.write]]]);
   return html`<button class="plain" @click=${save}>Write ${frame.nextRequests.pair}</button>`;
 }
 

@@ -5,8 +5,8 @@
 
 use crate::display::draw::{ServerFacts, holds};
 use crate::display::members::in_force;
-use crate::display::next_write::NextWrite;
 use crate::play::cluster::{Cluster, Server};
+use crate::play::next_write::NextWrite;
 use crate::play::partition::is_partitioned;
 use crate::play::session::RunSession;
 use crate::views::ActionView;

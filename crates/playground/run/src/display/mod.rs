@@ -13,6 +13,5 @@ pub(crate) mod looks;
 pub(crate) mod members;
 pub(crate) mod menu;
 pub(crate) mod messages;
-pub(crate) mod next_write;
 pub(crate) mod sheet;
 pub(crate) mod step_card;

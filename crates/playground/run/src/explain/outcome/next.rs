@@ -1,8 +1,8 @@
 //! Suggests the user's next action: break something if the cluster is healthy, or repair it if it has stalled.
 
 use super::health::ClusterHealth;
-use crate::display::next_write::NextWrite;
 use crate::frame::{NextAct, NodeFrame};
+use crate::play::next_write::NextWrite;
 use crate::play::session::RunSession;
 use protocol::NodeId;
 use scenario::print_action;
