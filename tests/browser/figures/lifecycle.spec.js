@@ -324,7 +324,7 @@ test("an iframe that has never been in view is ready for the second print", asyn
   await expect(figure.locator("playground-figure")).toHaveCount(0);
 
   await page.pdf();
-  await expect(figure.locator("playground-story")).toBeAttached();
+  await expect(figure.locator("playground-figure")).toBeAttached();
 });
 
 test("a removed figure leaves no listener on the window or the document", async ({ page, show }) => {

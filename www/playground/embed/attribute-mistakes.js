@@ -21,13 +21,14 @@ const FULL_WIDTH = ["100%", "auto"];
 /**
  * @param {Iterable<[name: string, value: string]>} given
  * @param {string[]} [supported] the names that have an effect
+ * @param {string[]} [options] the keys of the protocol's options
  * @returns {Mistakes}
  */
-export function attributeMistakes(given, supported = ATTRIBUTES) {
+export function attributeMistakes(given, supported = ATTRIBUTES, options = []) {
   /** @type {Mistakes} */
   const { errors, warnings } = { errors: [], warnings: [] };
   for (const [name, value] of given) {
-    const error = errorIn(name, value);
+    const error = errorIn(name, value, options);
     const warning = supported.includes(name) ? valueWarning(name, value) : nameWarning(name);
     if (error) errors.push(`${name}: ${error}`);
     else if (warning) warnings.push(`${name}: ${warning}`);
@@ -39,10 +40,13 @@ export function attributeMistakes(given, supported = ATTRIBUTES) {
  * Describes a mistake that makes the figure show the wrong thing, or returns an empty string.
  * @param {string} name
  * @param {string} value
+ * @param {string[]} options
  */
-function errorIn(name, value) {
-  if (SETTINGS.includes(name))
-    return `this is a setting, not an attribute. Put the line \`${`${name} ${value}`.trim()}\` in the scenario.`;
+function errorIn(name, value, options) {
+  const isOption = options.includes(name);
+  const line = isOption ? `option ${name} ${value || "on"}` : `${name} ${value}`.trim();
+  if (isOption || SETTINGS.includes(name))
+    return `this is a setting, not an attribute. Put the line \`${line}\` in the scenario.`;
 
   const unknown =
     name === "show" ? value.split(/[\s,]+/).filter((word) => word && !PARTS.includes(keyword(word))) : [];

@@ -38,3 +38,8 @@ test("embed.html reports the attributes that it doesn't take, but not other peop
   const { warnings } = mistakesIn("height=600&theme=dark&utm_source=mail&v=2", PARAMETERS);
   expect(warnings).toEqual([expect.stringContaining("height: embed.html doesn't have this parameter")]);
 });
+
+test("an option that is written as an attribute is an error", () => {
+  const { errors } = attributeMistakes([["reads", "local"]], undefined, ["reads"]);
+  expect(errors).toEqual([expect.stringContaining("Put the line `option reads local` in the scenario")]);
+});

@@ -2,7 +2,7 @@
 
 import "../sandbox/toolbar.js";
 import { html, nothing, svg } from "../../ui/element.js";
-import { plainText } from "../../views/player/commands.js";
+import { partsOf, plainText } from "../../views/player/commands.js";
 import { FeedSource } from "../../views/player/feed-source.js";
 import { captionTextOf } from "../../views/player/story/content.js";
 import { hasPicture } from "./attributes.js";
@@ -22,13 +22,29 @@ const AGAIN = svg`<path d="M2.5 2.5v4h4M2.8 6.3A5.6 5.6 0 1 1 2.9 10"></path>`;
 export function liveContent(figure, content) {
   return {
     ...content,
-    ...(content.tone ? {} : detailOf(figure)),
+    ...(content.tone ? violationOf(figure, content) : detailOf(figure)),
     verdict: null,
     answers: [],
     lastAction: "",
     links: [],
     offer: { kind: "moment", words: "Step", lit: true },
   };
+}
+
+/**
+ * Splits a violation's account into sentences, so that a small band leaves the last ones out instead of cutting one off.
+ * The invariant's name comes first, until the user has acted again.
+ * @param {Figure} figure
+ * @param {Content} content
+ * @returns {Partial<Content>}
+ */
+function violationOf({ player }, { tone, text, stateOfCommand }) {
+  const harm = player.frame?.harm;
+  if (tone !== "failure" || !harm) return {};
+
+  const hasActed = plainText(FeedSource.of(player).feed?.headline.action ?? "") !== "";
+  const account = [hasActed ? "" : `That breaks ${harm.promise}.`, text, harm.how].filter(Boolean);
+  return { text: "", detail: "", sentences: account.map((one) => partsOf(one, stateOfCommand)) };
 }
 
 /**

@@ -78,6 +78,8 @@ export function valueStates(op, frame, info, shorten = (value) => value) {
   if (!op || value === null) return [];
 
   const sign = signOf(op, frame, info);
+  // Without a word, the value that a refusal reports would look like the one that was refused.
+  if (op.replyKind === "refused") return [`refused: it's ${value}`, `it's ${shorten(value)} ${sign}`];
   return [`→ ${value} ${sign}`, `${shorten(value)} ${sign}`].map((state) => state.trimEnd());
 }
 
