@@ -39,6 +39,12 @@ pub(crate) struct WriterState {
     /// The voters it has listed, minus those it has referred to as peers. It's one of them, unless it has
     /// said that it isn't a voter, which empties the set.
     pub(crate) possible_ids: Option<BTreeSet<NodeId>>,
+    /// The configured name that it had before its current one.
+    earlier_name: Option<String>,
+    /// True if it has restarted under the same name, and hasn't given its ID since.
+    is_restarting: bool,
+    /// Its new ID, if it was removed from the cluster and added again.
+    replacement: Option<NodeId>,
 }
 
 /// The servers that the logs mention.
@@ -129,6 +135,38 @@ impl Names {
         }
     }
 
+    /// Records the name that the current writer gives itself. `is_start` is true in its startup banner.
+    pub(crate) fn name_writer(&mut self, writer: NodeId, name: &str, is_start: bool) {
+        let id = self.id(writer).to_owned();
+        let known = self.configured.get(&id).cloned();
+        let state = self.state();
+        if is_start {
+            state.is_restarting = known.as_deref() == Some(name);
+            state.earlier_name = known;
+        }
+        self.set_name(&id, name);
+    }
+
+    /// Takes back a name that turned out to be a mistake, if the current writer has given it.
+    pub(crate) fn retract_name(&mut self, writer: NodeId, name: &str) {
+        let id = self.id(writer).to_owned();
+        if self.configured.get(&id).is_none_or(|known| known != name) {
+            return;
+        }
+        match self.state().earlier_name.clone() {
+            Some(name) => self.configured.insert(id, name),
+            None => self.configured.remove(&id),
+        };
+    }
+
+    /// Returns the placeholder and the new ID of each writer that was removed from the cluster and added again.
+    pub(crate) fn replacements(&self) -> BTreeMap<NodeId, NodeId> {
+        let replacement = |(writer, placeholder): (&Writer, &NodeId)| {
+            Some((*placeholder, self.states.get(writer)?.replacement?))
+        };
+        self.placeholders.iter().filter_map(replacement).collect()
+    }
+
     /// Gives a server the configured name of another, which turned out to be the same machine.
     pub(crate) fn copy_name(&mut self, from: NodeId, to: NodeId) {
         if let Some(name) = self.configured.get(self.id(from)).cloned() {
@@ -178,7 +216,14 @@ impl Names {
 
     /// Records that the current line was written by this server.
     pub(crate) fn identify_writer(&mut self, server: NodeId) {
-        self.identified.entry(self.writer).or_default().insert(server);
+        let ids = self.identified.entry(self.writer).or_default();
+        let has_changed = ids.insert(server) && ids.len() > 1;
+
+        if let Some(state) = self.states.get_mut(&self.writer) {
+            let is_replaced = std::mem::take(&mut state.is_restarting) && has_changed;
+            // If an older ID comes back, several servers wrote these lines.
+            state.replacement = Some(server).filter(|_| is_replaced || state.replacement == Some(server));
+        }
     }
 
     /// Records the ID in a startup banner. It holds until the next banner, which may be another server's.
@@ -203,13 +248,20 @@ impl Names {
         servers.first().map(|server| self.id(*server))
     }
 
-    /// Returns the IDs and configured names that the writers have given themselves, from one log onwards.
+    /// Returns the IDs that the writers have given themselves, from one log onwards.
+    pub(crate) fn own_ids(&self, first_log: usize) -> impl Iterator<Item = &str> {
+        self.identified
+            .range((first_log, 0)..)
+            .flat_map(|(_, servers)| servers)
+            .map(|server| self.id(*server))
+    }
+
+    /// Returns the configured names that the writers have given themselves, from one log onwards.
     pub(crate) fn own_names(&self, first_log: usize) -> impl Iterator<Item = &str> {
-        let writers = (first_log, 0)..;
-        let ids = self.identified.range(writers.clone()).flat_map(|(_, servers)| servers);
-        let all = ids.clone().chain(self.placeholders.range(writers).map(|(_, placeholder)| placeholder));
-        let names = all.filter_map(|server| self.configured.get(self.id(*server)).map(String::as_str));
-        ids.map(|server| self.id(*server)).chain(names)
+        let placeholders = self.placeholders.range((first_log, 0)..).map(|(_, server)| self.id(*server));
+        self.own_ids(first_log)
+            .chain(placeholders)
+            .filter_map(|id| self.configured.get(id).map(String::as_str))
     }
 
     /// Records an alias of the current writer, if its ID is known.
@@ -331,7 +383,10 @@ impl Names {
                 !self.identified.contains_key(writer) && resolved[placeholder.slot()] == Some(**placeholder)
             });
             let found = unidentified.find_map(|(writer, placeholder)| {
-                let own_peers = resolve_all(self.peers.get(writer)?, resolved);
+                let own_peers = match self.peers.get(writer) {
+                    Some(peers) => resolve_all(peers, resolved),
+                    None => self.is_only_name_left(*placeholder, &taken, resolved).then(BTreeSet::new)?,
+                };
                 let mut candidates =
                     all_peers.iter().filter(|peer| !own_peers.contains(peer) && !taken.contains(peer));
                 let only = candidates.next().filter(|_| candidates.next().is_none())?;
@@ -343,6 +398,20 @@ impl Names {
             resolved[placeholder.slot()] = Some(server);
             taken.insert(server);
         }
+    }
+
+    /// Returns true if a writer's name sets it apart from all `taken` servers, and no other name lacks an ID.
+    fn is_only_name_left(
+        &self,
+        writer: NodeId,
+        taken: &BTreeSet<NodeId>,
+        resolved: &[Option<NodeId>],
+    ) -> bool {
+        let Some(own) = self.configured.get(self.id(writer)) else { return false };
+        let mut others = self.configured.iter().filter(|(id, _)| *id != self.id(writer));
+        let named: BTreeSet<NodeId> =
+            others.clone().filter_map(|(id, _)| resolved[self.find(id)?.slot()]).collect();
+        named == *taken && others.all(|(_, name)| name != own)
     }
 
     /// Moves each configured name to the server that its ID resolved to.

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Attributes every line to a real server. Removes and returns the lines that could belong to several.
 pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) -> Vec<Line> {
     link_nats_ids(files, names);
+    follow_replacements(files, names);
     identify_leaders(files, names);
     names.name_writers(&logs.files, &logs.sources);
     let resolved = names.resolved();
@@ -17,11 +18,50 @@ pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) -
 
     let resolver = Resolver::new(files, names, &resolved);
     let mut unattributed = Vec::new();
-    for lines in files {
+    for lines in files.iter_mut() {
         unattributed.extend(lines.extract_if(.., |line| resolved[line.server.slot()].is_none()));
         lines.retain_mut(|line| resolver.apply(line));
     }
+    drop_overcome_failures(files, names, &logs.unattributed);
     unattributed
+}
+
+/// Drops a failed start whose server is unclear if every voter has run since, so that it must have been fixed.
+fn drop_overcome_failures(files: &mut [Vec<Line>], names: &Names, unclear: &[Line]) {
+    for crash in unclear.iter().filter(|line| line.symptom == Some(Symptom::Crashed) && line.at.is_some()) {
+        let later = || files.iter().flatten().filter(|line| line.at > crash.at && line.term.is_some());
+        let voters = files.iter().flatten().filter(|line| line.voters().is_some()).max_by_key(|line| line.at);
+        let have_all_run = voters
+            .and_then(Line::voters)
+            .is_some_and(|voters| voters.iter().all(|voter| later().any(|line| line.server == *voter)));
+
+        let is_anonymous =
+            |line: &Line| line.term.is_none() && names.unidentified_writer(line.server).is_some();
+        if let Some(lines) = files.get_mut(crash.location.file)
+            && have_all_run
+            && lines.iter().all(is_anonymous)
+        {
+            lines.clear();
+        }
+    }
+}
+
+/// Gives a replaced member's anonymous lines to its new ID. Those from before then are about a server that no
+/// longer exists, and are dropped.
+fn follow_replacements(files: &mut [Vec<Line>], names: &mut Names) {
+    for (placeholder, replacement) in names.replacements() {
+        names.copy_name(placeholder, replacement);
+        for lines in files.iter_mut() {
+            let mut has_joined = false;
+            lines.retain(|line| {
+                has_joined |= line.server == replacement;
+                has_joined || line.server != placeholder
+            });
+            for server in lines.iter_mut().flat_map(Line::servers).filter(|server| **server == placeholder) {
+                *server = replacement;
+            }
+        }
+    }
 }
 
 /// In debug mode, NATS logs each new leader twice in a row: by its Raft ID, and then by its name.

@@ -6,6 +6,7 @@
 //! pass. The rest are unwrapped from their log collector's format, routed to their Raft group and parsed by
 //! `formats`. Finally `retain` drops the repeats.
 
+mod author;
 mod direction;
 mod docker;
 mod error_log;
@@ -49,6 +50,7 @@ use files::time::{DAY, Time};
 use files::{Notes, Reader, Refused, Unwrapped, Wrapping};
 use meaning::Meaning;
 use phrases::Vocabulary;
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use tables::{FIRST_RANGE, GOSSIP, UNMARKED};
 
@@ -151,7 +153,7 @@ pub struct Logs {
     pub(crate) recogniser: Recogniser,
     /// The last warnings and errors of each finished file.
     pub(crate) errors: Vec<ErrorLine>,
-    /// The lines after a step back in time that may be another server's, but were read as the same one's.
+    /// A line from each stretch of a file whose server is unclear.
     pub(crate) unattributed: Vec<Line>,
     seams: seams::Seams,
     /// The vocabulary whose marker was seen last. Other programs' phrases are coincidences then.
@@ -182,6 +184,21 @@ struct CurrentFile {
     /// The number of lines that were recognised.
     parsed: usize,
     errors: RecentErrors,
+}
+
+/// A line after the first, cheap look at it.
+struct Scanned<'a> {
+    raw: &'a str,
+    /// The same line without Docker's record around it.
+    own: Cow<'a, str>,
+    scan: scan::Scan,
+}
+
+impl Scanned<'_> {
+    fn new(raw: &str) -> Scanned<'_> {
+        let own = docker::message(raw);
+        Scanned { raw, scan: scan::scan(&own), own }
+    }
 }
 
 /// A relevant line on its way to the parsers.
@@ -332,7 +349,7 @@ impl Logs {
         backlog.push(number, &text, &mut |number, text| self.line_or_hold(number, text));
     }
 
-    fn line(&mut self, number: usize, raw: &str) {
+    fn line(&mut self, number: usize, &Scanned { raw, ref own, scan }: &Scanned) {
         let location @ Location { line: number, .. } = self.location(number);
         self.file.lines = number;
         self.has_text = self.has_text || !raw.trim().is_empty();
@@ -341,14 +358,13 @@ impl Logs {
             self.file.last_location = location;
         }
 
-        let own = docker::message(raw);
-        if ends_with_level(&own) {
+        if ends_with_level(own) {
             self.file.unfinished = Some((location, raw.trim_end().to_owned()));
             return;
         }
-        let joined = self.file.unfinished.take().and_then(|(at, start)| Some((at, join(&start, &own)?)));
+        let joined = self.file.unfinished.take().and_then(|(at, start)| Some((at, join(&start, own)?)));
         let (start, text) = joined.as_ref().map_or((location, raw), |(start, text)| (*start, text));
-        let message = if joined.is_some() { &docker::message(text) } else { &own };
+        let message = if joined.is_some() { &docker::message(text) } else { own };
 
         if (number <= HEAD_LINES || message.ends_with("<=="))
             && let Some(name) = fields::heading(message)
@@ -362,17 +378,17 @@ impl Logs {
             self.recogniser.count_markers(&docker::unescaped(text));
         }
 
-        let scan = scan::scan(message);
+        let scan = if joined.is_some() { scan::scan(message) } else { scan };
         // A stack frame names a class such as `Leader`, but says nothing about the server's current role.
         if own.trim_start().starts_with("at ") && (own.contains(".java:") || own.ends_with("(Native Method)"))
         {
             return;
         }
 
-        if scan.has_exception && joined.is_none() && (is_continuation(&own) || starts_with_java_class(&own)) {
+        if scan.has_exception && joined.is_none() && (is_continuation(own) || starts_with_java_class(own)) {
             for name in [self.file.group.as_str(), ""] {
                 let is_retained =
-                    self.groups.get_mut(name).is_some_and(|group| group.add_exception(location, &own));
+                    self.groups.get_mut(name).is_some_and(|group| group.add_exception(location, own));
                 self.retained += usize::from(is_retained);
             }
         }
@@ -380,14 +396,14 @@ impl Logs {
         let is_recognised =
             (scan.is_relevant || simulator::is_event(message)) && self.route(start, text, message);
         if !is_recognised {
-            self.own_format.add_unrecognised(location, &own, scan.is_relevant);
+            self.own_format.add_unrecognised(location, own, scan.is_relevant);
         }
 
         let CurrentFile { errors, heading, at, .. } = &mut self.file;
         errors.add(&error_log::RawLine {
             location,
             text: raw,
-            message: &own,
+            message: own,
             scan,
             is_recognised,
             heading: *heading,

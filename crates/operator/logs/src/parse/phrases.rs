@@ -9,8 +9,8 @@ use super::finder::Finder;
 use super::meaning::Phrase;
 use super::pattern::{self, Match};
 use super::tables::{
-    ADDRESSES, CONFIGURED_NAMES, DAMAGED_DATA, EPOCH, FATAL_LEVELS, RETRIED_ELECTION, UNMARKED, VOCABULARIES,
-    VOTE_NOTIFICATION,
+    ADDRESSES, CONFIGURED_NAMES, DAMAGED_DATA, EPOCH, FATAL_LEVELS, REJECTED_NAMES, RETRIED_ELECTION,
+    UNMARKED, VOCABULARIES, VOTE_NOTIFICATION,
 };
 use crate::line::Ineligibility::NotVoter;
 use crate::line::{Line, Location, Rejection};
@@ -112,11 +112,13 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
 
     let (line, peers) = parser.line(meaning, location)?;
     let epoch = epoch(text).filter(|_| meaning == Meaning::BecameLeader);
-    let is_failed_start = meaning == Meaning::FailedToStart;
+    let is_failed_start =
+        matches!(meaning, Meaning::FailedToStart | Meaning::Both(Meaning::FailedToStart, _));
     let is_crash = is_failed_start || matches!(meaning, Meaning::Crashed(_));
     let shows_damaged_data = is_crash && DAMAGED_DATA.iter().any(|phrase| text.contains(phrase));
     let line = Line { join, epoch, is_failed_start, shows_damaged_data, ..line };
     let (general, per_peer) = match meaning {
+        Meaning::Both(Meaning::FailedToStart, cause) => (Meaning::Crashed(false), *cause),
         Meaning::Both(general, per_peer) => (parser.unless_stale(*general), *per_peer),
         Meaning::StartedTakeover => (Meaning::StartedPreVote, Meaning::Error),
         Meaning::Crashed(_) => (meaning, Meaning::Error),
@@ -133,6 +135,9 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
     let started = is_failed_start.then_some(Meaning::Started);
     let mut lines: Vec<Line> =
         started.into_iter().chain([general]).filter_map(|meaning| apply(meaning, None)).collect();
+    if is_failed_start && per_peer != Meaning::Error {
+        lines.extend(apply(Meaning::Error, None));
+    }
     if peers.is_empty() {
         lines.extend(apply(per_peer, None));
     }
@@ -273,17 +278,24 @@ impl Parser<'_> {
     }
 
     fn writer(&mut self, meaning: Meaning) -> Result<NodeId, String> {
-        let captured = |patterns| {
+        let captured = |patterns: &[&'static str]| {
             pattern::find_any(patterns, self.text).and_then(|found| found.servers.first().copied())
         };
         let known = self.names.writer_id().filter(|_| self.vocabulary.program.is_some()).map(str::to_owned);
         let writer = self.names.author(captured(self.vocabulary.writer).or(known.as_deref()))?;
 
-        if matches!(meaning, Meaning::Started | Meaning::RequestServed | Meaning::AwaitingLeader)
-            && let Some(name) = captured(&CONFIGURED_NAMES)
-        {
-            let id = self.names.id(writer).to_owned();
-            self.names.set_name(&id, name);
+        match meaning {
+            Meaning::Started | Meaning::ShutDown | Meaning::RequestServed | Meaning::AwaitingLeader => {
+                if let Some(name) = captured(&CONFIGURED_NAMES) {
+                    self.names.name_writer(writer, name, meaning == Meaning::Started);
+                }
+            }
+            Meaning::Crashed(_) | Meaning::FailedToStart => {
+                if let Some(name) = captured(&REJECTED_NAMES) {
+                    self.names.retract_name(writer, name);
+                }
+            }
+            _ => {}
         }
         Ok(writer)
     }

@@ -1,7 +1,8 @@
 //! The first, cheap look at every line: might it be about Raft, and does it report an error?
 
 use super::finder::Finder;
-use super::tables::{CRITICAL_PHRASES, UNMARKED, VOCABULARIES};
+use super::meaning::Meaning;
+use super::tables::{CRITICAL_PHRASES, FIRST_LINES, UNMARKED, VOCABULARIES};
 use super::{link_errors, pattern};
 use std::sync::LazyLock;
 
@@ -19,6 +20,8 @@ pub(crate) enum Severity {
 pub(super) struct Scan {
     /// True if one of the parsers may recognise the line.
     pub(super) is_relevant: bool,
+    /// The phrase in it with which a process may begin its log.
+    pub(super) start: Option<&'static str>,
     pub(super) has_exception: bool,
     pub(super) has_link_error: bool,
     pub(super) severity: Option<Severity>,
@@ -28,6 +31,7 @@ pub(super) struct Scan {
 #[derive(Clone, Copy)]
 enum Keyword {
     Relevant,
+    Start(&'static str),
     /// A log level. It only counts near the start of a line.
     Level(Option<Severity>),
     Failure,
@@ -132,6 +136,10 @@ static KEYWORDS: LazyLock<Finder<Keyword>> = LazyLock::new(|| {
     let mut keywords: Vec<(&str, Keyword)> =
         RELEVANT.iter().copied().chain(keys).map(|word| (word, Keyword::Relevant)).collect();
 
+    let banners = UNMARKED.rows.iter().filter(|(_, meaning)| *meaning == Meaning::Started);
+    let starts = banners.map(|(phrase, _)| *phrase).chain(FIRST_LINES.concat());
+    keywords.extend(starts.map(|phrase| (phrase, Keyword::Start(phrase))));
+
     for (severity, levels) in LEVELS {
         keywords.extend(levels.iter().map(|level| (*level, Keyword::Level(severity))));
     }
@@ -154,6 +162,7 @@ pub(super) fn scan(text: &str) -> Scan {
             Keyword::Relevant => scan.is_relevant = true,
             Keyword::Level(severity) if end <= MAX_PREFIX => level = level.or(Some(severity)),
             Keyword::Level(_) => {}
+            Keyword::Start(phrase) => scan.start = Some(phrase),
             Keyword::Failure => has_failure = true,
             Keyword::LinkError => scan.has_link_error = true,
             Keyword::Critical => is_critical = true,

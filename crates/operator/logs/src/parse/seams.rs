@@ -1,144 +1,288 @@
 //! Finds where one server's log ends and the next begins, in a file such as `cat` makes. Many lines don't say
 //! who wrote them, so each log has to be read as a file of its own.
 //!
-//! Time goes back at such a seam, but it also does when a clock is set. So the lines that follow are held back
-//! and parsed on trial, until they show whether they come from another server.
+//! At such a seam, time goes back or a process starts. But a clock may be set, and a server may restart. So the
+//! lines that follow are held back and parsed on trial, until they show which server wrote them. If they don't,
+//! they wait for the rest of the file to show whether it holds several servers.
 
-use super::{FileEnd, HEAD_LINES, Logs, formats, rotation};
+use super::author::{Author, Exit};
+use super::{HEAD_LINES, Logs, Scanned, formats, rotation};
 use crate::SECOND;
 use crate::line::{Line, Location, begins_with_start};
-use std::collections::BTreeSet;
+use crate::names::MAX_SERVERS;
 
 /// How many bytes are held back while waiting for a server to identify itself.
 const MAX_HELD_BYTES: usize = 8_000_000;
 /// A file whose time goes back more often than this mixes clocks, and is no longer searched for seams.
 const MAX_STEPS_BACK: usize = 32;
+/// How many stretches may wait. Each can become a server, and those mustn't crowd out the known ones.
+const MAX_WAITING: usize = MAX_SERVERS / 2;
 
 /// The search for the seams in the current file.
 #[derive(Debug, Default)]
 pub(super) struct Seams {
-    /// The last line that has a time of day, with its number and its [`clock_digits`].
-    previous: String,
-    previous_number: usize,
+    /// The number and text of the last line that has a time of day, and its [`clock_digits`].
+    previous: (usize, String),
     digits: u64,
     steps_back: usize,
-    held: Option<Box<Stretch>>,
+    /// True once the file is known to hold several servers.
+    is_joined: bool,
+    /// The stretches whose server is still unclear, oldest first.
+    waiting: Vec<Stretch>,
+    trial: Option<Box<Trial>>,
+    held_bytes: usize,
 }
 
-/// The lines since time last went back.
-#[derive(Debug)]
+/// The lines from one possible seam to the next.
+#[derive(Debug, Default)]
 struct Stretch {
     lines: Vec<(usize, String)>,
-    bytes: usize,
-    /// The same lines, parsed as a file of their own.
-    trial: Logs,
-    /// Where the log before them ends, if they turn out to be another one.
-    previous_end: Option<FileEnd>,
+    /// The last line before them that has a time of day.
+    previous: (usize, String),
+    goes_back: bool,
+    author: Author,
+    /// The event to point out if their server stays unclear.
+    example: Option<Line>,
+}
+
+/// The newest stretch, and the same lines parsed as a file of their own.
+#[derive(Debug)]
+struct Trial {
+    stretch: Stretch,
+    logs: Logs,
+    /// The phrases in it with which a process may begin its log.
+    starts: Vec<&'static str>,
+}
+
+impl Trial {
+    fn is_start(&self) -> bool {
+        let is_start =
+            |lines: &Vec<Line>| begins_with_start(lines) || lines.iter().any(|line| line.is_failed_start);
+        !self.starts.is_empty() || self.logs.groups.values().flat_map(|group| &group.files).any(is_start)
+    }
+
+    /// Returns true if a phrase begins another process. One start logs several, before the server gives its ID.
+    fn ends_before(&self, phrase: &str) -> bool {
+        let author = Author::of(&self.logs, 0);
+        if self.starts.is_empty() {
+            return !author.is_anonymous() || matches!(author.exit, Exit::Crash(_));
+        }
+
+        let has_run = || self.logs.current_lines().any(|line| !line.starts_process());
+        !author.ids.is_empty()
+            || author.exit != Exit::NotLogged
+            || (self.starts.contains(&phrase) && has_run())
+    }
+
+    /// Returns true if it has nothing but the untimed beginning of a start.
+    fn is_banner(&self) -> bool {
+        self.stretch.lines.iter().all(|(_, text)| clock_digits(text).is_none())
+            && self.logs.current_lines().all(Line::starts_process)
+    }
 }
 
 impl Logs {
     /// Takes the next line in the order of logging, and parses it unless it may belong to another server's log.
     pub(super) fn line_or_hold(&mut self, number: usize, text: &str) {
-        if self.seams.steps_back < MAX_STEPS_BACK
-            && let Some(digits) = clock_digits(text)
-        {
-            if digits < self.seams.digits && goes_back(&self.seams.previous, text) {
-                self.release();
-                self.hold();
-            }
-            text.clone_into(&mut self.seams.previous);
-            self.seams.previous_number = number;
-            self.seams.digits = digits;
+        let scanned = Scanned::new(text);
+        if self.seams.steps_back < MAX_STEPS_BACK {
+            self.look_for_seam(number, text, scanned.scan.start);
         }
 
-        let Some(stretch) = &mut self.seams.held else { return self.line(number, text) };
-        stretch.trial.line(number, text);
-        stretch.lines.push((number, text.to_owned()));
-        stretch.bytes += text.len();
-        let is_identified = stretch.lines.len() % HEAD_LINES == 0 && !stretch.trial.own_names().is_empty();
-        if is_identified || stretch.bytes > MAX_HELD_BYTES {
+        if let Some(trial) = &mut self.seams.trial {
+            let parsed = trial.logs.file.parsed;
+            if trial.stretch.goes_back {
+                trial.logs.line(number, &scanned);
+            } else if scanned.scan.is_relevant {
+                // A log may have thousands of restarts, so their trials skip everything but the events.
+                trial.logs.route(trial.logs.location(number), text, &scanned.own);
+            }
+            trial.stretch.lines.push((number, text.to_owned()));
+            if trial.logs.file.parsed > parsed || trial.stretch.lines.len() % HEAD_LINES == 0 {
+                self.end_trial_if_identified();
+            }
+        } else if let Some(stretch) = self.seams.waiting.last_mut() {
+            stretch.lines.push((number, text.to_owned()));
+        } else {
+            self.seams.held_bytes = 0;
+            return self.line(number, &scanned);
+        }
+
+        self.seams.held_bytes += text.len();
+        if self.seams.held_bytes > MAX_HELD_BYTES {
             self.release();
         }
     }
 
-    fn hold(&mut self) {
-        self.seams.steps_back += 1;
-        // A heading already says whose lines follow.
-        if self.file.heading == 0 {
-            let mut trial = Logs::default();
-            trial.begin("");
-            let previous_end = self.file_end(&self.seams.previous, self.location(self.seams.previous_number));
-            self.seams.held = Some(Box::new(Stretch { lines: Vec::new(), bytes: 0, trial, previous_end }));
-        }
-    }
-
-    /// Parses the lines that were held back, as a new log if they come from another server.
-    pub(super) fn release(&mut self) {
-        let Some(stretch) = self.seams.held.take() else { return };
-        let Stretch { lines, trial, previous_end, .. } = *stretch;
-
-        match self.is_followed_by_another(&trial) {
-            Some(true) => self.split(lines[0].0, previous_end),
-            Some(false) => {}
-            None => {
-                let doubtful = trial
-                    .retained_lines()
-                    .flatten()
-                    .map(|line| Line { location: self.location(line.location.line), ..line.clone() });
-                self.unattributed.extend(doubtful.collect::<Vec<_>>());
+    fn look_for_seam(&mut self, number: usize, text: &str, start: Option<&'static str>) {
+        let digits = clock_digits(text);
+        if digits.is_some_and(|digits| digits < self.seams.digits) && goes_back(&self.seams.previous.1, text)
+        {
+            self.seams.steps_back += 1;
+            if !self.seams.trial.as_deref().is_some_and(Trial::is_banner) {
+                self.begin_trial();
+            }
+            if let Some(trial) = &mut self.seams.trial {
+                trial.stretch.goes_back = true;
             }
         }
-        for (number, text) in lines {
-            self.line(number, &text);
+
+        if let Some(phrase) = start {
+            // A collector's label already says whose line it is.
+            if self.seams.trial.as_ref().is_none_or(|trial| trial.ends_before(phrase))
+                && formats::unwrap(text, &mut drop).source.is_none()
+            {
+                self.begin_trial();
+            }
+            if let Some(trial) = self.seams.trial.as_mut().filter(|trial| !trial.starts.contains(&phrase)) {
+                trial.starts.push(phrase);
+            }
+        }
+
+        if let Some(digits) = digits {
+            self.seams.previous.0 = number;
+            text.clone_into(&mut self.seams.previous.1);
+            self.seams.digits = digits;
         }
     }
 
-    /// Returns whether the lines of `next` come from a new server, if they show it. In interleaved lines, the
-    /// same servers keep coming back.
-    fn is_followed_by_another(&self, next: &Logs) -> Option<bool> {
-        let (before, after) = (self.own_names(), next.own_names());
-        if !before.is_empty() && !after.is_empty() {
-            return Some(before.is_disjoint(&after));
+    fn begin_trial(&mut self) {
+        self.end_trial();
+        // A heading already says whose lines follow.
+        if self.file.heading == 0 {
+            let mut logs = Logs::default();
+            logs.begin("");
+            let stretch = Stretch { previous: self.seams.previous.clone(), ..Stretch::default() };
+            self.seams.trial = Some(Box::new(Trial { stretch, logs, starts: Vec::new() }));
         }
-
-        // A server that fails to start never gives its ID. After a stop, that may be the same server again.
-        let is_start =
-            |lines: &Vec<Line>| begins_with_start(lines) || lines.iter().any(|line| line.is_failed_start);
-        let own_lines =
-            self.groups.values().filter_map(|group| group.files.get(self.files.len() - 1)).flatten();
-        let has_stopped =
-            own_lines.rev().find(|line| line.lifecycle.is_some()).is_some_and(Line::stops_server);
-        let may_be_restart = has_stopped && !before.is_empty();
-        (next.retained_lines().any(is_start) && !may_be_restart).then_some(true)
     }
 
-    /// Ends the current log, and begins another at a line of the same file.
-    fn split(&mut self, number: usize, end: Option<FileEnd>) {
+    /// A restart is recognised within a few lines. Another server takes longer, to rule out interleaved lines.
+    fn end_trial_if_identified(&mut self) {
+        let Some(trial) = &self.seams.trial else { return };
+        let author = Author::of(&trial.logs, 0);
+        if !author.is_anonymous()
+            && (trial.stretch.lines.len() >= HEAD_LINES || Author::of(self, self.files.len() - 1).is(&author))
+        {
+            self.end_trial();
+        }
+    }
+
+    /// Decides whether the newest stretch continues an earlier one, comes from another server, or has to wait.
+    fn end_trial(&mut self) {
+        let Some(trial) = self.seams.trial.take() else { return };
+        let is_start = trial.is_start();
+        let example = trial.logs.example();
+        let next = Stretch { author: Author::of(&trial.logs, 0), example, ..trial.stretch };
+
+        // In interleaved lines, the same servers keep coming back without a start.
+        let first_log = self.parts.last().filter(|_| !is_start).map(|part| part.after.file);
+        let current = Author::of(self, first_log.unwrap_or(self.files.len() - 1));
+        let waiting = self.seams.waiting.iter().map(|stretch| &stretch.author);
+        let earlier: Vec<&Author> = [&current].into_iter().chain(waiting).collect();
+        if let Some(index) = earlier.iter().rposition(|author| author.is(&next.author)) {
+            return self.continue_log(index, next);
+        }
+
+        let last = earlier.len() - 1;
+        let previous = earlier[last];
+        let is_first = last == 0 && current.is_anonymous() && self.current_lines().next().is_none();
+        let has_shut_down = previous.exit == Exit::Shutdown && !previous.is_anonymous();
+        let are_identified = !previous.is_anonymous() && !next.author.is_anonymous();
+        let is_another = next.goes_back && (are_identified || (is_start && !has_shut_down));
+        let is_crash_loop = matches!(previous.exit, Exit::Crash(_)) && previous.exit == next.author.exit;
+        let is_restart = is_first || is_crash_loop || previous.exit == Exit::Shutdown;
+
+        if is_another || earlier.iter().any(|author| author.differs_from(&next.author)) {
+            self.seams.is_joined = true;
+            self.release();
+            self.split(&next);
+            self.parse_held(next);
+        } else if is_start && (next.goes_back || !is_restart) && last < MAX_WAITING {
+            self.seams.waiting.push(next);
+        } else {
+            if next.goes_back {
+                self.point_out(&next);
+            }
+            self.continue_log(last, next);
+        }
+    }
+
+    /// Adds a stretch, and those in between, to the current log (0) or to a waiting stretch (from 1).
+    fn continue_log(&mut self, index: usize, next: Stretch) {
+        for stretch in self.seams.waiting.split_off(index).into_iter().chain([next]) {
+            match self.seams.waiting.last_mut() {
+                Some(earlier) => {
+                    earlier.lines.extend(stretch.lines);
+                    earlier.author.extend(stretch.author);
+                }
+                None => self.parse_held(stretch),
+            }
+        }
+    }
+
+    /// Parses all lines that were held back. In a joined file, those of an unclear server get a log of their own.
+    pub(super) fn release(&mut self) {
+        self.end_trial();
+        for stretch in std::mem::take(&mut self.seams.waiting) {
+            if self.seams.is_joined {
+                // If only these lines name their server, it's the ones before them that are unclear.
+                let is_anonymous = Author::of(self, self.files.len() - 1).is_anonymous();
+                let before = self.example().filter(|_| is_anonymous && !stretch.author.is_anonymous());
+                self.split(&stretch);
+                match before {
+                    Some(line) => self.unattributed.push(line),
+                    None => self.point_out(&stretch),
+                }
+            } else if stretch.goes_back {
+                self.point_out(&stretch);
+            }
+            self.parse_held(stretch);
+        }
+        self.seams.held_bytes = 0;
+    }
+
+    fn parse_held(&mut self, stretch: Stretch) {
+        for (number, text) in stretch.lines {
+            self.line(number, &Scanned::new(&text));
+        }
+    }
+
+    /// Returns the current log's last stop, or else its last event.
+    fn example(&self) -> Option<Line> {
+        self.current_lines().max_by_key(|line| line.stops_server()).cloned()
+    }
+
+    /// Records that it's unclear which server wrote a stretch.
+    fn point_out(&mut self, stretch: &Stretch) {
+        if let Some(line) = stretch.example.clone() {
+            self.unattributed.push(Line { location: self.location(line.location.line), ..line });
+        }
+    }
+
+    /// Ends the current log, and begins another with a stretch of the same file.
+    fn split(&mut self, stretch: &Stretch) {
         let file = self.files.len() - 1;
-        // A startup banner has no timestamp, so it was read before time went back.
+        // A startup banner has no timestamp, so it may have been read before time went back.
         let is_banner = |line: &mut Line| line.at.is_none() && line.starts_process();
         let banners =
             self.groups.values_mut().filter_map(|group| group.files.get_mut(file)?.pop_if(is_banner));
         let banner = banners.last();
 
-        let (name, first) = rotation::locate(&self.parts, self.location(number));
+        let (name, first) = rotation::locate(&self.parts, self.location(stretch.lines[0].0));
         let name = format!("{name} from line {first}");
-        self.file_ends[file] = end;
+        let (number, text) = &stretch.previous;
+        self.file_ends[file] = self.file_end(text, self.location(*number));
         self.open_log(name);
 
         if let Some(Line { location, text, .. }) = banner {
-            self.line(location.line.saturating_sub(self.location(0).line), &text);
+            self.line(location.line.saturating_sub(self.location(0).line), &Scanned::new(&text));
         }
     }
 
-    /// Returns the IDs and names that the current file's writers have given themselves.
-    fn own_names(&self) -> BTreeSet<&str> {
-        let first_log = self.parts.last().map_or(0, |part| part.after.file);
-        self.groups.values().flat_map(|group| group.names.own_names(first_log)).collect()
-    }
-
-    fn retained_lines(&self) -> impl Iterator<Item = &Vec<Line>> {
-        self.groups.values().flat_map(|group| &group.files)
+    /// Returns the retained lines of the current log, group by group.
+    pub(super) fn current_lines(&self) -> impl DoubleEndedIterator<Item = &Line> {
+        self.groups.values().filter_map(|group| group.files.get(self.files.len() - 1)).flatten()
     }
 
     /// Returns the location of a line of the current file.

@@ -7,7 +7,7 @@ use crate::diagnosis::{
     BrokenLinks, CauseKind, Departure, Diagnosis, Doubt, Fact, Finding, LossReason, Quote, Rejected, Servers,
     State,
 };
-use crate::line::{DiskFault, Ineligibility, LinkErrorKind, Rejection};
+use crate::line::{DiskFault, Ineligibility, Line, LinkErrorKind, Rejection};
 use crate::program::Program;
 use protocol::NodeId;
 
@@ -93,12 +93,37 @@ fn advice(remedy: Remedy, text: impl Into<String>, lesson: impl Into<Option<Less
 impl Writer<'_> {
     pub(super) fn advice(&self) -> Option<Advice> {
         let mut advice = self.most_specific_advice()?;
+        let needed = self.needed_servers();
+
+        // Starting a server won't help until the host names resolve.
+        let mut steps = self.logs.diagnosis.findings.iter().filter_map(|finding| self.for_finding(finding));
+        if let Some(mut lookup) = steps.find(|advice| advice.remedy == Remedy::HostNames)
+            && matches!(advice.remedy, Remedy::FixCrash | Remedy::Start | Remedy::HostNames)
+        {
+            if !needed.is_empty() {
+                lookup.text = format!("{} {}", lookup.text, self.for_stopped(&needed).text);
+            }
+            return Some(lookup);
+        }
+
         // Whatever else is wrong, a crashed server won't come back by itself.
-        let crashed = self.crashed();
-        if advice.remedy > Remedy::FixCrash && !crashed.is_empty() {
-            advice.text = format!("{} {}", self.for_stopped(&crashed).text, advice.text);
+        if advice.remedy > Remedy::FixCrash && !self.crashed().is_empty() {
+            advice.text = format!("{} {}", self.for_stopped(&needed).text, advice.text);
         }
         Some(advice)
+    }
+
+    /// Returns the members that have to be started: those that crashed and, without a leader, those that were shut down.
+    fn needed_servers(&self) -> Servers {
+        let Diagnosis { state, down, expelled, .. } = &self.logs.diagnosis;
+        // A sealed Vault counts as down, although it's running.
+        let has_exited = |server: &NodeId| {
+            let last =
+                self.logs.lines.iter().rfind(|line| line.server == *server && line.lifecycle.is_some());
+            last.is_some_and(Line::stops_server)
+        };
+        let stopped = down.difference(expelled).copied().filter(|_| !state.has_leader()).filter(has_exited);
+        stopped.chain(self.crashed()).collect()
     }
 
     /// Returns the crashed servers that are still members.
@@ -511,8 +536,9 @@ impl Writer<'_> {
     fn trace_stop(&self) -> Option<String> {
         let elected_at =
             self.logs.diagnosis.leaderships.last().and_then(|last| self.logs.lines[last.from].at);
+        let may_be_since = |line: &Line| line.at.is_none() || line.at >= elected_at;
         let stop =
-            self.logs.unattributed.as_ref().filter(|line| line.stops_server() && line.at >= elected_at)?;
+            self.logs.unattributed.as_ref().filter(|line| line.stops_server() && may_be_since(line))?;
         Some(format!(
             "Find out which server logged the shutdown or crash in {}.",
             self.logs.location(stop.location)

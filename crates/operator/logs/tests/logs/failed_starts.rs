@@ -88,6 +88,25 @@ fn a_stopped_server_is_started_before_a_wiped_one_is_replaced() {
 }
 
 #[test]
+fn a_stopped_server_is_started_first_although_the_crashed_one_has_no_id() {
+    let corrupt = "08:00:21.200 C | mvcc/backend: cannot open database (invalid database)";
+    assert_mentions(&answer(&[&stopped("a2"), corrupt]), &["Start a2 again. The data of the server in"], &[]);
+}
+
+#[test]
+fn host_names_come_first_and_then_the_servers_that_are_down() {
+    let crashed = stopped("a2")
+        + "08:00:25.100 C | etcdmain: failed to resolve http://a2.db:2380 to match \
+           --initial-cluster=a2=http://a2.db:2380 (failed to resolve \"http://a2.db:2380\" (i/o timeout))";
+    let waiting =
+        "08:00:25.100 W | pkg/netutil: failed resolving host a2.db:2380 (i/o timeout); retrying in 1s";
+    for (log, rest) in [(crashed.as_str(), " Fix the error that stopped a2"), (waiting, "")] {
+        let steps = format!("`publishNotReadyAddresses: true`. Start a3 again.{rest}");
+        assert_mentions(&answer(&[log, &stopped("a3")]), &["couldn't resolve “a2.db”", &steps], &[]);
+    }
+}
+
+#[test]
 fn the_next_step_includes_a_crash_that_is_not_the_whole_cause() {
     let crashed =
         stopped("a2") + "08:00:21.100 etcdmain: etcd Version: 3.4.0\n08:00:21.200 C | wal: no permission";

@@ -119,6 +119,111 @@ fn a_log_with_only_a_failed_start_is_not_taken_for_the_running_servers() {
     assert_eq!(joined, separate);
 }
 
+/// Returns a start of etcd in the text format, with its name if it gets that far, and then `rest`.
+fn start(time: &str, name: Option<&str>, rest: &str) -> String {
+    let name = name.map(|name| format!("I | embed: name = {name}"));
+    let lines = ["I | etcdmain: etcd Version: 3.4.16"].into_iter().chain(name.as_deref()).chain(rest.lines());
+    lines
+        .zip(0..)
+        .map(|(line, at)| format!("2026-04-02 08:{time}.{at}00000 {line}"))
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
+/// Returns the log of the member m1, m2 or m3, which starts and sees a1 elected.
+fn running(time: &str, number: u8) -> String {
+    let rest = format!(
+        "I | raft: a{number} switched to configuration voters=(161 162 163)\n\
+         I | raft: raft.node: a{number} elected leader a1 at term 2"
+    );
+    start(time, Some(&format!("m{number}")), &rest)
+}
+
+const CORRUPT: &str = "C | mvcc/backend: cannot open database (invalid database)";
+const BUSY: &str = "C | etcdmain: bind: address already in use";
+const BAD_FLAG: &str = "flag provided but not defined: -bogus";
+
+fn joined_answers(logs: &[String]) -> Vec<String> {
+    let orders = orders(&Vec::from_iter(logs.iter().map(String::as_str)));
+    orders.iter().map(|order| answer(&analyse(&[&order.join("\n")]))).collect()
+}
+
+#[test]
+fn a_start_under_another_name_begins_another_log_although_time_goes_on() {
+    for joined in
+        joined_answers(&[running("00:01", 1), running("00:01", 2), start("05:00", Some("m3"), CORRUPT)])
+    {
+        assert_mentions(
+            &joined,
+            &["leader(m1)", "The data of m3 seems"],
+            &["m1 crashed", "m2 crashed", UNCLEAR],
+        );
+    }
+}
+
+#[test]
+fn an_anonymous_start_is_only_a_killed_servers_restart_in_its_own_file() {
+    for joined in joined_answers(&[running("00:01", 1), running("00:01", 2), BAD_FLAG.to_owned()]) {
+        assert_mentions(&joined, &["-bogus", "stopped the server in log", UNCLEAR], &["firewall"]);
+    }
+
+    let own = answer(&analyse(&[&[running("00:01", 2), BAD_FLAG.to_owned()].join("\n")]));
+    assert_mentions(&own, &["m2 failed to start"], &[UNCLEAR]);
+}
+
+#[test]
+fn a_failed_start_between_two_runs_of_a_server_is_its_own() {
+    let fixed = [running("00:01", 2), BAD_FLAG.to_owned(), running("01:00", 2)].join("\n");
+    for joined in joined_answers(&[running("00:01", 1), fixed]) {
+        assert_mentions(&joined, &[], &["-bogus", UNCLEAR]);
+    }
+}
+
+#[test]
+fn each_crash_loop_keeps_its_own_error() {
+    let repeat = |times: [&str; 2], name, error| times.map(|time| start(time, name, error)).join("\n");
+    let loops = [repeat(["01:00", "01:10"], None, BUSY), repeat(["01:05", "01:15"], Some("m3"), CORRUPT)];
+    for joined in joined_answers(&[&[running("00:01", 1)], &loops[..]].concat()) {
+        let expected =
+            ["already in use", "Fix the error that stopped the server in log", "The data of m3 seems"];
+        assert_mentions(&joined, &expected, &[]);
+    }
+}
+
+#[test]
+fn an_unclear_failure_is_over_once_every_voter_has_run() {
+    let fixed = [start("00:00", None, BUSY), running("01:00", 2)].join("\n");
+    for joined in joined_answers(&[running("01:00", 1), fixed, running("01:00", 3)]) {
+        assert_mentions(&joined, &["leader(m1)"], &["already in use", "Fix the error"]);
+    }
+}
+
+#[test]
+fn a_member_that_was_added_again_keeps_its_name_and_its_later_lines() {
+    let replaced = [running("00:01", 2), running("01:00", 2).replace("a2", "a4"), start("02:00", None, BUSY)];
+    assert_mentions(&answer(&analyse(&[&replaced.join("\n")])), &["m2 crashed"], &[UNCLEAR]);
+}
+
+#[test]
+fn a_name_that_etcd_rejects_is_not_the_servers() {
+    let error = "C | etcdmain: couldn't find local name \"typo\" in the initial cluster configuration";
+    for name in [Some("typo"), None] {
+        let log = [running("00:01", 2), start("01:00", name, error)].join("\n");
+        assert_mentions(&answer(&analyse(&[&log])), &["Fix the error that stopped m2"], &[]);
+    }
+}
+
+#[test]
+fn a_name_without_an_id_is_the_only_voter_left_unless_another_log_has_that_name() {
+    let leader = running("00:01", 1)
+        + "\n2026-04-02 08:01:00.000000 W | rafthttp: peer a2 became inactive\
+           \n2026-04-02 08:01:00.000000 W | rafthttp: peer a3 became inactive";
+    for (name, servers) in [("m3", 3), ("m2", 4)] {
+        let observed = analyse(&[&leader, &running("00:01", 2), &start("01:00", Some(name), CORRUPT)]);
+        assert_eq!(observed.servers.len(), servers, "{name}");
+    }
+}
+
 #[test]
 fn a_startup_banner_belongs_to_the_log_below_it() {
     let vault = |host: u8| {

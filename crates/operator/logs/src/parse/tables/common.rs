@@ -25,6 +25,15 @@ pub(in crate::parse) const CRITICAL_PHRASES: [&str; 12] = [
     "Entering lame duck mode",
 ];
 
+/// The errors of Go's flag parser, which runs before a program logs anything.
+pub(super) const FIRST_LINES: [&str; 5] = [
+    "flag provided but not defined: -",
+    "flag needs an argument: -",
+    "bad flag syntax: -",
+    "\" for flag -",
+    "invalid boolean value \"",
+];
+
 pub(super) const UNMARKED: Rows = &[
     ("Detected pause in JVM", Stalled),
     // Go's flag parser

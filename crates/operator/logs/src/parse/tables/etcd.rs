@@ -30,7 +30,29 @@ pub(in crate::parse) const DAMAGED_DATA: [&str; 11] = [
     "cannot use none as id",
 ];
 
+/// What etcd may log before its startup banner, or instead of it.
+pub(super) const FIRST_LINES: [&str; 10] = [
+    "server has been already initialized",
+    "configuring peer listeners",
+    "failed to verify flags",
+    "error verifying flags, ",
+    "conflicting environment variable ",
+    "\" for ETCD_",
+    "unexpected error setting up ",
+    "panic: unknown level \"",
+    "panic: unrecognized level: \"",
+    "failed to list data directory",
+];
+
+/// Patterns that capture a configured name that isn't any member's.
+pub(in crate::parse) const REJECTED_NAMES: [&str; 2] =
+    [r#"couldn't find local name "$""#, r#"couldn't find local name \"$\""#];
+
 pub(super) const UNMARKED: Rows = &[
+    (
+        "failed to resolve http*://$ to match&(failed to resolve ",
+        Meaning::Both(&FailedToStart, &Meaning::Unresolved),
+    ),
     ("has already been bootstrapped", LostData),
     // The ways in which a start fails without a fatal level, or before etcd has logged that it's starting.
     ("failed to verify flags", FailedToStart),

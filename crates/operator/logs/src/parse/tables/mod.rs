@@ -19,7 +19,7 @@ mod zookeeper;
 
 pub(super) use cockroachdb::{FIRST_RANGE, GOSSIP, REPLICAS};
 pub(super) use common::{CRITICAL_PHRASES, FATAL_LEVELS};
-pub(super) use etcd::DAMAGED_DATA;
+pub(super) use etcd::{DAMAGED_DATA, REJECTED_NAMES};
 pub(super) use zookeeper::EPOCH;
 
 use super::phrases::{Meaning, Rows, Vocabulary};
@@ -75,13 +75,17 @@ pub(super) const ADDRESSES: [&str; 2] = [
 ];
 
 /// Patterns that capture the writer's configured name, in etcd's lines.
-pub(super) const CONFIGURED_NAMES: [&str; 5] = [
+pub(super) const CONFIGURED_NAMES: [&str; 6] = [
     "local-member-attributes=*{Name:$ ",
     "published {Name:$ ",
     "starting an etcd server& name=$",
+    "closing etcd server& name=$",
     "embed: name = $",
     "etcdserver: name = $",
 ];
+
+/// The phrases that a process may log before its startup banner, or instead of it.
+pub(super) const FIRST_LINES: [&[&str]; 2] = [&etcd::FIRST_LINES, &common::FIRST_LINES];
 
 /// The programs that have their own format for everything they log about elections.
 pub(super) const VOCABULARIES: [&Vocabulary; 12] = [
