@@ -30,11 +30,8 @@ export function renderFigure(figure) {
   const content = plain && bandContent(figure, plain);
   const announcement =
     content && figure.live.isOn ? liveAnnouncement(figure, content) : announcementOf(content);
-  const hasRows = hasTimeline(figure) && !player.info?.comparison && figure.isStoryBarReady;
   const hasFailed = Boolean(figure.notice || figure.opener.failedRequest);
 
-  const timeline = html`
-    <playground-overview .player=${player} .renderKey=${figure.renderKey}></playground-overview>`;
   const loading = html`
     <playground-loading class="wait">Starting the engine…</playground-loading>`;
 
@@ -45,7 +42,6 @@ export function renderFigure(figure) {
       @keydown=${figure.input.onKey} ${figure.box.target}>
       ${parts.has("caption") ? figureNotes(figure, parts, content) : nothing}
       ${figure.isStoryBarReady ? renderPicture(figure, withAnswers(captionTextOf(content), player.frame)) : nothing}
-      ${hasRows ? timeline : nothing}
       ${player.frame || hasFailed ? nothing : loading}
       ${content && figure.isStoryBarReady ? renderBand(figure, content) : nothing}
       ${figure.renderNotice()}
@@ -69,15 +65,16 @@ function renderPicture(figure, caption) {
         ?plain=${keyword(figure.host.getAttribute("labels")) === "plain"}
         @answer=${(/** @type {CustomEvent} */ { detail }) => figure.reportErrors(presenter.answer(detail))}
       ></playground-lanes>`;
-  if (!hasPicture(parts)) return nothing;
+
+  const overview = html`<playground-overview .player=${player} .renderKey=${renderKey}></playground-overview>`;
+  const timeline = hasTimeline(figure) && !info?.comparison ? overview : nothing;
+  if (!hasPicture(parts)) return timeline;
 
   const hasIntervals =
     survey?.needsIntervals && !survey.comparesLogs && parts.has("stage") && parts.has("caption");
   const intervals = html`<playground-intervals .frame=${frame}
     .style=${`--clients:${frame?.clients.length}`}></playground-intervals>`;
-  return html`
-    ${figure.picture.render(parts, caption)}
-    ${hasIntervals ? intervals : nothing}`;
+  return figure.picture.render(parts, caption, [hasIntervals ? intervals : nothing, timeline]);
 }
 
 /**
