@@ -155,7 +155,7 @@ fn a_request_from_the_menu_goes_to_a_server_that_the_client_can_reach() {
 
 #[test]
 fn a_stale_read_is_contrasted_with_the_latest_write_of_any_kind() {
-    for (write, told) in
+    for (write, expected) in
         [("set x=7", "x=7 is saved"), ("cas x 1 7", "cas x 1 7 is done"), ("incr x", "incr x → 2")]
     {
         let run = played(&format!(
@@ -163,6 +163,6 @@ fn a_stale_read_is_contrasted_with_the_latest_write_of_any_kind() {
              partition n2 c2 | n1 n3 c1\nfire n3 election\nrun 200ms\nsubmit c1 -> n3 {write}\nrun 200ms\n\
              submit c2 -> n2 get x\nrun 200ms"
         ));
-        assert_eq!(run.frame().harm.expect(write).clients, format!("Earlier, c1 was told that {told}."));
+        assert_eq!(run.frame().harm.expect(write).clients, format!("Earlier, c1 was told that {expected}."));
     }
 }
