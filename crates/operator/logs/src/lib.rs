@@ -144,6 +144,12 @@ impl Observed {
         Observed::of(logs)
     }
 
+    /// Returns the names in [`Observed::files`], without the logs that were split off from a joined file.
+    pub fn given_files(&self) -> Vec<String> {
+        let starts_a_file = |&log: &usize| self.parts.iter().any(|part| part.after.file == log);
+        (0..self.files.len()).filter(starts_a_file).map(|log| self.files[log].clone()).collect()
+    }
+
     /// Analyses log files that have been streamed in.
     ///
     /// # Errors

@@ -138,7 +138,7 @@ impl Recording {
     /// Returns the description that the page needs for any run.
     pub fn info(&self) -> Info {
         let servers = u8::try_from(self.cluster.len()).unwrap_or(u8::MAX);
-        let info = recorded_info(self.spec, self.observed.files.join(", "), servers);
+        let info = recorded_info(self.spec, self.observed.given_files().join(", "), servers);
         Info { by_hand: self.observed.start.is_none(), ..info }
     }
 

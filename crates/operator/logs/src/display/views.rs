@@ -183,7 +183,7 @@ pub(super) fn view(Recording { observed, arrows, moments, .. }: &Recording) -> O
     };
 
     ObservedView {
-        files: observed.files.clone(),
+        files: observed.given_files(),
         servers: observed.servers.clone(),
         lines: observed.lines.len(),
         arrows: arrows.iter().filter(|arrow| !arrow.is_routine).count(),

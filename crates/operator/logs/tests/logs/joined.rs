@@ -119,6 +119,14 @@ fn a_log_with_only_a_failed_start_is_not_taken_for_the_running_servers() {
     assert_eq!(joined, separate);
 }
 
+#[test]
+fn a_joined_file_is_listed_once() {
+    let joined = [etcd("a1", false, &CUT_OFF), etcd("a2", false, &[SHUTDOWN])].join("\n");
+    let observed = try_analyse(&[&joined, &etcd("a3", false, &[SHUTDOWN])]).expect("the logs are recognised");
+    assert_eq!(observed.files.len(), 3);
+    assert_eq!(observed.given_files(), ["1.log", "2.log"]);
+}
+
 /// Returns a start of etcd in the text format, with its name if it gets that far, and then `rest`.
 fn start(time: &str, name: Option<&str>, rest: &str) -> String {
     let name = name.map(|name| format!("I | embed: name = {name}"));
