@@ -7,6 +7,9 @@ import { fragmentOf } from "../../content/story-address.js";
 
 /** @import { Source } from "../../engine/remote-run.js" */
 
+/** Matches a string with escapes. An escaped quote never starts one, or an unclosed string would be scanned again from each. */
+export const STRING = /(?<!\\)"(?:[^"\\]|\\.)*"/g;
+const STRING_OR_NBSP = new RegExp(`${STRING.source}|\u00a0`, "g");
 /** The elements that can hold a scenario separately from other text. */
 const HOLDERS = "script, template, textarea, pre";
 /** Elements whose text isn't part of the scenario. */
@@ -100,9 +103,7 @@ export function plainText(text) {
  * @param {string} line
  */
 function plainLine(line) {
-  return plainQuotes(line).replace(/"(?:[^"\\]|\\.)*"|\u00a0/g, (found) =>
-    found === "\u00a0" ? " " : found,
-  );
+  return plainQuotes(line).replace(STRING_OR_NBSP, (found) => (found === "\u00a0" ? " " : found));
 }
 
 /**

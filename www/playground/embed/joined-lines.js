@@ -2,6 +2,7 @@
 // everything after its first comment.
 
 import { PROTOCOLS } from "../../content/protocols.js";
+import { STRING } from "./inline.js";
 
 const ADVICE = "If your site minifies HTML, put the scenario in `<pre>`.";
 /** Matches the start of a common line. It includes the value, so that a comment may use the keyword as a word. */
@@ -21,7 +22,7 @@ const LINE_START = [
  */
 export function swallowedLines(line = "") {
   // Quotes are kept, because they mark a caption. `#2` after an action picks a message.
-  const [code, ...comments] = line.replace(/"(?:[^"\\]|\\.)*"/g, '""').split(/^#|#(?!\d)/);
+  const [code, ...comments] = line.replace(STRING, '""').split(/^#|#(?!\d)/);
   // A comment may be one disabled line, or suggest another value for the setting before it.
   const afterFirstWord = comments.join(" ").replace(/^\s*\S+/, "");
   const starts = afterFirstWord.match(new RegExp(`(?<=\\s)(${LINE_START})`, "g")) ?? [];
