@@ -61,7 +61,7 @@ fn format_text(comparison: &Comparison) -> String {
         for GapView { lost, again, answer } in &side.gaps {
             text += &format!("\n{}: leader lost at {}, ", side.name, time(*lost));
             text += &again.map_or("not replaced".to_owned(), |at| format!("new leader at {}", time(at)));
-            text += &answer.map_or(String::new(), |at| format!(", first response at {}", time(at)));
+            text += &answer.map_or_default(|at| format!(", first response at {}", time(at)));
         }
         for lack in &side.lacks {
             text += &format!("\n{}: skipped or had no effect: {lack}", side.name);
@@ -93,7 +93,7 @@ fn table(names: &[String], rows: &[Row<'_>]) -> String {
 
     let columns = names.len() + 1;
     let width = |column: usize| whole.iter().map(|row| cell(row, column).chars().count()).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..columns).map(width).collect();
+    let widths = Vec::from_fn(columns, width);
 
     let line = |row: &Row<'_>| {
         let cells = widths.iter().enumerate().map(|(column, width)| format!("{:<width$}", cell(row, column)));

@@ -79,7 +79,7 @@ fn verify_file(file: &str) -> Outcome {
 
     match outcome {
         Outcome::Passed => {
-            let stuck = opened.run.stuck().map_or(String::new(), |stuck| format!(" ({stuck})"));
+            let stuck = opened.run.stuck().map_or_default(|stuck| format!(" ({stuck})"));
             let others = if others.is_empty() { others } else { format!(" (also violated: {others})") };
             print_styled(&[(GOOD, "ok"), (PLAIN, &format!("    {file}")), (WARNING, &(others + &stuck))]);
             for RightAnswer { line, text } in answers {

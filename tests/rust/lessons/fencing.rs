@@ -62,7 +62,7 @@ impl Storage {
         let value = frame.nodes[0].state.strip_prefix("file=").expect("the file is the only key");
         self.values.push(value.to_owned());
         let client = frame.clients.iter().find(|one| one.name == client).expect("the client exists");
-        client.ops.last().map(|op| op.reply.clone()).unwrap_or_default()
+        client.ops.last().map_or_default(|op| op.reply.clone())
     }
 }
 
@@ -73,7 +73,7 @@ impl Holder {
 
     /// Returns the value that the current step stores.
     fn new_value(&self) -> String {
-        let content = self.known.split_once(':').map_or("", |(_, content)| content);
+        let content = self.known.split_once(':').map_or_default(|(_, content)| content);
         format!("{}:{}", self.token, if self.step == Step::Stamp { content } else { self.client })
     }
 

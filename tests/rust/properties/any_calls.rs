@@ -122,8 +122,7 @@ fn events(run: &mut dyn Run) -> Vec<String> {
 fn lost_as_dropped(line: &str) -> String {
     match line.split_once("do lose ").and_then(|(head, rest)| Some((head, rest.split_once(" (")?))) {
         Some((head, (message, rest))) => {
-            let changes =
-                rest.split_once(") -> ").map_or(String::new(), |(_, changes)| format!(" -> {changes}"));
+            let changes = rest.split_once(") -> ").map_or_default(|(_, changes)| format!(" -> {changes}"));
             format!("{head}do drop {message}{changes}")
         }
         None => line.to_owned(),

@@ -113,7 +113,7 @@ impl<P: Protocol> Watch<P> for Redeliverer<P> {
         let is_taken = self.deliver_to_clone(sim, to, last, false);
         // Skip late duplicates if the server has no leader, because an old message may legitimately give it
         // one. Skip them for FIFO channels too, which never deliver out of order.
-        let status = sim.machines()[to.slot()].core.as_deref().map(Protocol::status).unwrap_or_default();
+        let status = sim.machines()[to.slot()].core.as_deref().map_or_default(Protocol::status);
         let has_leader = status.leader.is_some() || sim.spec().key == Paxos::SPEC.key;
         if has_leader && !sim.spec().is_fifo() {
             for place in last.saturating_sub(LATE)..last {

@@ -61,7 +61,7 @@ pub fn cases(folder: &str) -> Vec<Case> {
         .into_iter()
         .map(|path| {
             let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path:?}: {error}"));
-            let name = path.file_stem().map(|stem| stem.to_string_lossy().into_owned()).unwrap_or_default();
+            let name = path.file_stem().map_or_default(|stem| stem.to_string_lossy().into_owned());
             Case { name, path, text }
         })
         .collect();

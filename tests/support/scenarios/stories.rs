@@ -182,7 +182,7 @@ pub fn action(protocol: &'static str, servers: u8) -> impl Strategy<Value = Stri
     ];
     let submit =
         (1u8..=2, proptest::option::of(node(servers)), operation).prop_map(|(client, to, operation)| {
-            let to = to.map(|to| format!("-> {to} ")).unwrap_or_default();
+            let to = to.map_or_default(|to| format!("-> {to} "));
             format!("submit c{client} {to}{operation}")
         });
     // `wipe` is left out, because invariants aren't expected to hold if a disk loses synced data.

@@ -103,22 +103,17 @@ fn the_json_result_does_not_depend_on_the_thread_count() {
 fn an_interrupted_search_reports_its_progress() {
     use rustix::process::{Pid, Signal, kill_process};
     use std::io::{BufRead as _, BufReader, read_to_string};
+    use std::mem::DropGuard;
     use std::os::unix::process::ExitStatusExt as _;
-    use std::process::{Child, Stdio};
-
-    /// Ends the search if the test fails, because it would otherwise run for hours.
-    struct KillOnDrop(Child);
-
-    impl Drop for KillOnDrop {
-        fn drop(&mut self) {
-            let _ = self.0.kill();
-            let _ = self.0.wait();
-        }
-    }
+    use std::process::Stdio;
 
     let mut command = crate::consensus::consensus(&["explore", "raft", "--runs", "100000000", "--json"]);
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
-    let KillOnDrop(child) = &mut KillOnDrop(command.spawn().expect("the process starts"));
+    // If the test fails, the search would otherwise run for hours.
+    let child = &mut *DropGuard::new(command.spawn().expect("the process starts"), |mut child| {
+        let _ = child.kill();
+        let _ = child.wait();
+    });
 
     // The first line of output shows that the search has started.
     let mut lines = BufReader::new(child.stdout.take().expect("stdout is piped")).lines();

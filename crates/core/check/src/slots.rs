@@ -77,7 +77,7 @@ impl Checker {
     /// Records an acceptance, which only counts once it is on the server's disk.
     pub(crate) fn on_accepted(&mut self, node: NodeId, index: Index, term: Term, content: u64) {
         let same = |acceptance: &Acceptance| acceptance.term == term && acceptance.content == content;
-        let highest = self.accepted.at(index).next().map_or(Term::default(), |(_, newest)| newest.highest);
+        let highest = self.accepted.at(index).next().map_or_default(|(_, newest)| newest.highest);
         // The search can stop once all the older acceptances are from lower terms.
         let mut since = self.accepted.at(index).take_while(|(_, acceptance)| acceptance.highest >= term);
         let known = since.find(|(_, acceptance)| same(acceptance)).map(|(id, _)| id);

@@ -10,7 +10,7 @@ use smallvec::SmallVec;
 use std::sync::Arc;
 
 /// A batch of entries in a message or disk write. A single entry doesn't allocate.
-pub type Entries = SmallVec<[Entry; 1]>;
+pub type Entries = SmallVec<Entry, 1>;
 
 /// The number of entries per chunk.
 const CHUNK: usize = 64;
@@ -160,7 +160,7 @@ impl Log {
 
         // The common case is a single entry, which can be constructed in place.
         match self.entry(from) {
-            Some(entry) if end == from + 1 => Entries::from_buf([entry.clone()]),
+            Some(entry) if end == from + 1 => Entries::from([entry.clone()]),
             _ => self.between(from, end),
         }
     }

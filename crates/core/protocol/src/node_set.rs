@@ -73,7 +73,7 @@ impl NodeSet {
 
     /// The highest id in the set, or 0 if it is empty.
     pub const fn highest(self) -> usize {
-        (u64::BITS - self.0.leading_zeros()) as usize
+        self.0.bit_width() as usize
     }
 
     /// Formats the set for use in a sentence: `n1, n2 and n4`.
@@ -100,11 +100,7 @@ impl NodeSet {
     pub fn iter(self) -> impl Iterator<Item = NodeId> + Clone {
         let mut rest = self.0;
         std::iter::from_fn(move || {
-            if rest == 0 {
-                return None;
-            }
-
-            let slot = u8::try_from(rest.trailing_zeros()).ok()?;
+            let slot = u8::try_from(rest.lowest_one()?).ok()?;
             // Clears the lowest set bit.
             rest &= rest - 1;
             Some(NodeId(slot + 1))

@@ -321,7 +321,7 @@ impl Op {
             Op::Sync { .. } => (Reply::Synced, None),
             Op::Set { value, .. } => (Reply::Stored, Some(value.clone())),
             Op::Append { value, .. } => {
-                let text = format!("{}{value}", current.map_or("", |current| &**current));
+                let text = format!("{}{value}", current.map_or_default(|current| &**current));
                 if text.len() > MAX_VALUE {
                     (Reply::Invalid("the value would be too long"), None)
                 } else {

@@ -493,7 +493,7 @@ impl<P: Protocol> Sim<P> {
 
         let node = self.running(target)?;
         let machine = &self.machines[node.slot()];
-        let status = machine.core.as_deref().map(Protocol::status).unwrap_or_default();
+        let status = machine.core.as_deref().map_or_default(Protocol::status);
 
         if machine.paused {
             refuse(format!("{node} is paused"))

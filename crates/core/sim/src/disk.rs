@@ -12,7 +12,7 @@ use protocol::{Durable as _, Input, Message as _, NodeId, Protocol, Span, Time};
 impl<P: Protocol> Sim<P> {
     /// Completes a server's oldest write as an event of its own.
     pub(crate) fn finish_write<W: Watch<P>>(&mut self, node: NodeId, at: Time, watch: &mut W) {
-        let write = self.machines[node.slot()].writes.front().map(|(write, _)| *write).unwrap_or_default();
+        let write = self.machines[node.slot()].writes.front().map_or_default(|(write, _)| *write);
         let event = self.begin(at, What::Wrote(node, write), Some(Addr::Server(node)), watch);
         self.settle_write(node, watch);
         watch.end(&event, self);

@@ -122,7 +122,7 @@ impl Decoder {
     /// Decodes the first bytes, unless they show that the file isn't text.
     fn begin_text(&mut self, text: &mut String) -> Result<(), Refused> {
         let buffer = std::mem::take(&mut self.buffer);
-        let bytes = buffer.strip_prefix(&LEADING_ZEROS).unwrap_or(&buffer);
+        let bytes = buffer.trim_prefix(&LEADING_ZEROS);
         refuse_binary(bytes)?;
 
         // A byte order mark overrides the encoding, and is removed.

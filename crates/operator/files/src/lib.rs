@@ -200,7 +200,7 @@ fn unquoted(text: &str) -> Option<String> {
 
     let inside = |line: &str| match line.strip_prefix('>').filter(|_| is_quoted) {
         _ if is_fence(line) => String::new(),
-        Some(inside) => inside.strip_prefix(' ').unwrap_or(inside).to_owned(),
+        Some(inside) => inside.trim_prefix(' ').to_owned(),
         None => line.to_owned(),
     };
     Some(text.lines().map(|line| inside(line) + "\n").collect())

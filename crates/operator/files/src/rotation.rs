@@ -8,7 +8,7 @@ const MIN_DATE_DIGITS: usize = 8;
 /// Returns the name that a file had before it was rotated: `etcd.log` for `etcd.log.2.gz`,
 /// `etcd.log-20260301` and `etcd-2026-03-01T12-00-00.000.log`. Any other name is returned unchanged.
 pub fn original_name(name: &str) -> String {
-    let name = name.strip_suffix(".gz").unwrap_or(name);
+    let name = name.trim_suffix(".gz");
     match name.strip_suffix(".log") {
         Some(stem) => format!("{}.log", without_date(stem).unwrap_or(stem)),
         None => without_date(name).or_else(|| without_count(name)).unwrap_or(name).to_owned(),

@@ -103,7 +103,7 @@ impl Splitter {
     fn end_line(&mut self, take: &mut OnLine) {
         self.is_skipping = false;
         let buffer = std::mem::take(&mut self.buffer);
-        self.line(buffer.strip_suffix('\r').unwrap_or(&buffer), take);
+        self.line(buffer.trim_suffix('\r'), take);
         self.lines += 1;
 
         if let Some(objects) = self.objects.as_mut().filter(|objects| !objects.text.is_empty()) {

@@ -225,10 +225,10 @@ fn zone(text: &str) -> (i64, &str) {
         let text = text.trim_start();
         let sign = if text.starts_with('-') { -1 } else { 1 };
         let (hours, rest) = digits(text.strip_prefix(['+', '-'])?, 2)?;
-        let (minutes, rest) = digits(rest.strip_prefix(':').unwrap_or(rest), 2)?;
+        let (minutes, rest) = digits(rest.trim_prefix(':'), 2)?;
         Some((sign * (hours * 60 + minutes) * 60 * SECOND, rest))
     };
-    found().unwrap_or((0, text.strip_prefix('Z').unwrap_or(text)))
+    found().unwrap_or((0, text.trim_prefix('Z')))
 }
 
 #[cfg(test)]

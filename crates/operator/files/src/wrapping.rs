@@ -185,7 +185,7 @@ fn plain(text: &str) -> String {
     while let Some((before, after)) = rest.split_once("\u{1b}[") {
         clean.push_str(before);
         rest = after.trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, ';' | '?'));
-        rest = rest.strip_prefix(|c: char| c.is_ascii_alphabetic()).unwrap_or(rest);
+        rest = rest.trim_prefix(|c: char| c.is_ascii_alphabetic());
     }
     clean.push_str(rest);
     clean.replace('\u{a0}', " ")
@@ -273,8 +273,7 @@ fn name(text: &str) -> Option<Layer<'_>> {
     let bracket = bracket.filter(|(_, inside)| inside.starts_with(['I', 'W', 'E', 'F'])).filter(is_timed);
 
     // Tables have the host in their first or last column.
-    let cell =
-        text.split_once(",\"").map(|(name, inside)| (name, inside.strip_suffix('"').unwrap_or(inside)));
+    let cell = text.split_once(",\"").map(|(name, inside)| (name, inside.trim_suffix('"')));
 
     // Tools that tail several pods put the container name after the pod name.
     let pod = text.split_once(' ').and_then(|(name, rest)| {

@@ -119,7 +119,7 @@ pub(crate) fn read(
     let process = position.map(|position| fields.swap_remove(position));
     let process = process.map(|(_, value)| value).filter(|value| *value != Datum::Nothing);
     let Some(process) = process.as_ref().and_then(Datum::text).filter(|name| !name.is_empty()) else {
-        let found = process.map_or(String::new(), |other| format!("; found {other}"));
+        let found = process.map_or_default(|other| format!("; found {other}"));
         return Err((format!("expected process: a number or a name{found}").into(), None));
     };
 

@@ -174,7 +174,7 @@ impl History {
         };
         drawn.bars.retain(|(index, bar)| *index >= from || bar.to.is_some() || bar.effect.is_some());
 
-        let roles = bad_response.map(|bad_response| roles(&calls.indexes, bad_response)).unwrap_or_default();
+        let roles = bad_response.map_or_default(|bad_response| roles(&calls.indexes, bad_response));
         let mut clients: Vec<u32> = Vec::new();
         let mut bars = Vec::new();
         for (index, bar) in drawn.bars {

@@ -63,7 +63,7 @@ pub(crate) fn value(text: &str) -> String {
 /// Joins the first few names with commas. Returns `None` if there are none.
 fn listed(mut names: impl Iterator<Item = String>) -> Option<String> {
     let first = names.by_ref().take(MAX_NAMED).reduce(|one, other| format!("{one}, {other}"))?;
-    Some(first + names.next().map_or("", |_| " and others"))
+    Some(first + names.next().map_or_default(|_| " and others"))
 }
 
 impl History {
@@ -80,7 +80,7 @@ impl History {
         let (judgement, mut text) = match &doubt {
             _ if is_violated => {
                 let violation = self.contradiction(&bad_responses, &mut first);
-                let doubt = doubt.as_ref().map_or(String::new(), |doubt| format!("\n{doubt}"));
+                let doubt = doubt.as_ref().map_or_default(|doubt| format!("\n{doubt}"));
                 (Judgement::NotLinearizable, format!("not linearizable: {violation}{doubt}"))
             }
             Some(doubt) if bad_responses.is_empty() => (Judgement::Unknown, format!("unknown: {doubt}")),
@@ -142,7 +142,7 @@ impl History {
         let held = self.keys.iter().zip(&self.initial_values).filter(|_| self.is_in_use);
         let held = held
             .filter_map(|(key, first)| Some(format!("{} {}", clipped(&key.name), value(first.as_ref()?))));
-        text + &listed(held).map_or(String::new(), |held| format!("\ninitial values: {held}"))
+        text + &listed(held).map_or_default(|held| format!("\ninitial values: {held}"))
     }
 
     /// Describes the first line that couldn't be used, if there is one.

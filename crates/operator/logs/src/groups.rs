@@ -234,7 +234,8 @@ impl Selection {
 
     /// Splits the lines by container, if two containers claim the same server ID.
     fn by_container(&self, is_requested: bool, sources: &[String]) -> Option<Partition> {
-        let source = |line: &Line| line.source.checked_sub(1).map_or("", |source| sources[source].as_str());
+        let source =
+            |line: &Line| line.source.checked_sub(1).map_or_default(|source| sources[source].as_str());
         let mut sources_by_server: BTreeMap<NodeId, BTreeSet<&str>> = BTreeMap::new();
         for line in self.files.iter().flatten().filter(|line| line.source > 0) {
             sources_by_server.entry(line.server).or_default().insert(source(line));
@@ -279,7 +280,7 @@ impl Selection {
                 let new: BTreeSet<NodeId> =
                     line.servers().map(|server| *server).filter(|server| !servers.contains(server)).collect();
                 if servers.len() + new.len() > MAX_SERVERS {
-                    let text = too_many(new.first().map_or("", |server| self.names.id(*server)));
+                    let text = too_many(new.first().map_or_default(|server| self.names.id(*server)));
                     self.skipped.push(SkippedLine { location: line.location, column: 1, text });
                     return false;
                 }

@@ -222,7 +222,7 @@ impl Names {
         if let Some(state) = self.states.get_mut(&self.writer) {
             let is_replaced = std::mem::take(&mut state.is_restarting) && has_changed;
             // If an older ID comes back, several servers wrote these lines.
-            state.replacement = Some(server).filter(|_| is_replaced || state.replacement == Some(server));
+            state.replacement = (is_replaced || state.replacement == Some(server)).then_some(server);
         }
     }
 
@@ -351,8 +351,8 @@ impl Names {
         };
 
         // Two steps are needed if a writer is known by its ID, and that ID by an address.
-        let mut resolved: Vec<_> =
-            (0..self.ids.len()).map(|index| Some(follow_alias(follow_alias(node(index))))).collect();
+        let mut resolved =
+            Vec::from_fn(self.ids.len(), |index| Some(follow_alias(follow_alias(node(index)))));
 
         for (writer, placeholder) in &self.placeholders {
             let servers = resolve_all(self.identified.get(writer).into_iter().flatten(), &resolved);
@@ -463,7 +463,7 @@ impl Names {
 
         let count = slots.iter().max().map_or(0, |last| last + 1);
         let filler = |slot| Identity { id: node(slot).to_string(), name: None, is_file_name: false };
-        let mut ordered: Vec<Identity> = (0..count).map(filler).collect();
+        let mut ordered = Vec::from_fn(count, filler);
         for (identity, slot) in identities.into_iter().zip(&slots) {
             ordered[*slot] = identity;
         }

@@ -101,7 +101,7 @@ impl Lines {
                 // A pasted ping summary starts with its own `rtt`.
                 let separator = if rest.starts_with("min/") { ' ' } else { '=' };
                 let words = input::words(&format!("{keyword}{separator}{rest}")).join(" ");
-                let value = words.split_once('=').map_or("", |(_, value)| value);
+                let value = words.split_once('=').map_or_default(|(_, value)| value);
                 self.entries.push((number, Entry::Setting(key, value.to_owned())));
             }
         }

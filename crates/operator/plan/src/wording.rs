@@ -103,7 +103,7 @@ pub(crate) fn verdict(study: &Study, advice: Advice) -> String {
         )
     };
     let outcome = |value: u32| {
-        let median = study.row(value).percentile(50).map(failover).unwrap_or_default();
+        let median = study.row(value).percentile(50).map_or_default(failover);
         format!("With {}, writes stop for about {median}.", system.label(value))
     };
 

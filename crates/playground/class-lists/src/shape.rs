@@ -67,7 +67,7 @@ pub(crate) fn has_header(table: &Table) -> bool {
     let first = &table.header;
     let rows = sample(table);
     let shapes = |column| (Shape::of(first.cell(column)), Shape::of_column(&rows, column));
-    let columns: Vec<(Shape, Shape)> = (0..first.cells.len()).map(shapes).collect();
+    let columns = Vec::from_fn(first.cells.len(), shapes);
 
     let lacks_link = columns.iter().zip(&first.cells).any(|((_, below), cell)| {
         let word = cell.split_whitespace().next().unwrap_or_default();

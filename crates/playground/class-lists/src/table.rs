@@ -27,7 +27,7 @@ pub(crate) struct Record {
 
 impl Record {
     pub(crate) fn cell(&self, column: usize) -> &str {
-        self.cells.get(column).map_or("", String::as_str)
+        self.cells.get(column).map_or_default(String::as_str)
     }
 
     /// Returns the text of the cells that aren't blank.

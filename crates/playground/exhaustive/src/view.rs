@@ -123,7 +123,7 @@ fn describe(request: &SearchRequest, bounds: &Bounds, extent: &Extent) -> String
         Copies::One => "delayed, reordered or lost",
         Copies::Many => "delayed, reordered, lost or duplicated any number of times",
     };
-    let ticks = bounds.ticks.map_or_else(String::new, |max| {
+    let ticks = bounds.ticks.map_or_default(|max| {
         let verb = if max == 1 { "doesn't" } else { "don't" };
         format!(", {} that {verb} raise the {}", counted(max.into(), "timeout"), spec.term)
     });

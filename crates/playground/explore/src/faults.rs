@@ -138,7 +138,7 @@ impl<P: Protocol> Walk<P> {
         let mut end = |chance: u32| random.pick(&all).copied().filter(|_| random.percent(chance));
         let from = end(60);
         let to = end(60);
-        let kind = Some(Kind::Protocol(kind)).filter(|_| random.percent(80));
+        let kind = random.percent(80).then_some(Kind::Protocol(kind));
 
         self.make(Move::Hold(MessageHold { kind, from, to }));
         None

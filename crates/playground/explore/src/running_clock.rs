@@ -32,7 +32,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     fn pass_time(&mut self, random: &mut Random) {
-        let mut some = |of: &[u64]| random.pick(of).copied().map(Span::ms).unwrap_or_default();
+        let mut some = |of: &[u64]| random.pick(of).copied().map_or_default(Span::ms);
         let span = some(&SPANS);
         let limit = some(&MAX_WAITS);
 

@@ -278,5 +278,5 @@ fn concerns(step: &Move, node: NodeId) -> bool {
 fn without(servers: usize, gone: usize) -> Names {
     let name =
         |slot: usize| NodeId(u8::try_from(if slot > gone { slot } else { slot + 1 }).unwrap_or(u8::MAX));
-    Names { servers: (0..servers).map(name).collect(), clients: Vec::<ClientId>::new() }
+    Names { servers: Vec::from_fn(servers, name), clients: Vec::<ClientId>::new() }
 }

@@ -71,7 +71,7 @@ fn by_appearance(best: &FailingSchedule, servers: usize) -> Vec<NodeId> {
     }
 
     let position = |slot: usize| order.iter().position(|node| node.slot() == slot).unwrap_or(slot);
-    (0..servers).map(|slot| NodeId(u8::try_from(position(slot) + 1).unwrap_or(u8::MAX))).collect()
+    Vec::from_fn(servers, |slot| NodeId(u8::try_from(position(slot) + 1).unwrap_or(u8::MAX)))
 }
 
 fn client_of(step: &Move) -> Option<ClientId> {

@@ -58,7 +58,7 @@ pub(crate) fn highest_report<P: Shared>(
 ) {
     fx.check(|| {
         let clause = clause(PHASE_2A, P::ADOPT_REPORTED_VALUE);
-        let scope = slot.map_or_else(String::new, |slot| format!(" for slot {slot}"));
+        let scope = slot.map_or_default(|slot| format!(" for slot {slot}"));
         match highest {
             Some(Proposal { ballot, value }) => clause
                 .passed(format!("highest report{scope} is {value}, from ballot {ballot}"), "must propose it"),

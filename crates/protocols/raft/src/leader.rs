@@ -86,7 +86,7 @@ impl Raft {
         let index = self.log.last_index() + 1;
         let term = self.current_term;
         fx.fact(|| Fact::Proposed { term, index, content: content.hash() });
-        self.append(Entries::from_buf([Entry { term, content }]), fx);
+        self.append(Entries::from([Entry { term, content }]), fx);
 
         let waits_for_disk = self.options.leader_writes_first && fx.obeys(WriteBeforeSending { index });
         if !waits_for_disk {

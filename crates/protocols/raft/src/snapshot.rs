@@ -54,7 +54,7 @@ impl Raft {
             state_machine = without::snapshot_keeps_sessions(self);
         }
         let (configured_at, members) = self.configurations.at(index);
-        let members = Some(members).filter(|_| configured_at > 0 && fx.obeys(SnapshotKeepsMembers));
+        let members = (configured_at > 0 && fx.obeys(SnapshotKeepsMembers)).then_some(members);
 
         fx.fact(|| Fact::Compacted { index });
         self.configurations.compact(index);

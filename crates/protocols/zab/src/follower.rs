@@ -10,7 +10,7 @@ use crate::narrate;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::rules::{Cause, NoLeaderNoFollower};
 use crate::snapshot::Snapshot;
-use protocol::{Command, Index, NodeId, Prefix, Term};
+use protocol::{Command, Index, NodeId, Term};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -132,7 +132,7 @@ impl Zab {
     /// transactions after it. The common prefix is kept. Anything in this server's own snapshot is committed,
     /// so it is always part of that prefix.
     pub(crate) fn plan_to_adopt(&self, snapshot: Option<Arc<Snapshot>>, mut txns: Vec<Txn>) -> SyncPlan {
-        let last = snapshot.as_ref().map_or_else(Prefix::default, |snapshot| snapshot.last);
+        let last = snapshot.as_ref().map_or_default(|snapshot| snapshot.last);
         let dropped = self.snapshot_index();
         if last.index > dropped && self.history.hash_at(last.index) != Some(last.hash) {
             return SyncPlan { snapshot, keep: last.index, txns };

@@ -98,7 +98,7 @@ impl History {
 
     /// The zxid of the last transaction, or (0,0) if there is none.
     pub fn last_zxid(&self) -> Zxid {
-        self.segments.last().map_or_else(Zxid::default, |segment| segment.zxid_at(self.last_index()))
+        self.segments.last().map_or_default(|segment| segment.zxid_at(self.last_index()))
     }
 
     /// Returns the zxid at `index`. Returns (0,0) for index 0, past the end, and for all compacted
@@ -109,7 +109,7 @@ impl History {
         }
 
         let before = self.segments.partition_point(|segment| segment.first <= index);
-        before.checked_sub(1).map_or_else(Zxid::default, |segment| self.segments[segment].zxid_at(index))
+        before.checked_sub(1).map_or_default(|segment| self.segments[segment].zxid_at(index))
     }
 
     /// Returns the last index whose zxid is at most `zxid`, or 0 if there is none or it has been compacted.

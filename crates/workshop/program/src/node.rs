@@ -269,7 +269,7 @@ impl Protocol for Program {
             id: self.id,
             term: state.term(),
             role: ROLES[usize::from(state.role())].name,
-            note: vote.map_or_else(String::new, |vote| format!("voted {vote}")),
+            note: vote.map_or_default(|vote| format!("voted {vote}")),
             facts: self.facts_from(display::variables),
             commit: state.commit(),
             applied: state.memory.applied,

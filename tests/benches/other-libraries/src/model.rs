@@ -13,7 +13,7 @@ use std::sync::{Mutex, MutexGuard};
 struct State {
     servers: [u16; 3],
     /// The messages in flight, in ascending order.
-    envelopes: SmallVec<[u16; 16]>,
+    envelopes: SmallVec<u16, 16>,
     commands: u8,
     crashes: u8,
 }
@@ -69,7 +69,7 @@ impl Model for Cluster {
     }
 
     fn next_state(&self, last: &State, step: Step) -> Option<State> {
-        let mut state = State { envelopes: SmallVec::from_slice(&last.envelopes), ..*last };
+        let mut state = State { envelopes: SmallVec::from(&last.envelopes[..]), ..*last };
         state.servers[step.node.slot()] = step.server;
         match step.cause {
             Move::Deliver(envelope) => {

@@ -45,7 +45,7 @@ pub struct Step {
     pub node: NodeId,
     pub cause: Move,
     pub server: u16,
-    pub sent: SmallVec<[u16; 8]>,
+    pub sent: SmallVec<u16, 8>,
 }
 
 /// Distinct values, numbered in the order they were first seen.
@@ -124,7 +124,7 @@ impl Steps {
 
         let node = after.id;
         let server = self.servers.number(after);
-        let sent: SmallVec<_> = sent.into_iter().map(|envelope| self.envelopes.number(envelope)).collect();
+        let sent: SmallVec<_, _> = sent.into_iter().map(|envelope| self.envelopes.number(envelope)).collect();
         (server != number || !sent.is_empty()).then_some(Step { node, cause, server, sent })
     }
 

@@ -46,8 +46,8 @@ impl Order {
         }
 
         let count = boundaries.len();
-        let next = (0..count).map(|slot| (slot + 1) % count).collect();
-        let previous = (0..count).map(|slot| (slot + count - 1) % count).collect();
+        let next = Vec::from_fn(count, |slot| (slot + 1) % count);
+        let previous = Vec::from_fn(count, |slot| (slot + count - 1) % count);
         Order { boundaries, next, previous, slots }
     }
 

@@ -172,7 +172,7 @@ impl<const F: bool> Harness<F> {
     /// Returns the inputs that a server has received since it booted.
     pub(crate) fn diary(&self, node: u8) -> Vec<&str> {
         let core = self.sim.machines()[usize::from(node) - 1].core.as_deref();
-        core.map(|toy| toy.diary.iter().skip(1).map(String::as_str).collect()).unwrap_or_default()
+        core.map_or_default(|toy| toy.diary.iter().skip(1).map(String::as_str).collect())
     }
 
     /// Returns the pings and pongs that a server has received, without their times.

@@ -62,7 +62,7 @@ fn stale_value(operations: &[Operation], read: &Operation) -> Option<usize> {
 fn joined(operations: &[Operation]) -> String {
     let rows = |&Operation { client, is_write, value, from, until, .. }: &Operation| {
         let f = if is_write { "set" } else { "get" };
-        let value = value.map_or(String::new(), |value| value.to_string());
+        let value = value.map_or_default(|value| value.to_string());
         format!("invoke,{client},{f},x,{value},{from}\nok,{client},{f},x,{value},{until}\n")
     };
     HEADER.to_owned() + &String::from_iter(operations.iter().map(rows))

@@ -400,7 +400,7 @@ impl Collector<'_> {
     }
 
     fn servers_without_data(&self) -> BTreeMap<NodeId, Position> {
-        self.open.map(|open| open.symptoms.lost_data.clone()).unwrap_or_default()
+        self.open.map_or_default(|open| open.symptoms.lost_data.clone())
     }
 
     fn lost_data(&self) -> Vec<Finding> {

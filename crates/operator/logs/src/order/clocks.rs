@@ -108,7 +108,7 @@ impl Clocks {
             if writers.contains(&server) { shifts[clock_of[server]].saturating_sub(median) } else { 0 }
         };
         let groups = clock_of.iter().map(|clock| groups[*clock]).collect();
-        Clocks { shifts: (0..servers).map(shift).collect(), evidence: largest.map(|(_, line)| line), groups }
+        Clocks { shifts: Vec::from_fn(servers, shift), evidence: largest.map(|(_, line)| line), groups }
     }
 }
 

@@ -103,7 +103,7 @@ impl RecentErrors {
         let mut text = String::new();
         if buffer.entries.len() == MAX_ERRORS {
             // Reusing the oldest entry's string avoids an allocation for each line.
-            text = buffer.entries.pop_front().map(|oldest| oldest.text).unwrap_or_default();
+            text = buffer.entries.pop_front().map_or_default(|oldest| oldest.text);
             buffer.has_overflowed = true;
         }
 
@@ -188,7 +188,7 @@ impl RecentErrors {
 
 /// Returns a line's first word if it may be the name of a container or pod, and otherwise an empty string.
 fn collector_prefix(text: &str) -> &str {
-    let name = text.strip_prefix('[').unwrap_or(text);
+    let name = text.trim_prefix('[');
     if name.starts_with(|c: char| c.is_ascii_lowercase()) {
         name.split([' ', '=', ':']).next().unwrap_or("")
     } else {

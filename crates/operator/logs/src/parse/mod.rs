@@ -319,7 +319,7 @@ impl Logs {
     fn enforce_limit(&mut self) -> Result<(), String> {
         if self.retained > MAX_LINES && self.groups.len() > 1 && self.wanted.is_none() {
             let busiest = self.groups.iter().max_by_key(|(_, group)| group.weight);
-            let wanted = self.wanted.insert(busiest.map(|(name, _)| name.clone()).unwrap_or_default());
+            let wanted = self.wanted.insert(busiest.map_or_default(|(name, _)| name.clone()));
             for (_, group) in self.groups.iter_mut().filter(|(name, _)| *name != wanted) {
                 *group = GroupLines::default();
             }

@@ -66,7 +66,7 @@ fn match_prefix<'a>(mut pattern: &str, mut text: &'a str) -> Option<Match<'a>> {
         let length = match wildcard {
             '#' => text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len()),
             '$' if literal.is_empty() => {
-                text = text.strip_prefix('"').unwrap_or(text);
+                text = text.trim_prefix('"');
                 name_length(text)
             }
             '%' if literal.is_empty() => list_length(text)?,

@@ -243,8 +243,7 @@ impl Parser<'_> {
         }
 
         let mut peers = self.servers(&ids)?;
-        let voters =
-            pattern::find_any(vocabulary.voters, text).map(|found| found.servers).unwrap_or_default();
+        let voters = pattern::find_any(vocabulary.voters, text).map_or_default(|found| found.servers);
         line.listed_voters = self.servers(&voters)?;
         self.names.narrow_writer(&line.listed_voters, &peers);
         if let Meaning::Ineligible(NotVoter) | Meaning::Both(Meaning::Ineligible(NotVoter), _) = meaning {

@@ -107,7 +107,7 @@ impl Event<'_> {
         let to = if to.is_empty() { own } else { self.server(to)? };
         let (Some(from), Some(to)) = (self.server(from)?, to) else { return Ok(()) }; // ignore clients
         let kind = Kind::named(kind).ok_or_else(|| other_protocol(kind))?;
-        let fields = fields.strip_suffix('}').unwrap_or(fields);
+        let fields = fields.trim_suffix('}');
         self.line(to).message = Some((Direction::Received, message(kind, from, to, fields)));
         Ok(())
     }
@@ -220,7 +220,7 @@ fn message(kind: Kind, from: NodeId, to: NodeId, fields: &str) -> Message {
     message.granted = value("vote_granted").or(value("success")).map(|granted| granted == "true");
     message.match_index = number("match_index");
 
-    let entries = fields.split_once("entries ").map_or("", |(_, entries)| entries);
+    let entries = fields.split_once("entries ").map_or_default(|(_, entries)| entries);
     let entries = entries.split(", leader_commit ").next().unwrap_or_default();
     let entries = entries.split_inclusive("), ").filter_map(entry).collect();
     message.entries = (kind == Kind::AppendEntries).then_some(entries);

@@ -242,7 +242,7 @@ impl Writer<'_> {
         match how {
             Departure::LostQuorum => format!("{} its quorum and {step_down}", tense.pick("loses", "lost")),
             Departure::HigherTerm { from } => {
-                let from = from.map_or(String::new(), |peer| format!(" from {}", self.name(peer)));
+                let from = from.map_or_default(|peer| format!(" from {}", self.name(peer)));
                 format!("{} a higher term{from} and {step_down}", tense.pick("sees", "saw"))
             }
             Departure::Transferred(to) => format!(
@@ -276,7 +276,7 @@ impl Writer<'_> {
 
     /// Returns ", most recently at 12:00:01.250", or an empty string if the line has no timestamp.
     pub(super) fn most_recently(&self, line: Citation) -> String {
-        self.logs.cited(line).at.map_or(String::new(), |_| format!(", most recently at {}", self.when(line)))
+        self.logs.cited(line).at.map_or_default(|_| format!(", most recently at {}", self.when(line)))
     }
 
     pub(super) fn open_questions(&self) -> Vec<String> {
@@ -315,10 +315,10 @@ impl Writer<'_> {
 
 /// Returns ` (“message”)`, or an empty string.
 pub(super) fn parenthesised(quote: Option<&Quote>) -> String {
-    quote.map_or(String::new(), |quote| format!(" (“{}”)", quote.message))
+    quote.map_or_default(|quote| format!(" (“{}”)", quote.message))
 }
 
 /// Returns " (connection refused)", or an empty string.
 pub(super) fn link_error(error: Option<&LinkError>) -> String {
-    error.map_or(String::new(), |error| format!(" ({})", error.description))
+    error.map_or_default(|error| format!(" ({})", error.description))
 }

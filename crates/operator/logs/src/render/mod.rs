@@ -120,5 +120,5 @@ fn duration(micros: u64) -> String {
 
 /// Returns " in term 3", or an empty string if the term is unknown.
 pub(crate) fn in_term(term: Option<u64>) -> String {
-    term.map_or(String::new(), |term| format!(" in term {term}"))
+    term.map_or_default(|term| format!(" in term {term}"))
 }

@@ -202,7 +202,7 @@ impl Observed {
         let first =
             (0..self.lines.len()).map(Citation::Line).min_by_key(|line| time(line).unwrap_or(i64::MAX));
         let last = (0..self.lines.len()).map(Citation::LastRepeat).max_by_key(time);
-        [first, last].map(|line| line.map(|line| self.when_cited(line)).unwrap_or_default())
+        [first, last].map(|line| line.map_or_default(|line| self.when_cited(line)))
     }
 
     fn quote(&self, citation: Citation) -> String {

@@ -57,9 +57,8 @@ impl Writer<'_> {
                 "the logs are too large to check more than the busiest Raft group".to_owned()
             }
             Unchecked::AllInvariants => {
-                let ignored = self
-                    .ignored_fields()
-                    .map_or(String::new(), |fields| format!(" (ignored fields: {fields})"));
+                let ignored =
+                    self.ignored_fields().map_or_default(|fields| format!(" (ignored fields: {fields})"));
                 format!("no invariant could be checked, which takes at least currentTerm and role{ignored}")
             }
         };

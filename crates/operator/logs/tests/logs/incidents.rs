@@ -6,7 +6,7 @@ use crate::{analyse, assert_mentions, diagnose};
 /// Returns the answer and the next step.
 fn summary(logs: &[&str]) -> String {
     let answer = analyse(logs).answer();
-    format!("{} {}", answer.text(), answer.advice.map(|advice| advice.text).unwrap_or_default())
+    format!("{} {}", answer.text(), answer.advice.map_or_default(|advice| advice.text))
 }
 
 /// Returns the start of an etcd log, in which a1 is elected by a1, a2 and a3 (161 to 163 in decimal).

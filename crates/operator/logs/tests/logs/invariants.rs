@@ -19,7 +19,7 @@ fn violations(lines: &[&str]) -> (Vec<&'static str>, usize, String) {
     let keys = observed.verdict.violations.iter().map(|violation| violation.rule.rule().key).collect();
     let first = observed.verdict.violations.first();
     let line = first.map_or(0, |violation| observed.lines[violation.position].location.line);
-    (keys, line, first.map(|violation| observed.describe(violation)).unwrap_or_default())
+    (keys, line, first.map_or_default(|violation| observed.describe(violation)))
 }
 
 /// Asserts that the last line violates a rule, and that the rule is checked and holds with `instead` in its

@@ -11,7 +11,7 @@ const UNCLEAR: &str = "unclear which server wrote";
 /// Returns the whole answer, with the logs called by their numbers.
 fn answer(observed: &Observed) -> String {
     let logs::Answer { advice, open_questions, .. } = observed.answer();
-    let advice = advice.map(|advice| advice.text).unwrap_or_default();
+    let advice = advice.map_or_default(|advice| advice.text);
     let text =
         [brief(&observed.summary()), observed.answer().text(), advice, open_questions.concat()].join("\n");
     let names = observed.files.iter().enumerate().rev();

@@ -137,9 +137,8 @@ impl Builder {
 
         // Stored plans may count all regions in a city as one, and give round trips accordingly.
         let by_place = merged(&self.plan.sites, Location::synonym_key);
-        let by_region = merged(&self.plan.sites, |location| {
-            Some(location.region).filter(|_| location.kind != NameKind::City)
-        });
+        let by_region =
+            merged(&self.plan.sites, |location| (location.kind != NameKind::City).then_some(location.region));
 
         let is_too_many = self.plan.sites.len() > MAX_SITES;
         if let Some((sites, groups)) = [by_place, by_region].into_iter().find(|(sites, _)| fits(sites)) {
@@ -176,7 +175,7 @@ impl Builder {
         for name in plan.sites.iter().filter(|site| site.location.is_none()).map(|site| &site.key) {
             let guess = suggestion(name, known_names());
             if plan.sites.len() > 1 && !has_round_trips {
-                let guess = guess.map_or(String::new(), |guess| format!(" (did you mean {guess}?)"));
+                let guess = guess.map_or_default(|guess| format!(" (did you mean {guess}?)"));
                 let error = format!(
                     "unknown region “{name}”{guess}; to use your own regions, give the round trips between \
                      them in milliseconds, as in rtt=23"

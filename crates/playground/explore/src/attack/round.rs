@@ -243,7 +243,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
         self.read_anywhere();
         if self.random.percent(self.style.wait) {
-            let span = self.random.pick(&WAITS).copied().map(Span::ms).unwrap_or_default();
+            let span = self.random.pick(&WAITS).copied().map_or_default(Span::ms);
             self.make(Move::Wait(span));
         }
     }
@@ -485,7 +485,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let exchange = Exchange {
             group: self.group_by(leader, size, |_, node| preferred >> node.slot() & 1 == 0),
             since: if self.random.percent(chance::INCLUDE_WHOLE_ROUND) { self.round_began } else { since },
-            holds_acks_for: Some(leader).filter(|_| self.random.percent(chance::HOLD_ACKS)),
+            holds_acks_for: self.random.percent(chance::HOLD_ACKS).then_some(leader),
             limit: if self.random.percent(chance::CUT_SHORT) {
                 1 + self.random.below(MAX_BRIEF_DELIVERIES)
             } else {

@@ -100,7 +100,7 @@ fn servers(line: &str, quoted: bool) -> Vec<&str> {
     let plain = parts.flat_map(|(_, part)| {
         part.split('{').enumerate().map(|(index, piece)| match index {
             0 => piece,
-            _ => piece.split_once('}').map_or("", |(_, after)| after),
+            _ => piece.split_once('}').map_or_default(|(_, after)| after),
         })
     });
 

@@ -49,7 +49,7 @@ pub(super) fn written(
     let print_lines = |lines: &[Line]| print(&Scenario { lines: lines.to_vec(), ..rewritten.clone() }, spec);
     let header = print_lines(&[]);
     let whole = print_lines(&rewritten.lines[kept..]);
-    let added = whole.strip_prefix(&header).unwrap_or(&whole).trim_start_matches('\n');
+    let added = whole.trim_prefix(&header).trim_start_matches('\n');
     Ok(format!("{}{added}", up_to(source, own.places.get(kept).map(|place| place.line), kept == 0)))
 }
 

@@ -155,7 +155,7 @@ fn cell_view(
         hue: session.trace.colour(cell.term),
         kind: match cell.snapshot_from {
             Some(_) => ContentKind::Snapshot,
-            None => content.map(ContentKind::of).unwrap_or_default(),
+            None => content.map_or_default(ContentKind::of),
         },
         chip: content.and_then(chip).unwrap_or_else(|| cell.text.clone()),
         text: cell.text,

@@ -33,7 +33,7 @@ pub(crate) fn actions(session: &RunSession, target: &str) -> Vec<ActionView> {
             _ => {
                 let client =
                     session.cluster().clients().iter().find(|client| client.id.to_string() == target);
-                client.map_or_else(Vec::new, |client| menu.client(client))
+                client.map_or_default(|client| menu.client(client))
             }
         },
     }
@@ -254,7 +254,7 @@ impl Menu<'_> {
     fn message(&self, id: u32) -> Vec<ActionView> {
         let Some(reference) = self.session.cluster().reference(id) else { return Vec::new() };
         let deliver = print_action(&Action::Deliver(reference), self.session.spec());
-        let message = deliver.split_once(' ').map(|(_, message)| message).unwrap_or_default();
+        let message = deliver.split_once(' ').map_or_default(|(_, message)| message);
         vec![
             self.entry("Deliver it now", deliver.clone()),
             self.entry("Drop it", format!("drop {message}")),

@@ -61,7 +61,7 @@ pub(crate) fn difference(session: &RunSession, other: &str) -> Result<Difference
 fn unanswered(session: &RunSession) -> String {
     let mut operations = session.cluster().clients().iter().flat_map(|client| client.operations.iter());
     let open = operations.find(|operation| operation.ended_at.is_none());
-    open.map_or_else(String::new, |operation| {
+    open.map_or_default(|operation| {
         format!("{}'s “{}” still has no answer.", operation.command.client(), operation.command.op())
     })
 }

@@ -61,7 +61,7 @@ impl<'a> EventSummary<'a> {
         let row = message_id.and_then(|id| messages.get(id));
         let ended = row.and_then(|row| row.end.map(|(_, _, fate)| (row, fate)));
 
-        let name = record.lane.map(|lane| lane_name(session, lane)).unwrap_or_default();
+        let name = record.lane.map_or_default(|lane| lane_name(session, lane));
         EventSummary { session, position, record, name, ended, message_id, action }
     }
 
@@ -293,9 +293,8 @@ impl<'a> EventSummary<'a> {
 
         let is_commit = |mark: &&Mark| [MarkKind::Committed, MarkKind::Applied].contains(&mark.kind);
         let commit = self.marks().filter(is_commit).last();
-        commit.map_or_else(String::new, |mark| {
-            format!("{name} marks entry {} as {}.", mark.value, spec.committed_word())
-        })
+        commit
+            .map_or_default(|mark| format!("{name} marks entry {} as {}.", mark.value, spec.committed_word()))
     }
 
     /// Returns the reply that this server sent, if the event delivered a request for its vote.

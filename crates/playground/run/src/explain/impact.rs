@@ -337,7 +337,7 @@ impl<'a> Scene<'a> {
 
         let mut votes = self.violations.iter().filter(|vote| vote.promise.starts_with("vote-once-a-"));
         let voter = votes.find(|vote| vote.witnesses[0].era == term).map(|vote| name_of(&vote.witnesses[0]));
-        let term_text = term.map(|term| format!("{} {term}", self.cluster.spec().term)).unwrap_or_default();
+        let term_text = term.map_or_default(|term| format!("{} {term}", self.cluster.spec().term));
         let how = |otherwise: &str| {
             voter.map_or_else(|| otherwise.to_owned(), |voter| format!("{voter} voted for both."))
         };
@@ -495,7 +495,7 @@ impl<'a> Scene<'a> {
 
         let is_named = |node: &&&NodeFrame| {
             violation.witnesses.iter().any(|one| {
-                let pair = one.command.as_ref().map(stored).unwrap_or_default();
+                let pair = one.command.as_ref().map_or_default(stored);
                 name_of(one) == node.name && self.holds(&node.name, &pair)
             })
         };
@@ -516,7 +516,7 @@ impl<'a> Scene<'a> {
 
     fn keys(&self, node: &NodeFrame) -> Vec<String> {
         let view = self.server(&node.name).and_then(Server::view);
-        view.map_or_else(Vec::new, |view| view.state.into_iter().map(|(key, _)| key).collect())
+        view.map_or_default(|view| view.state.into_iter().map(|(key, _)| key).collect())
     }
 }
 

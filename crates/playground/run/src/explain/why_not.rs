@@ -26,15 +26,13 @@ pub(crate) fn reasons_not_yet(session: &RunSession, expr: &Expr) -> Vec<String> 
         Expr::Field { of: Target::Node(node), field: Field::Commit } => {
             let status = cluster_view.server(*node).and_then(Server::status);
             let behind = status.filter(|status| status.commit < status.last);
-            behind.map(|status| cluster_view.not_committed(*node, status.commit + 1)).unwrap_or_default()
+            behind.map_or_default(|status| cluster_view.not_committed(*node, status.commit + 1))
         }
         Expr::Client { client, field: ClientField::Outcome(k) | ClientField::Reply(k) } => {
             let operations = &cluster_view.cluster.clients()[client.slot()].operations;
             let index = usize::try_from(*k).ok().and_then(|k| k.checked_sub(1));
             let operation = index.and_then(|index| operations.get(index));
-            operation
-                .map(|operation| cluster_view.no_answer(Addr::Client(*client), operation))
-                .unwrap_or_default()
+            operation.map_or_default(|operation| cluster_view.no_answer(Addr::Client(*client), operation))
         }
         _ => Vec::new(),
     }

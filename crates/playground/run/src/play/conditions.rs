@@ -35,7 +35,7 @@ impl<'a> ConditionContext<'a> {
     }
 
     fn facts(&self, node: NodeId) -> Vec<FactView> {
-        self.of_server(node).map(Server::facts).unwrap_or_default()
+        self.of_server(node).map_or_default(Server::facts)
     }
 }
 

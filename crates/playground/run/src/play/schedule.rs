@@ -33,7 +33,7 @@ pub(crate) fn times(like: &ScriptRunner, scenario: &Scenario) -> Vec<Time> {
         runner.play_to_line(scenario, line + 1);
         runner.cluster.now()
     };
-    (0..scenario.lines.len()).map(line_done).collect()
+    Vec::from_fn(scenario.lines.len(), line_done)
 }
 
 /// Adjusts a scenario to keep the timing of another run of the same lines, whose completion times are in
@@ -215,7 +215,7 @@ pub(super) fn end_where_broken(
 
     let broken = scratch.checker.violations();
     let first = broken.iter().find(|violation| violation.promise == key);
-    let words = first.map_or_else(String::new, |violation| describe_violation(violation, invariant.name));
+    let words = first.map_or_default(|violation| describe_violation(violation, invariant.name));
     scenario.lines.extend([
         Line::Until { condition: Expr::Violated(key.to_owned()), within: limits::SPAN },
         Line::Caption(as_caption(&words)),

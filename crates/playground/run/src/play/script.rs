@@ -420,7 +420,7 @@ impl ScriptRunner {
 
         let (cluster, mut fan_out) = self.cluster_and_fan_out(record_to);
         let done = cluster.act(action, &mut fan_out);
-        self.refusal = done.err().map(|refusal| refusal.to_string()).unwrap_or_default();
+        self.refusal = done.err().map_or_default(|refusal| refusal.to_string());
         if !self.refusal.is_empty() && !tolerant {
             self.fail(self.refusal.clone());
         }

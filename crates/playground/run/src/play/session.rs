@@ -599,7 +599,7 @@ impl RunSession {
         let mut writer = TraceLineWriter::default();
         let mut lines = Vec::new();
         for position in from..to {
-            writer.action = self.action_in(position).map_or_else(String::new, PastAction::trace_text);
+            writer.action = self.action_in(position).map_or_default(PastAction::trace_text);
             writer.record_statuses(&*replay.cluster);
             replay.advance(&self.scenario, Time(u64::MAX), usize::MAX, RecordTo::Custom(&mut writer));
             lines.push(std::mem::take(&mut writer.line));

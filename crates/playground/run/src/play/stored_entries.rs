@@ -73,7 +73,7 @@ impl StoredEntries {
                 }
             }
             Fact::Applied { index, content } => {
-                let term = log.at(index).map(|entry| entry.term).unwrap_or_default();
+                let term = log.at(index).map_or_default(|entry| entry.term);
                 self.applied.at(index).get_or_insert(Entry { term, content });
             }
             _ => {}

@@ -222,7 +222,7 @@ impl Recorder for Tally {
         let led = self.leader_changes.last().and_then(|change| change.leader);
         if leads != led {
             let previous = led.and_then(|node| cluster.server(node));
-            let fault = previous.map_or("", |previous| fault_of(previous, event, has_new_cut));
+            let fault = previous.map_or_default(|previous| fault_of(previous, event, has_new_cut));
             self.leader_changes.push(LeaderChange { at: self.now, leader: leads, fault });
         }
     }

@@ -9,7 +9,7 @@ use protocols::PROTOCOLS;
 /// bookkeeping of `run-each-command-once` and only matter once a command is retried.
 fn trace(run: &mut dyn Run, count: u32) -> Vec<String> {
     let is_session = |part: &&str| {
-        let item = part.strip_prefix("data ").unwrap_or(part);
+        let item = part.trim_prefix("data ");
         item.starts_with('c') && matches!(item.split(' ').nth(1), Some("ran" | "since"))
     };
     let without_sessions = |line: &String| line.split(", ").filter(|part| !is_session(part)).collect();

@@ -63,7 +63,7 @@ fn a_message_in_flight_ends_at_its_due_time_on_the_timeline() {
     let now = run.at().0;
     let frame = run.frame();
     let window = run.window(0, now, 800, Scale::Time).window;
-    let ends = window.messages.chunks_exact(8).map(|row| row[4]);
+    let ends = window.messages.as_chunks::<8>().0.iter().map(|row| row[4]);
     assert_eq!(ends.collect::<Vec<_>>(), frame.messages.iter().map(|one| one.due_at).collect::<Vec<_>>());
     assert!(frame.messages.iter().all(|one| one.due_at > now), "the messages are still in flight");
 }
@@ -80,7 +80,8 @@ fn refusals_are_flagged_in_the_frame_and_on_the_timeline() {
             let frame = run.frame();
             let window = run.window(0, now, 800, Scale::Time).window;
             for message in frame.messages {
-                let row = window.messages.chunks_exact(8).find(|row| row[0] == u64::from(message.id));
+                let row =
+                    window.messages.as_chunks::<8>().0.iter().find(|row| row[0] == u64::from(message.id));
                 assert!(row.is_none_or(|row| (row[5] & 16 != 0) == message.refusal), "{message:?}");
                 assert_eq!(message.refusal, message.label.contains(no), "{message:?}");
                 refusals += u32::from(message.refusal);

@@ -311,7 +311,7 @@ impl Lockstep<'_> {
 
 /// Returns the term and leadership that a lane shows at `x`, or `None` if it shows the server as down.
 fn lane_at(lanes: &[u64], lane: u64, x: u64) -> Option<(String, bool)> {
-    let row = lanes.chunks_exact(8).rfind(|row| row[0] == lane && (row[1]..=row[2]).contains(&x));
+    let row = lanes.as_chunks::<8>().0.iter().rfind(|row| row[0] == lane && (row[1]..=row[2]).contains(&x));
     let Some(&[_, _, _, number, role, flags, owner, _]) = row else { panic!("lane {lane} has a gap at {x}") };
     let term = if owner == 0 { number.to_string() } else { format!("{number}.{owner}") };
     (flags & DOWN == 0).then_some((term, role == LEADING))

@@ -22,7 +22,9 @@ fn printed(card: &StepCard) -> String {
     let fields = |fields: &[playground::MessageField]| {
         fields
             .iter()
-            .map(|field| format!("{}{} {}", field.name, field.addition_to.map_or("", |_| "†"), field.value))
+            .map(|field| {
+                format!("{}{} {}", field.name, field.addition_to.map_or_default(|_| "†"), field.value)
+            })
             .collect::<Vec<_>>()
             .join(", ")
     };
@@ -218,7 +220,7 @@ fn a_step_that_succeeds_does_not_end_with_a_rule_about_refusing() {
     for protocol in ["raft", "paxos", "multi-paxos", "zab"] {
         for card in cards(&mut *played(protocol, script)) {
             let is_refusal = card.checks.iter().any(|check| check.outcome == CheckOutcome::Failed);
-            let rule = card.rule.map_or("", |rule| rule.words);
+            let rule = card.rule.map_or_default(|rule| rule.words);
             assert!(is_refusal || !rule.contains(" refuses "), "{rule}\n{}", printed(&card));
         }
     }

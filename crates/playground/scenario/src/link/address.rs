@@ -152,7 +152,7 @@ fn is_program(text: &str) -> bool {
 fn game(text: &str) -> Result<Option<Address>, LinkError> {
     let Some(named) = text.strip_prefix("build-") else { return Ok(None) };
     let (protocol, rest) = split_while(named, |c| c.is_ascii_lowercase());
-    let (edition, value) = split_while(rest.strip_prefix('-').unwrap_or(rest), |c| c.is_ascii_digit());
+    let (edition, value) = split_while(rest.trim_prefix('-'), |c| c.is_ascii_digit());
     if !PROTOCOLS.contains(&protocol) || !is_after_name(value) {
         return Ok(None);
     }

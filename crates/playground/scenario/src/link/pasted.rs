@@ -20,7 +20,7 @@ pub(super) fn fragment(pasted: &str) -> &str {
 
     let url = pasted.find("://").map_or(pasted, |start| &pasted[start..]);
     if let Some(original) = behind_proofpoint(url) {
-        return original.split_once(['*', '#']).map_or("", |(_, fragment)| fragment);
+        return original.split_once(['*', '#']).map_or_default(|(_, fragment)| fragment);
     }
 
     if let Some((_, fragment)) = url.split_once('#').or_else(|| pasted.split_once('#')) {

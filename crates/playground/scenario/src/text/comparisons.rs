@@ -116,7 +116,7 @@ impl Parser<'_> {
 
                 let digits = word.trim_start_matches(|c: char| !c.is_ascii_digit());
                 let near = servers.iter().find(|server| server.get(1..) == Some(digits));
-                let hint = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
+                let hint = near.map_or_default(|near| format!("; did you mean `{near}`?"));
                 Some((format!("unknown server `{}`{hint}", suggest::excerpt(&word)), self.expected_server()))
             }
             ValueKind::Word(words) => (!words.contains(&word.as_str()))

@@ -586,6 +586,6 @@ impl Parser<'_> {
 
     /// Consumes a required bracket.
     pub(super) fn bracket(&mut self, bracket: &str) -> ParseResult<()> {
-        if self.cursor.eat(bracket) { Ok(()) } else { Err(self.cursor.unexpected(&format!("`{bracket}`"))) }
+        self.cursor.eat(bracket).ok_or_else(|| self.cursor.unexpected(&format!("`{bracket}`")))
     }
 }

@@ -105,8 +105,7 @@ impl Parser<'_> {
                 self.cursor.word();
                 if !self.cursor.eat_here(".") {
                     let message = "missing follower number".into();
-                    let role =
-                        self.role_like(word).map_or(String::new(), |role| format!(", or the role `{role}`"));
+                    let role = self.role_like(word).map_or_default(|role| format!(", or the role `{role}`"));
                     let expected = format!("follower.1, follower.2 and so on{role}");
                     return Err(self.cursor.error(at, message, &expected));
                 }

@@ -384,7 +384,7 @@ fn saturating_u8(number: u64) -> u8 {
 impl Parser<'_> {
     /// Consumes a required keyword.
     pub(super) fn keyword(&mut self, word: &str) -> ParseResult<()> {
-        if self.cursor.eat_word(word) { Ok(()) } else { Err(self.cursor.unexpected(&format!("`{word}`"))) }
+        self.cursor.eat_word(word).ok_or_else(|| self.cursor.unexpected(&format!("`{word}`")))
     }
 
     /// Parses the initial membership. Listing every server is the default, which is stored as the empty set.

@@ -31,7 +31,7 @@ pub(crate) fn unknown_fact(owner: &str, key: &str, facts: &[&str]) -> String {
 
 /// Returns a message suffix that suggests the closest known word, or an empty string.
 pub fn did_you_mean(word: &str, known: &[&str]) -> String {
-    nearest(word, known).map_or(String::new(), |near| format!("; did you mean `{near}`?"))
+    nearest(word, known).map_or_default(|near| format!("; did you mean `{near}`?"))
 }
 
 /// Returns the closest known word if its edit distance is at most one or at most a third of its length.

@@ -1,5 +1,7 @@
 //! Checks that links are short and stable, and that malformed links are rejected safely.
 
+use std::assert_matches;
+
 use crate::common::{TOY, specs};
 use proptest::prelude::*;
 use scenario::{Expr, Line, link, parse, print};
@@ -157,7 +159,7 @@ fn encoding_fails_if_the_link_would_be_too_long() {
     });
     scenario.lines = noise.map(|words| Line::Caption(words.collect())).collect();
     let error = link::encode(&scenario, &TOY, 0);
-    assert!(matches!(error, Err(link::LinkError::TooLong(_))), "{error:?}");
+    assert_matches!(error, Err(link::LinkError::TooLong(_)));
 }
 
 proptest! {

@@ -57,7 +57,7 @@ impl MultiPaxos {
             state_machine = without::snapshot_keeps_sessions(self);
         }
 
-        let ballot = self.held(last_slot).map(|held| held.ballot).unwrap_or_default();
+        let ballot = self.held(last_slot).map_or_default(|held| held.ballot);
         fx.fact(|| Fact::Compacted { index: last_slot });
         self.save_snapshot(Arc::new(Snapshot { last_slot, ballot, state_machine }), true, fx);
     }

@@ -1,5 +1,7 @@
 //! Tests for [`Server`], the entry point without the simulator.
 
+use std::assert_matches;
+
 use raft::{
     Answer, ClientId, Command, Durable, Entry, Input, NodeId, Op, Output, Reply, Role, Server, Timer,
 };
@@ -61,7 +63,7 @@ fn a_single_server_saves_a_command_before_it_answers() {
     driver.give(1, Input::Timeout(Timer::Election));
 
     let outputs = driver.servers[0].0.step(increment(1));
-    assert!(matches!(outputs[..], [Output::Save(_), Output::Answer { .. }]), "{outputs:?}");
+    assert_matches!(outputs[..], [Output::Save(_), Output::Answer { .. }]);
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! Tests for log compaction and InstallSnapshot (Raft §7, Fig. 13; dissertation §5.1) that the scenarios
 //! don't cover.
 
+use std::assert_matches;
+
 use crate::cluster::Cluster;
 use protocol::{Fact, Message as _, NodeId, Op, Protocol as _, RuleId, Term};
 use raft::{InstallSnapshot, InstallSnapshotReply, Message, SnapshotOutcome};
@@ -118,7 +120,7 @@ fn a_chunk_of_an_installed_snapshot_is_acknowledged_again() {
 
     for chunk in [chunk(&cluster, 2), older] {
         let outcome = send(&mut cluster, chunk);
-        assert!(matches!(outcome, SnapshotOutcome::Installed { match_index: 3, .. }), "{outcome:?}");
+        assert_matches!(outcome, SnapshotOutcome::Installed { match_index: 3, .. });
     }
 }
 

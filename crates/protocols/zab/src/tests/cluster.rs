@@ -48,7 +48,7 @@ impl Cluster {
     /// Delivers the oldest message on a link and returns its label, or an empty string if there is none.
     pub(super) fn deliver(&mut self, from: u8, to: u8) -> String {
         let flight = self.network().into_iter().find(|flight| (flight.from, flight.to) == (from, to));
-        flight.map_or(String::new(), |flight| {
+        flight.map_or_default(|flight| {
             self.arrive(&flight);
             flight.message.label()
         })

@@ -63,7 +63,7 @@ fn title(session: &RunSession, cards: &[StepCard]) -> String {
     let all = |part: &dyn Fn(&StepCard) -> Option<String>| distinct(cards.iter().filter_map(part).collect());
     let actors = all(&|card| card.actor.clone());
     let senders = all(&|card| Some(card.message.as_ref()?.from.clone()));
-    let kind = cards[0].message.as_ref().map_or("", |message| message.kind);
+    let kind = cards[0].message.as_ref().map_or_default(|message| message.kind);
 
     match what(&cards[0]) {
         What::Delivered(_) => match (&actors[..], &senders[..]) {

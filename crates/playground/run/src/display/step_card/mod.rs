@@ -82,10 +82,7 @@ fn card_of(session: &RunSession, replay: &mut ScriptRunner, event: u32) -> (Step
         title: title(session, event, &recorder, fired),
         message: recorder.arrival.as_ref().map(|arrival| context.past(&arrival.message.message())),
         sent_ids: std::mem::take(&mut recorder.sent_ids),
-        fields: recorder
-            .arrival
-            .map(|arrival| aftermath.fields(arrival.kind, arrival.fields))
-            .unwrap_or_default(),
+        fields: recorder.arrival.map_or_default(|arrival| aftermath.fields(arrival.kind, arrival.fields)),
         checks,
         changes: Vec::new(),
         timers: Vec::new(),

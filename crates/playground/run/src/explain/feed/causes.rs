@@ -373,6 +373,6 @@ impl<'a> Why<'a> {
         self.rule = cause.or(departures.first()).map(|(_, (_, firing))| firing.rule);
 
         let invariant = spec.promises.iter().find(|invariant| invariant.key == violation.promise);
-        self.note = invariant.map_or("", |invariant| invariant.words);
+        self.note = invariant.map_or_default(|invariant| invariant.words);
     }
 }

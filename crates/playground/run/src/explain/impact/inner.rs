@@ -161,9 +161,8 @@ pub(crate) fn inner_sentences(violation: &Violation, spec: &ProtocolSpec, quorum
         return [String::new(), format!("{}.", violation.text), String::new()];
     };
 
-    let term_text = |witness: &check::Witness| {
-        witness.era.map(|term| format!("{} {term}", spec.term)).unwrap_or_default()
-    };
+    let term_text =
+        |witness: &check::Witness| witness.era.map_or_default(|term| format!("{} {term}", spec.term));
     let quorum = || format!("A {}", quorums.noun());
     let values = [
         ("$a", one.place.map_or_else(quorum, |place| place.to_string())),

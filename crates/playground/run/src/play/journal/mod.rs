@@ -184,7 +184,7 @@ pub(crate) struct ServerState {
 
 impl ServerState {
     pub(crate) fn term(&self) -> Term {
-        self.status.map(|status| status.acting_term).unwrap_or_default()
+        self.status.map_or_default(|status| status.acting_term)
     }
 
     /// Counts servers against the quorum that this one needs to become the leader.

@@ -1,5 +1,7 @@
 //! Checks what the headline and the feed say about clusters that don't recover, and about runs that reach a limit.
 
+use std::assert_matches;
+
 use super::{headline, open, played, text_of};
 use playground::{KeyEventKind, Run, Time};
 
@@ -93,7 +95,7 @@ fn a_catch_up_is_reported_however_the_server_fell_behind() {
 fn a_new_member_is_reported_to_have_received_a_snapshot() {
     let script = "fire n1 election\nrun 300ms\nsnapshot n1\nadd n4\nrun 1s";
     let rows = catch_ups(played("raft\nservers 4\nmembers n1 n2 n3", script).as_mut());
-    assert!(matches!(&rows[..], [row] if row.ends_with("after receiving n1's snapshot.")), "{rows:?}");
+    assert_matches!(&rows[..], [row] if row.ends_with("after receiving n1's snapshot."));
 }
 
 #[test]
@@ -178,7 +180,7 @@ fn discarded_entries_are_still_reported_after_a_restart_with_a_long_log() {
     let events = run.feed(0, usize::MAX).events;
     let discards = events.iter().filter(|event| event.kind == KeyEventKind::Truncated);
     let sentences: Vec<String> = discards.map(|event| text_of(&event.sentence)).collect();
-    assert!(matches!(&sentences[..], [only] if only.contains("x=2") && only.contains("42")), "{sentences:?}");
+    assert_matches!(&sentences[..], [only] if only.contains("x=2") && only.contains("42"));
 }
 
 /// Returns the rows that say that a new leader filled a gap.

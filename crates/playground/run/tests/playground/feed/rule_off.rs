@@ -48,7 +48,7 @@ type KeyEvent = (KeyEventKind, u32, Vec<String>);
 fn scenario(protocol: &str, rule: Option<&str>) -> String {
     let timeout =
         if ["raft", "multi-paxos"].contains(&protocol) { "option election-timeout-max 1200ms\n" } else { "" };
-    let without = rule.map(|key| format!("without {key}\n")).unwrap_or_default();
+    let without = rule.map_or_default(|key| format!("without {key}\n"));
     format!("consensus 1\nprotocol {protocol}\nservers 5\nclients 2\nseed 16\n{timeout}{without}")
 }
 

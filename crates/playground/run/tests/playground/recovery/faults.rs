@@ -28,7 +28,7 @@ pub(crate) fn storm(spec: &ProtocolSpec, seed: u64, settings: &str) -> Storm {
     let mut random = Random(seed);
     let servers = 3 + random.below(3);
     let flexible = flexible_quorums(spec, servers, &mut random);
-    let quorums = flexible.map_or(String::new(), |[first, second]| {
+    let quorums = flexible.map_or_default(|[first, second]| {
         format!("option phase-1-quorum {first}\noption phase-2-quorum {second}\n")
     });
     let drawn = spec.options.iter().filter(|option| !keeps_default(spec, option));

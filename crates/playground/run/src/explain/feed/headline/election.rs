@@ -24,7 +24,7 @@ impl<'a> Draft<'a> {
                     .iter()
                     .map(|(node, count)| format!("{node} has {}", count.voters().len()))
                     .collect();
-                let needed = votes.first().map(|(_, count)| count.needed()).unwrap_or_default();
+                let needed = votes.first().map_or_default(|(_, count)| count.needed());
                 let template = narrator
                     .in_general("A candidate needs {0} to vote for it, but {1}.")
                     .unwrap_or("Of the votes so far, {1}.");

@@ -34,7 +34,7 @@ impl Draft<'_> {
             None if self.has_quorum() => (kind, "{0}, but a {1} is still connected."),
             None => (HeadlineKind::NoQuorum, "{0}, and no server reaches a {1}."),
         };
-        let leader = leader.map(|leader| leader.id).unwrap_or_default();
+        let leader = leader.map_or_default(|leader| leader.id);
         self.title(kind, template, &[&fault, &self.narrator.quorum(), &leader]);
         true
     }

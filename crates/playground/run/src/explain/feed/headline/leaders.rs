@@ -111,8 +111,7 @@ impl Draft<'_> {
                 let retried = entry.content.command().filter(|_| *is_retry);
                 self.reported.extend(write.filter(|_| *is_retry).map(|event| event.id));
 
-                let whose =
-                    retried.map(|command| format!("{}'s retry of ", command.client())).unwrap_or_default();
+                let whose = retried.map_or_default(|command| format!("{}'s retry of ", command.client()));
                 let template = if narrator.spec.slots {
                     "{0} leads {1} and got {3}{2} chosen."
                 } else {

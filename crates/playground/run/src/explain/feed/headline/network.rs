@@ -42,7 +42,7 @@ impl<'a> Draft<'a> {
         let has_cut = self.last_action().is_some_and(is_cut) && self.is_partitioned();
         let stranded = journal.servers.iter().filter(|server| server.is_running && self.lacks_quorum(server));
         // A server on the leader's side only lacks a quorum if it hasn't learned of a membership change.
-        let with_leader = leader.map(|leader| leader.reach).unwrap_or_default();
+        let with_leader = leader.map_or_default(|leader| leader.reach);
         let stranded = NodeSet::of(stranded.map(|server| server.id)).difference(with_leader);
         if !has_cut || stranded.is_empty() || journal.is_stalled {
             return false;
