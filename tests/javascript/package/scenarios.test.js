@@ -10,6 +10,8 @@ import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { link, verify } from "../../../www/package/cli/scenarios.js";
 import { expandWildcards } from "../../../www/package/cli/wildcards.js";
 
+const CLI = fileURLToPath(new URL("../../../www/package/cli.js", import.meta.url));
+
 const folder = mkdtempSync(path.join(tmpdir(), "scenarios-"));
 afterAll(() => rm(folder, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
@@ -58,8 +60,7 @@ test("a picture never replaces its own scenario", () => {
   const [scenario, picture] = [write("drawn.scenario"), path.join(folder, "drawn.svg")];
   linkSync(scenario, picture);
 
-  const cli = fileURLToPath(new URL("../../../www/package/cli.js", import.meta.url));
-  const { status, stderr } = spawnSync(process.execPath, [cli, "picture", scenario, picture]);
+  const { status, stderr } = spawnSync(process.execPath, [CLI, "picture", scenario, picture]);
   expect([status, String(stderr)]).toEqual([2, expect.stringContaining("also reads this file")]);
   expect(readFileSync(scenario, "utf8")).toBe("consensus 1\nprotocol raft\n");
 });
@@ -85,4 +86,15 @@ test("a wildcard matches a link to a folder", () => {
   symlinkSync(bob, linked, "junction");
 
   expect(expandWildcards(path.join(folder, "class", "*"))).toEqual([ann, linked]);
+  expect(expandWildcards(path.join(folder, "class", "*", "*.js"))).toHaveLength(2);
+});
+
+test("a wildcard that starts above the working folder also matches inside it", () => {
+  write("weeks/2/passes.scenario");
+  const cwd = path.dirname(write("weeks/1/fails.scenario", "expect leader\n"));
+
+  for (const weeks of ["..", path.dirname(cwd)]) {
+    const pattern = path.join(weeks, "*", "*.scenario");
+    expect(spawnSync(process.execPath, [CLI, "verify", pattern], { cwd }).status, pattern).toBe(1);
+  }
 });

@@ -1,8 +1,6 @@
 // Expands the wildcards in a list of files, because the shells of Windows don't.
 
-import { existsSync } from "node:fs";
-import path from "node:path";
-import { convertPathToPattern, globSync } from "tinyglobby";
+import fs from "node:fs"; // a named import of `globSync` would fail on an old Node before its version is checked
 
 /**
  * Expands the wildcards in a path: `*` stands for part of a name, and `**` for any number of folders. A link, or an
@@ -11,15 +9,11 @@ import { convertPathToPattern, globSync } from "tinyglobby";
  * @returns {string[]}
  */
 export function expandWildcards(argument) {
-  if (!argument.includes("*") || argument.includes("://") || existsSync(argument)) return [argument];
+  if (!argument.includes("*") || argument.includes("://") || fs.existsSync(argument)) return [argument];
 
-  const pattern = argument.split("*").map(convertPathToPattern).join("*");
-  const options = { absolute: path.isAbsolute(argument), onlyFiles: false, expandDirectories: false };
-  // The library lists what is in a linked folder, but not the link itself, which may be a student's submission.
-  const folders = globSync(`${pattern}/*`, options).map((inside) => path.dirname(inside));
-  // A folder is matched with a trailing slash.
-  const found = globSync(pattern, options).map((match) => match.replace(/\/$/, ""));
-
-  const matches = new Set([...found, ...folders].map((match) => path.normalize(match)));
-  return matches.size > 0 ? [...matches].sort() : [argument];
+  // Only `*` is special. An opening brace can't be escaped, so it matches any one character.
+  const pattern = argument.replace(/[[?(]/g, "[$&]").replaceAll("{", "?");
+  // A student's submission may be a linked folder.
+  const matches = fs.globSync(pattern, { followSymlinks: true });
+  return matches.length > 0 ? matches.sort() : [argument];
 }
