@@ -5,12 +5,11 @@
 // and recompiled whenever their Rust sources change.
 
 import path from "node:path";
-import { checkNode, installPackages } from "./prepare.mjs";
+import { installPackages } from "./prepare.mjs";
 import { serveOptions } from "./serve/options.mjs";
 import { main, say, target, UserError } from "./tools.mjs";
 
 await main(async (args) => {
-  checkNode();
   const { isDev, address } = serveOptions(args);
   await installPackages();
 

@@ -32,7 +32,6 @@ export const sizesPlugin = {
     if (!id.endsWith(QUERY)) return undefined;
     const file = id.slice(0, -QUERY.length);
     const version = `${file} ${statSync(file).mtimeMs}`;
-    if (!cache.has(version)) cache.set(version, sizeOf(file));
-    return `export default ${cache.get(version)}`;
+    return `export default ${cache.getOrInsertComputed(version, () => sizeOf(file))}`;
   },
 };

@@ -5,6 +5,7 @@
 
 import { createReadStream } from "node:fs";
 import path from "node:path";
+import { debounce } from "node:util";
 import compression from "compression";
 import { ENGINE_NAMES } from "../build/engine.mjs";
 import { pictures } from "../build/pictures.mjs";
@@ -46,13 +47,13 @@ export function enginesPlugin() {
       const builds = new Builds("dev-wasm");
       middlewares.use(serveStates(builds)).use(servePictures(builds)).use(serveFiles);
       httpServer?.once("listening", () => builds.rebuild());
-      /** @type {NodeJS.Timeout | undefined} */
-      let timer;
+      const reload = debounce(
+        () => builds.rebuild().then(() => ws.send({ type: "full-reload" })),
+        DEBOUNCE_MS,
+      );
       watcher.add(SOURCES).on("all", (_event, file) => {
         if (isStray(file)) return;
-        if (!SOURCES.some((source) => file === source || file.startsWith(source + path.sep))) return;
-        clearTimeout(timer);
-        timer = setTimeout(() => builds.rebuild().then(() => ws.send({ type: "full-reload" })), DEBOUNCE_MS);
+        if (SOURCES.some((source) => file === source || file.startsWith(source + path.sep))) reload();
       });
     },
   };

@@ -20,7 +20,7 @@ export function notices() {
     const files = readdirSync(folder).filter((file) => NOTICE.test(file));
     const texts = files.map((file) => readFileSync(path.join(folder, file), "utf8").trim());
     for (const text of texts.length ? texts : [`${license} (the crate doesn't include a licence file).`])
-      crates.set(text, [...(crates.get(text) ?? []), `${name} ${version} (${license})`]);
+      crates.getOrInsert(text, []).push(`${name} ${version} (${license})`);
   }
   const parts = [...crates].map(([text, names]) => `## ${names.join(", ")}\n\n${text}\n`);
   const packages = readFileSync(at("www", "dist", "licences.md"), "utf8");

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { buildCli } from "../cargo.mjs";
-import { at, isEntryPoint, main, output, say } from "../tools.mjs";
+import { at, main, output, say } from "../tools.mjs";
 import { CARGO_CAMPAIGN } from "./runners.mjs";
 import { formatTally, NONE } from "./tally.mjs";
 
@@ -39,7 +39,7 @@ export async function games() {
   return tally;
 }
 
-if (isEntryPoint(import.meta))
+if (import.meta.main)
   await main(async () => {
     const tally = await games();
     console.log(`\n${formatTally(tally)}`);

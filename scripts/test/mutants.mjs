@@ -8,7 +8,7 @@ import { HARMLESS, MISSED } from "../../tests/javascript/workshop/surviving-muta
 import { THREADS } from "../../www/workshop/cli/threads.js";
 import { attackWith, DEFAULT_SCHEDULES } from "../../www/workshop/program/coordinator.js";
 import { buildEngines } from "../build/engine.mjs";
-import { at, isEntryPoint, main, say } from "../tools.mjs";
+import { at, main, say } from "../tools.mjs";
 import { formatTally, NONE } from "./tally.mjs";
 
 /** A harmless mutant uses its whole budget, so it gets a small one. That still catches a mistaken entry. */
@@ -38,7 +38,7 @@ export async function mutants(names = Object.keys(CORRECT_EXAMPLES)) {
   return tally;
 }
 
-if (isEntryPoint(import.meta))
+if (import.meta.main)
   await main(async (args) => {
     const tally = await mutants(args.length > 0 ? args : undefined);
     console.log(`\n${formatTally(tally)}`);

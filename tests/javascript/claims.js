@@ -239,7 +239,7 @@ export function falseClaimsIn({ text, picture }, played, from, to = Number.POSIT
   let subject;
   let unclaimed = "";
 
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const [match, check] = claimAt(text, at) ?? [];
     if (!match) {
       unclaimed += text[at];

@@ -23,8 +23,7 @@ const trials = new Map();
 export function trialFor({ rounds }, n, number) {
   const round = rounds[n - 1];
   const card = round.cards[number - 1];
-  if (!trials.has(card ?? round)) trials.set(card ?? round, play(ask, round, card));
-  return trials.get(card ?? round);
+  return trials.getOrInsertComputed(card ?? round, () => play(ask, round, card));
 }
 
 export async function storyFor(subject, n) {

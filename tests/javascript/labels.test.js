@@ -43,8 +43,7 @@ const kinds = (texts) => new Set(texts).size;
 const layouts = new Map();
 function layoutFor(frame, width, height) {
   const key = `${width} ${height} ${layoutKey(frame, STORY)}`;
-  if (!layouts.has(key)) layouts.set(key, computeLayout(frame, STORY, width, height));
-  return layouts.get(key);
+  return layouts.getOrInsertComputed(key, () => computeLayout(frame, STORY, width, height));
 }
 
 /** Checks a frame at the sampled stage sizes, and adds any problems to `seen`. */

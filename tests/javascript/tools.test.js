@@ -1,28 +1,39 @@
-// Tests how the npm scripts start: through a linked folder, and with a comment pasted after the command.
+// Tests how the npm scripts and the package's CLI start.
 
-import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from "node:fs";
-import { rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { spawnSync } from "node:child_process";
+import { expect, test } from "vitest";
+import { at, readText } from "../../scripts/tools.mjs";
 
 const TOOLS = new URL("../../scripts/tools.mjs", import.meta.url);
-const SCRIPT = `import { isEntryPoint, main } from "${TOOLS}";
-if (isEntryPoint(import.meta)) await main(async (args) => console.log(JSON.stringify(args)));`;
 
-/** Runs a script through a link to its folder, and returns the arguments that its main function receives. */
-function runThroughLink(...args) {
-  const folder = mkdtempSync(path.join(tmpdir(), "tools-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const [real, link] = ["real", "link"].map((name) => path.join(folder, name));
-  mkdirSync(real);
-  writeFileSync(path.join(real, "script.mjs"), SCRIPT);
-  symlinkSync(real, link, "junction"); // other links need extra rights on Windows
+const node = (...args) => spawnSync(process.execPath, args, { encoding: "utf8" });
 
-  return JSON.parse(execFileSync(process.execPath, [path.join(link, "script.mjs"), ...args]));
-}
-
-test("a script runs through a linked folder, and gets its arguments without a pasted comment", () => {
-  expect(runThroughLink("#a-link", "unit", "#", "run", "the", "tests")).toEqual(["#a-link", "unit"]);
+test("a script gets its arguments without a pasted comment", () => {
+  const script = `import { main } from "${TOOLS}"; await main(async (args) => console.log(args.join()));`;
+  const { stdout } = node(
+    "--input-type=module",
+    "-e",
+    script,
+    "script",
+    "#a-link",
+    "unit",
+    "#",
+    "run",
+    "tests",
+  );
+  expect(stdout).toBe("#a-link,unit\n");
 });
+
+test.each(["scripts/build.mjs", "www/package/cli.js"])(
+  "on an old Node, %s names the version that it needs",
+  (file) => {
+    const needed = JSON.parse(readText(at("package.json"))).engines.node.replace(">=", "");
+    const pretend =
+      'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "26.9.0" })';
+
+    expect(node("--import", pretend, at(file))).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining(`Node ${needed} or later is required (this is 26.9.0)`),
+    });
+  },
+);

@@ -76,7 +76,9 @@ const portrait = css`
   }
 `;
 
-export const dropStyles = css`${anySize} ${media(PORTRAIT, portrait)}`;
+export const dropStyles = css`
+  ${anySize} ${media(PORTRAIT, portrait)}
+`;
 
 /**
  * @param {unknown} prompt

@@ -2,6 +2,7 @@
 // The npm package's CLI. It checks scenarios, creates links and pictures from them, and attacks users'
 // programs. It only requires Node.
 
+import "./cli/require-node.js";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, statSync, watch } from "node:fs";
 import { createServer } from "node:http";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { debounce } from "node:util";
 import { isFolder } from "./cli/files.js";
 
 /** The directory that contains the packaged element. */
@@ -150,13 +151,9 @@ export async function preview(paths, check, port = PORT) {
     response.writeHead(200, { "content-type": "text/html" }).end(PAGE);
   });
 
-  let debounce;
-  const notify = () => {
-    clearTimeout(debounce);
-    debounce = setTimeout(() => {
-      for (const page of pages) page.write("data: changed\n\n");
-    }, DEBOUNCE_MS);
-  };
+  const notify = debounce(() => {
+    for (const page of pages) page.write("data: changed\n\n");
+  }, DEBOUNCE_MS);
 
   // Watch each file's folder, because many editors save by replacing the file.
   const folders = new Set(

@@ -56,7 +56,12 @@ export function addStyles(root, ...styles) {
  * @param {string} query
  * @param {import("lit").CSSResult} styles
  */
-export const media = (query, styles) => css`@media ${unsafeCSS(query)} { ${styles} }`;
+export const media = (query, styles) =>
+  css`
+    @media ${unsafeCSS(query)} {
+      ${styles}
+    }
+  `;
 
 /**
  * Stops a key press from reaching the player's shortcuts.

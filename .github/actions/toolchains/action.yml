@@ -12,7 +12,8 @@ runs:
   steps:
     - uses: actions/setup-node@v7
       with:
-        node-version: 22
+        node-version: 26
+        check-latest: true # the runner may have an earlier 26.x than package.json requires
         cache: npm
     # This installs what rust-toolchain.toml names. It comes first because the cache key includes the compiler's version.
     - run: rustup toolchain install --no-self-update

@@ -415,8 +415,8 @@ export default function Page() { return <Figure text={"consensus 1\\nprotocol ra
 
 test("the README's component builds and runs in Next.js", async ({ page, site }) => {
   test.setTimeout(600_000);
-  const types = ["typescript@5.9.3", "@types/react@19.3.4", "@types/node@22.20.8"];
-  install({ npm: ["next@16.5.2", "react@19.2.0", "react-dom@19.2.0", ...types] });
+  const types = ["typescript@7.1.2", "@types/react@19.3.5", "@types/node@26.6.13"];
+  install({ npm: ["next@16.5.3", "react@19.3.1", "react-dom@19.3.1", ...types] });
   execFileSync("npm", ["install", "--no-audit", "--no-fund", packed], { cwd: folder });
   const directory = path.join(folder, "sites", "next");
   await rm(directory, { recursive: true, force: true });

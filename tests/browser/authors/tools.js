@@ -106,7 +106,7 @@ export const TOOLS = {
     framed: "project/framed.html",
   },
   Docusaurus: {
-    npm: ["@docusaurus/core@3.10.2", "@docusaurus/preset-classic@3.10.2", "react@19.2.0", "react-dom@19.2.0"],
+    npm: ["@docusaurus/core@3.10.2", "@docusaurus/preset-classic@3.10.2", "react@19.3.1", "react-dom@19.3.1"],
     files: ([scripts, figure], _, frame) => ({
       "package.json": "{}",
       "docs/framed.md": `# Framed\n\n${frame}`,
@@ -127,7 +127,7 @@ export const TOOLS = {
     framed: "project/framed/",
   },
   "MkDocs Material": {
-    pip: ["mkdocs-material==9.8.3"],
+    pip: ["mkdocs-material==9.8.4"],
     files: ([scripts, figure], frame) => ({
       "docs/framed.md": `# Framed\n\n${frame}`,
       "mkdocs.yml": `site_name: A site\ntheme:\n  name: material\n  font: false\n  features: [navigation.instant]\nsite_url: SITE\n${scripts}`,

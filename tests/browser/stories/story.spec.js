@@ -168,7 +168,7 @@ test("a number key counts once the answers have been visible long enough, even i
   await page.evaluate(() => {
     const app = document.querySelector("consensus-app");
     app.page.runMode.bar.ignorePressesBriefly(); // as if the question had just appeared
-    for (const until = performance.now() + 301; performance.now() < until; );
+    for (const until = performance.now() + 301; performance.now() < until;);
     document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "2", bubbles: true })); // before any timer
   });
   const answers = () =>

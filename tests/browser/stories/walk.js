@@ -43,7 +43,7 @@ export async function walk(page, { choice = 0, key = "", holder = undefined } = 
   let place = "";
   await settled(page);
   await page.evaluate(recordCaptions, PLACEHOLDERS);
-  for (let pressed = ""; found.stops < MAX_STOPS; ) {
+  for (let pressed = ""; found.stops < MAX_STOPS;) {
     const reached = await page.evaluate(nextStop, {
       pressed,
       frameMs: FRAME_MS,

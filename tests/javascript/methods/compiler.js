@@ -1,11 +1,9 @@
 // Runs the TypeScript compiler to check declarations against the page's types.
 
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
-import { rm } from "node:fs/promises";
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { onTestFinished } from "vitest";
 import { root } from "../engines.js";
 
 const OPTIONS = ["--noEmit", "--strict", "--ignoreConfig", "--skipLibCheck", "--target", "es2022"];
@@ -19,10 +17,9 @@ const RESOLUTION = ["--module", "esnext", "--moduleResolution", "bundler", "--ty
 export function compilerErrors(imports, declarations) {
   const target = fileURLToPath(new URL("target/", root));
   mkdirSync(target, { recursive: true });
-  const folder = mkdtempSync(path.join(target, "types-")); // tests run in parallel
-  onTestFinished(() => rm(folder, { recursive: true }));
+  using folder = mkdtempDisposableSync(path.join(target, "types-")); // tests run in parallel
 
-  const file = path.join(folder, "declared.ts");
+  const file = path.join(folder.path, "declared.ts");
   writeFileSync(file, `${imports}\n${declarations.join("\n")}\n`);
   const compiler = fileURLToPath(new URL("node_modules/typescript/bin/tsc", root));
   try {

@@ -484,10 +484,25 @@ const portrait = css`
 export const viewStyles = [
   anySize,
   media(PORTRAIT, portrait),
-  css`.map.listed { ${mapAsList} }`,
-  media("(width < 1100px)", css`.map.crowded { ${mapAsList} }`),
+  css`
+    .map.listed {
+      ${mapAsList}
+    }
+  `,
+  media(
+    "(width < 1100px)",
+    css`
+      .map.crowded {
+        ${mapAsList}
+      }
+    `,
+  ),
   media(
     "(width < 390px), (520px <= width < 900px) and (orientation: landscape)",
-    css`.ground .map { ${mapAsList} }`,
+    css`
+      .ground .map {
+        ${mapAsList}
+      }
+    `,
   ),
 ];

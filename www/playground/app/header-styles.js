@@ -144,4 +144,6 @@ const liveHeader = css`
   }
 `;
 
-export const pathStyles = css`${unsafeCSS(shared)} ${liveHeader}`;
+export const pathStyles = css`
+  ${unsafeCSS(shared)} ${liveHeader}
+`;

@@ -48,7 +48,12 @@ export class HelpDialog extends Dialog {
   static styles = [
     ...Dialog.styles,
     stageStyles,
-    css`.groups { --sign-width: ${SIGN.width}px; --sign-height: ${SIGN.height}px; }`,
+    css`
+      .groups {
+        --sign-width: ${SIGN.width}px;
+        --sign-height: ${SIGN.height}px;
+      }
+    `,
     css`
       dialog {
         width: min(720px, calc(100vw - 24px));

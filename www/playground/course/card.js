@@ -96,7 +96,7 @@ const toneOf = (term, frame) => (termsOf(frame).current.has(term) ? "current" : 
  * @param {string} className
  * @param {Shape[]} shapes
  */
-const styled = (key, className, ...shapes) => group(key, { class: className }, shapes);
+const classedGroup = (key, className, ...shapes) => group(key, { class: className }, shapes);
 
 /**
  * Outlines the groups that the story highlights, or else the current majority.
@@ -109,7 +109,7 @@ function bands({ frame: { majority, looks }, at, r }) {
   const className = majority && !named.length ? bandClass(majority) : "named";
   return (named.length ? named : counted).map((members, n) => {
     const d = outline(hull(members.map((name) => at[name])), r * 1.22);
-    return styled(`band ${n}`, className, part("band", "path", { d }));
+    return classedGroup(`band ${n}`, className, part("band", "path", { d }));
   });
 }
 
@@ -123,7 +123,7 @@ function links({ frame, at, r }) {
     names.slice(n + 1).map((b) => {
       const isCut = frame.cuts.some(({ from, to }) => [`${a} ${b}`, `${b} ${a}`].includes(`${from} ${to}`));
       const d = between(at[a], at[b], r + 4, r + 4);
-      return styled(`${a}-${b}`, "link", part(isCut ? "cut" : "open", "path", { d }));
+      return classedGroup(`${a}-${b}`, "link", part(isCut ? "cut" : "open", "path", { d }));
     }),
   );
 }
@@ -160,7 +160,7 @@ function messages({ frame, at, r }) {
 
     const head = part("head", "path", { d: "M0 0L-8 -5V5z", transform });
     const trail = part("trail", "path", { d: between(a, b, r + 4, r + 11) });
-    return styled(
+    return classedGroup(
       `m${id}`,
       `flight ${toneOf(term, frame)}`,
       trail,
@@ -179,7 +179,7 @@ const cross = ({ x, y }) =>
  */
 function server({ name, up, kind, term }, { frame, at, r }) {
   const body = part("body", "circle", { cx: round(at[name].x), cy: round(at[name].y), r: r - 1.5 });
-  return styled(name, `server ${up ? kind : "down"} ${toneOf(term, frame)}`, body);
+  return classedGroup(name, `server ${up ? kind : "down"} ${toneOf(term, frame)}`, body);
 }
 
 /**
@@ -196,7 +196,7 @@ function token({ name, cells }, { at, r }) {
   const box = { x, y, width: TOKEN, height: TOKEN, rx: 4.5 };
   return [
     part("moat", "rect", box),
-    styled(`${name} data`, `entry ${stateOfEntry(cell)}`, part("cell", "rect", box)),
+    classedGroup(`${name} data`, `entry ${stateOfEntry(cell)}`, part("cell", "rect", box)),
   ];
 }
 

@@ -269,7 +269,7 @@ function lanesOutside(curve, bodies) {
   const parts = [];
   let start = null;
 
-  for (let t = 0; t < 1; ) {
+  for (let t = 0; t < 1;) {
     const gap = gapTo(bodies, pointAt(curve, t));
     if (gap < 0 && start !== null) parts.push({ curve, start, end: t });
     start = gap < 0 ? null : (start ?? t);

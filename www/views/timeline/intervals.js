@@ -30,7 +30,16 @@ class Intervals extends BaseElement {
     room: { attribute: false },
   };
 
-  static styles = [base, historyStyles, styles, css`.names { width: ${NAMES}px; }`];
+  static styles = [
+    base,
+    historyStyles,
+    styles,
+    css`
+      .names {
+        width: ${NAMES}px;
+      }
+    `,
+  ];
 
   measured = /** @type {Element} */ (this);
 

@@ -76,7 +76,7 @@ export const sheetLayouts = css`
       }
     }
   }
-  @media not (${unsafeCSS(CAN_POINT)}) {
+  @media ${unsafeCSS(`not (${CAN_POINT})`)} {
     .footer {
       display: none;
     }
