@@ -9,6 +9,7 @@ import { prepare } from "../prepare.mjs";
 import { clearProgress, print, showProgress } from "../progress.mjs";
 import { WASM_TARGET } from "../toolchain.mjs";
 import { at, cargoHome, hashOf, locked, packageCommand, readOr, run, say, UserError } from "../tools.mjs";
+import { BUILD_TARGET } from "./targets.mjs";
 
 /** @typedef {keyof typeof CRATES} EngineName */
 
@@ -182,7 +183,11 @@ async function bundleCompletion() {
     await build({
       configFile: false,
       logLevel: "warn",
-      build: { lib: { entry, formats: ["iife"], name: "completeBindings" }, write: false },
+      build: {
+        target: BUILD_TARGET,
+        lib: { entry, formats: ["iife"], name: "completeBindings" },
+        write: false,
+      },
     })
   );
   if (NODE_ENV === undefined) delete process.env.NODE_ENV; // Vite's build sets it, which would affect a dev server

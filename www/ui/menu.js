@@ -268,7 +268,7 @@ export class Menu extends BaseElement {
     if (!box || !this.view) return;
 
     const { width, height } = box.getBoundingClientRect();
-    const { currentCSSZoom: zoom = 1 } = box; // presentation mode zooms the page
+    const { currentCSSZoom: zoom = 1 } = box; // optional API: only a presentation zooms the page
     const { x, y: below, above } = this.view.at;
     const y = above !== undefined && below + height + 8 > window.innerHeight ? above - height : below;
 

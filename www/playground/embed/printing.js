@@ -70,6 +70,7 @@ function openAll() {
 
 /** @param {() => void} work */
 function whenIdle(work) {
-  if ("requestIdleCallback" in globalThis) requestIdleCallback(work, { timeout: IDLE_TIMEOUT_MS });
+  if ("requestIdleCallback" in globalThis)
+    requestIdleCallback(work, { timeout: IDLE_TIMEOUT_MS }); // optional API: checked first
   else setTimeout(work, IDLE_TIMEOUT_MS / 10);
 }

@@ -75,7 +75,7 @@ export class PictureBox extends BaseElement {
 
   async copy() {
     try {
-      await navigator.clipboard.write([new ClipboardItem({ "image/png": pngOf(this.svg) })]);
+      await navigator.clipboard.write([new ClipboardItem({ "image/png": pngOf(this.svg) })]); // optional API: caught below
       this.status = "Copied.";
     } catch {
       this.status = "This browser doesn't let pages copy pictures. Save it instead.";

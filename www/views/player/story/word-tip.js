@@ -113,7 +113,7 @@ export class WordTip {
     addEventListener("keydown", this.onKey, true); // the focus may be anywhere while the pointer is on the term
     this.bar.renderNow();
 
-    const { style, currentCSSZoom: zoom = 1 } = this.element; // presentation mode zooms the page
+    const { style, currentCSSZoom: zoom = 1 } = this.element; // optional API: only a presentation zooms the page
     const { x, top, bottom } = /** @type {HTMLElement} */ (currentTarget).getBoundingClientRect();
     const room = innerWidth / zoom - 2 * EDGE;
     const width = Math.min(WIDTH, room);
