@@ -28,7 +28,7 @@ export function unsupportedApis(only) {
   using api = new API();
   const page = api.parseConfigFile(at("tsconfig.json"));
   const files = only ?? [
-    ...page.fileNames,
+    ...page.fileNames.filter((file) => file.endsWith(".js")),
     ...globSync(OUTSIDE_THE_PAGE, { cwd: root }).map((file) => at(file)),
   ];
 
