@@ -7,6 +7,7 @@ mod bad_input;
 mod caption_accuracy;
 mod captions;
 mod comparison;
+mod comparison_fairness;
 mod counterexamples;
 mod cross_platform;
 mod frozen;

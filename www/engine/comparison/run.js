@@ -108,7 +108,7 @@ export class ComparisonRun {
   /** @returns {Frame} */
   frame() {
     const { at, next, pause, line, comparison } = this;
-    const { story, until, difference, inequality, sentence } = comparison;
+    const { story, until, difference, sentence } = comparison;
 
     const done = story.steps.filter((step) => step.line < line);
     const caption = done.findLast(({ kind }) => kind === "caption");
@@ -127,7 +127,7 @@ export class ComparisonRun {
     const changes = sides.flatMap(({ nextAt }) => nextAt ?? []);
     const isOver = line === story.lines;
     const right = asked?.decided && (asked.decided.line < line || isOver) ? asked.decided.right : null;
-    const text = caption?.text ?? (story.steps.length ? "" : inequality || difference?.text || sentence);
+    const text = caption?.text ?? (story.steps.length ? "" : difference?.text || sentence);
 
     return /** @type {Frame} */ ({
       ...sides[0],

@@ -190,7 +190,7 @@ export class PageOpener {
   async startStory(cursor, plays) {
     const { app, player } = this;
     const { comparison, story, openAt } = cursor.info;
-    // Without a story, a comparison's headline describes its first difference, or else the runs as a whole.
+    // Without a story, a comparison's headline describes its main difference, or else the runs as a whole.
     if (comparison && story.length === 0 && !openAt) {
       await cursor.seekTime(comparison.difference?.at ?? comparison.until);
       return;

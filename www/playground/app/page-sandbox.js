@@ -26,6 +26,7 @@ export class PageSandbox extends Sandbox {
         app.hasStoryBar ? renderStory(app) : (app.screen.hasSheet && app.page.modes.wants.head?.()) || null,
       exit: () => (this.canClose ? () => this.choose(false) : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
+      compare: () => app.page.modes.open("comparison"),
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
       scenarioText: () => app.page.scenarioText,
     });

@@ -95,7 +95,6 @@ export class ComparisonTables extends BaseElement {
     );
 
     return html`
-      ${comparison.inequality ? html`<p><b>${comparison.inequality}</b></p>` : nothing}
       <h2 id="counted">Statistics</h2>
       <table class="counts" aria-labelledby="counted">
         ${head("Measure", names)}

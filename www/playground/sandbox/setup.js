@@ -115,6 +115,8 @@ function clusterItems(sandbox, info, isRoomy) {
   const protocols = PROTOCOLS.map(({ key, name }) =>
     radioItem(name, key === protocol, () => startFresh(sandbox, key, servers)),
   );
+  const { compare } = sandbox.host;
+  const comparing = compare ? [menuItem("Compare protocols", compare)] : [];
 
   // A scenario may have more servers than the sandbox offers.
   const counts = new Set([...Array.from({ length: MAX_SERVERS }, (_, n) => n + 1), servers]);
@@ -125,7 +127,7 @@ function clusterItems(sandbox, info, isRoomy) {
 
   const hasExperiments = isBuiltIn && exit && isRoomy;
   return [
-    ...(isBuiltIn ? [...protocols, ...section(sizes)] : sizes),
+    ...(isBuiltIn ? [...protocols, ...section(comparing), ...section(sizes)] : sizes),
     ...section([
       ...(hasExperiments ? [submenu("Experiments", experimentItems(sandbox, info))] : []),
       menuItem("Reset", () => startFresh(sandbox, protocol, servers)),

@@ -19,16 +19,22 @@ pub struct Earlier {
     pub(crate) last_hold_wins: bool,
     /// A client only reports the last version that it saw when it moves to another server.
     pub(crate) trusts_same_server: bool,
+    /// Both ends of a FIFO channel are told that it has broken, even across a cut.
+    pub(crate) reports_cuts: bool,
     /// A script that waits for an invariant continues as long as the invariant isn't known to be violated.
     pub waits_leniently: bool,
     /// A script assumes that a field which a server doesn't have yet will never appear.
     pub refuses_missing_facts: bool,
+    /// In a comparison, a protocol that has no leader skips an action on `leader`.
+    pub skips_absent_leader: bool,
+    /// In a comparison, a fixed timeout becomes the shortest of another protocol's random ones, and not their mean.
+    pub lengthens_timeouts: bool,
 }
 
 impl Earlier {
     /// Returns the flags for an engine version.
     pub fn of(engine: u16) -> Earlier {
-        let [first, second, fourth, fifth] = [1, 2, 4, 5].map(|last| engine <= last);
+        let [first, second, fourth, fifth, seventh] = [1, 2, 4, 5, 7].map(|last| engine <= last);
         Earlier {
             stops_short_of_events: first,
             clocks_begin_at_zero: second,
@@ -36,8 +42,11 @@ impl Earlier {
             trusts_refusals: second,
             last_hold_wins: fourth,
             trusts_same_server: fifth,
+            reports_cuts: seventh,
             waits_leniently: second,
             refuses_missing_facts: second,
+            skips_absent_leader: seventh,
+            lengthens_timeouts: seventh,
         }
     }
 }

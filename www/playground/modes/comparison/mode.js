@@ -149,9 +149,8 @@ export class ComparisonMode {
     const { story, player } = page;
     const hasStory = story.steps.length > 0;
     const { inequality = "", sentence = "", difference } = comparison ?? {};
-    // Without a story, the headline says how the runs were unequal. It would otherwise give their first difference.
-    const before = hasStory ? inequality : inequality && difference?.text;
-    const summary = before ? `${before} ${sentence}` : sentence;
+    // Without a story or a difference, the headline already has the sentence.
+    const summary = [sentence === content.text ? "" : sentence, inequality].filter(Boolean).join(" ");
 
     const links = [
       ...(branches
@@ -161,7 +160,7 @@ export class ComparisonMode {
       ...(page.router.returnTo ? [{ kind: "return", words: "Stop comparing" }] : []),
     ];
 
-    const showsSummary = hasStory ? story.isOver && !player.isTicking : sentence !== content.text;
+    const showsSummary = !hasStory || (story.isOver && !player.isTicking);
     const ending = hasStory && showsSummary ? endOfEssentials(player.info?.title ?? "") : "";
     return {
       ...content,

@@ -1,9 +1,11 @@
 //! Says how the runs of a comparison were set up or treated differently, which their results may be due to.
 
+use super::verdict::format_ms;
+use crate::play::tally::{LeaderChange, Tally};
 use protocol::ProtocolSpec;
-use protocol::phrase::listed;
+use protocol::phrase::{capitalised, listed};
 
-/// How many differences are named. The table lists all of them.
+/// How many settings or actions one clause names. The table lists all of them.
 const MAX_NAMED: usize = 3;
 
 /// A part of the scenario that one protocol's run goes without.
@@ -15,37 +17,75 @@ pub(super) enum Omission {
     Action(String),
 }
 
-/// Returns a sentence that names what only some of the runs go without, or an empty string if there is nothing.
-pub(super) fn sentence(specs: &[&ProtocolSpec], omissions: &[Vec<Omission>]) -> String {
-    let mut unequal: Vec<&Omission> = Vec::new();
-    for omission in omissions.iter().flatten() {
-        if !unequal.contains(&omission) && omissions.iter().any(|own| !own.contains(omission)) {
-            unequal.push(omission);
-        }
-    }
-    if unequal.is_empty() {
-        return String::new();
-    }
-
-    let mut clauses: Vec<String> =
-        unequal.iter().take(MAX_NAMED).map(|omission| clause(specs, omissions, omission)).collect();
-    if unequal.len() > MAX_NAMED {
-        clauses.push(format!("and {} more", unequal.len() - MAX_NAMED));
-    }
-    format!("The runs differ in more than their protocol: {}.", clauses.join("; "))
+/// The omissions of one kind that the same protocols have in common.
+struct Group<'a> {
+    /// For each protocol, whether its run goes without them.
+    is_omitted: Vec<bool>,
+    is_action: bool,
+    items: Vec<&'a str>,
 }
 
-fn clause(specs: &[&ProtocolSpec], omissions: &[Vec<Omission>], omission: &Omission) -> String {
-    let names = |is_omitted: bool| -> Vec<&str> {
-        let sides = specs.iter().zip(omissions).filter(|(_, own)| own.contains(omission) == is_omitted);
-        sides.map(|(spec, _)| spec.name).collect()
+/// Returns a sentence for each way in which the runs were unequal, or an empty string if they weren't.
+pub(super) fn caveat(specs: &[&ProtocolSpec], omissions: &[Vec<Omission>], tallies: &[Tally]) -> String {
+    let mut clauses: Vec<String> = groups(omissions).iter().map(|group| clause(specs, group)).collect();
+    clauses.extend(missed_leader(specs, tallies));
+
+    let sentences: Vec<String> = clauses.iter().map(|clause| format!("{}.", capitalised(clause))).collect();
+    sentences.join(" ")
+}
+
+/// Groups what only some of the runs go without.
+fn groups(omissions: &[Vec<Omission>]) -> Vec<Group<'_>> {
+    let mut groups: Vec<Group<'_>> = Vec::new();
+    for omission in omissions.iter().flatten() {
+        let is_omitted: Vec<bool> = omissions.iter().map(|own| own.contains(omission)).collect();
+        let is_action = matches!(omission, Omission::Action(_));
+        let (Omission::Setting(item) | Omission::Action(item)) = omission;
+
+        match groups.iter_mut().find(|group| group.is_omitted == is_omitted && group.is_action == is_action) {
+            Some(group) if group.items.contains(&item.as_str()) => {}
+            Some(group) => group.items.push(item),
+            None => groups.push(Group { is_omitted, is_action, items: vec![item] }),
+        }
+    }
+
+    groups.retain(|group| group.is_omitted.contains(&false));
+    groups
+}
+
+fn clause(specs: &[&ProtocolSpec], Group { is_omitted, is_action, items }: &Group<'_>) -> String {
+    let quote = |item: &&str| if *is_action { format!("“{item}”") } else { (*item).to_owned() };
+    let mut named: Vec<String> = items.iter().take(MAX_NAMED).map(quote).collect();
+    if items.len() > MAX_NAMED {
+        named.push(format!("{} more", items.len() - MAX_NAMED));
+    }
+
+    let (without, with) = names(specs, is_omitted);
+    if *is_action {
+        format!("{} couldn't perform {}", listed(&without), listed(&named))
+    } else {
+        format!("only {} {} {}", listed(&with), if with.len() == 1 { "has" } else { "have" }, listed(&named))
+    }
+}
+
+/// Describes the first fault that only cost some protocols their leader, because the others had another or none.
+fn missed_leader(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<String> {
+    let is_hit_at = |at| -> Vec<bool> {
+        let is_loss = |change: &LeaderChange| change.at == at && !change.fault.is_empty();
+        tallies.iter().map(|tally| tally.leader_changes.iter().any(is_loss)).collect()
     };
 
-    match omission {
-        Omission::Setting(setting) => {
-            let having = names(false);
-            format!("only {} {} {setting}", listed(&having), if having.len() == 1 { "has" } else { "have" })
-        }
-        Omission::Action(line) => format!("{} couldn't perform “{line}”", listed(&names(true))),
-    }
+    let losses =
+        tallies.iter().flat_map(|tally| &tally.leader_changes).filter(|change| !change.fault.is_empty());
+    let at = losses.map(|loss| loss.at).filter(|at| is_hit_at(*at).contains(&false)).min()?;
+    let (hit, _) = names(specs, &is_hit_at(at));
+    Some(format!("the fault at {} only hit a leader in {}", format_ms(at.0), listed(&hit)))
+}
+
+/// Returns the names of the protocols whose flag is set, and those of the others.
+fn names(specs: &[&ProtocolSpec], flags: &[bool]) -> (Vec<&'static str>, Vec<&'static str>) {
+    let with = |wanted: bool| {
+        specs.iter().zip(flags).filter(|(_, flag)| **flag == wanted).map(|(spec, _)| spec.name).collect()
+    };
+    (with(true), with(false))
 }

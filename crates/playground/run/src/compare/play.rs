@@ -10,7 +10,9 @@ use crate::play::script::{Progress, ScriptRunner};
 use crate::play::tally::Tally;
 use crate::views::Error;
 use protocol::{NodeId, Time};
-use scenario::{EvalError, Expr, LookAt, Scenario, fill, has_values, holds, parse_caption, report, words_of};
+use scenario::{
+    EvalError, Expr, LookAt, Moment, Scenario, fill, has_values, holds, parse_caption, report, words_of,
+};
 use sim::{Kind, Target};
 
 /// A run that advances line by line or up to a given time. Each call takes the scenario, because it may have grown.
@@ -42,9 +44,14 @@ impl Play {
         self.runner.cluster.now()
     }
 
-    /// Returns the number of script failures so far.
-    pub(super) fn failures(&self) -> usize {
-        self.runner.failures.len()
+    /// Returns the current moment, which also counts the events at this time.
+    pub(super) fn moment(&self) -> Moment {
+        self.runner.moment()
+    }
+
+    /// Returns true if the line that has just been played, which has this index, failed.
+    pub(super) fn has_failed(&self, line: usize) -> bool {
+        self.runner.failures.last().is_some_and(|failure| failure.line == line)
     }
 
     /// Evaluates a condition that has been translated for this protocol.

@@ -6,6 +6,7 @@
 use super::evaluate::{Side, conditions_for};
 use super::inequality::Omission;
 use super::play::Play;
+use super::roles::name_leader;
 use super::story::{self, Story};
 use super::translate::{LeftOut, Vocabulary};
 use crate::open::Protocols;
@@ -13,6 +14,7 @@ use crate::play::past_messages::looked_kinds;
 use crate::views::Error;
 use protocol::{ProtocolSpec, Span, Time};
 use scenario::{Expr, Invitation, Line, Moment, Scenario};
+use sim::{Earlier, Target};
 
 /// The maximum length of a script that can be compared.
 const MAX_LINES: usize = 2_000;
@@ -63,6 +65,9 @@ impl Writer {
         let mut play = Play::new(protocols, &whole)?;
         play.remember(looked_kinds(scenario).into_iter().flat_map(|kind| vocabulary.kinds(kind)).collect());
         let played = Scenario { lines: Vec::new(), ..whole };
+
+        // This boots the cluster, which a condition before the first action already needs.
+        play.play_to_line(&played, 0);
         Ok(Writer { play, vocabulary, played, script: Vec::new(), lacks, omissions })
     }
 
@@ -170,11 +175,7 @@ pub(super) fn write<'a>(
         match line {
             Line::Until { .. } => wait(&mut writers, line),
             Line::At(moment) => go_to(&mut writers, *moment, before),
-            _ => {
-                for writer in &mut writers {
-                    writer.translate(line).into_iter().for_each(|line| writer.append(line));
-                }
-            }
+            _ => perform(&mut writers, line),
         }
     }
 
@@ -195,6 +196,24 @@ fn sides(writers: &[Writer]) -> Vec<Side<'_>> {
     writers.iter().map(|writer| Side { vocabulary: writer.vocabulary, play: &writer.play }).collect()
 }
 
+/// Plays a line in every run. In a protocol that has no leader, `leader` means the one in the scenario's own run, so
+/// that all of them get the same faults and requests.
+fn perform(writers: &mut [Writer], line: &Line) {
+    let own = &writers[0];
+    let is_skipped = Earlier::of(own.played.config.engine).skips_absent_leader;
+    let own_leader = own.play.resolve_target(Target::Leader).filter(|_| !is_skipped);
+
+    for writer in writers {
+        let stand_in = own_leader.filter(|_| writer.play.resolve_target(Target::Leader).is_none());
+        for mut line in writer.translate(line) {
+            if let (Line::Act { action, .. }, Some(leader)) = (&mut line, stand_in) {
+                name_leader(action, leader);
+            }
+            writer.append(line);
+        }
+    }
+}
+
 /// Advances all runs by the same amount of time.
 fn advance(writers: &mut [Writer], by: Span) {
     let at = now(writers) + by;
@@ -210,9 +229,9 @@ fn now(writers: &[Writer]) -> Time {
 /// Waits until every run has met the condition or timed out.
 fn wait(writers: &mut [Writer], line: &Line) {
     for writer in writers.iter_mut() {
-        let failures = writer.play.failures();
+        let index = writer.played.lines.len();
         writer.translate(line).into_iter().for_each(|line| writer.play(line));
-        if writer.play.failures() > failures {
+        if writer.play.has_failed(index) {
             writer.lacks.push(format!("{} (timed out)", print_line(line, writer.vocabulary.from)));
         }
     }

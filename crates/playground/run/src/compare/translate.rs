@@ -5,7 +5,9 @@
 
 use protocol::{OptionKind, Pace, ProtocolSpec, RoleInfo, RuleSet, TimerId};
 use scenario::{Comparison, Expr, Field, Invitation, Line, Literal, LookAt};
-use sim::{Action, Config, Filter, Kind, MessageRef};
+use sim::{Action, Config, Earlier, Filter, Kind, MessageRef};
+
+const MILLISECOND: i64 = 1_000;
 
 /// A translation from one protocol's terms to another's.
 #[derive(Clone, Copy)]
@@ -224,20 +226,32 @@ impl Vocabulary {
 
     /// Derives a timing option from the source protocol's option with the same purpose.
     fn pace(self, config: &Config, wanted: Pace) -> Option<i64> {
-        let value = |pace: Pace| {
-            let (_, key) = self.from.paces.iter().find(|(known, _)| *known == pace)?;
-            config.options.get(self.from.option_named(key)?).copied()
-        };
-        let between = || Some((value(Pace::ElectionTimeoutMin)? + value(Pace::ElectionTimeoutMax)?) / 2);
+        let value = |pace: Pace| value_of(self.from, config, pace);
+        let mean = || Some(value(Pace::ElectionTimeoutMin)?.midpoint(value(Pace::ElectionTimeoutMax)?));
+
+        // A fixed timeout becomes a range with the same mean, because servers that all time out together would split
+        // the vote forever.
+        let shortest = value(Pace::Patience).map(|fixed| {
+            if Earlier::of(config.engine).lengthens_timeouts {
+                fixed
+            } else {
+                (fixed * 2 / 3 / MILLISECOND).max(1) * MILLISECOND
+            }
+        });
 
         match wanted {
             Pace::Heartbeat => value(wanted),
-            Pace::ElectionTimeoutMin => value(wanted).or_else(|| value(Pace::Patience)),
-            // Leave a range: servers that all time out together would split the vote forever.
-            Pace::ElectionTimeoutMax => value(wanted).or_else(|| Some(value(Pace::Patience)? * 2)),
-            Pace::Patience => value(wanted).or_else(between),
+            Pace::ElectionTimeoutMin => value(wanted).or(shortest),
+            Pace::ElectionTimeoutMax => value(wanted).or_else(|| Some(shortest? * 2)),
+            Pace::Patience => value(wanted).or_else(mean),
         }
     }
+}
+
+/// Returns the value of a protocol's timing option in microseconds, if it has one for that purpose.
+pub(super) fn value_of(spec: &ProtocolSpec, config: &Config, pace: Pace) -> Option<i64> {
+    let (_, key) = spec.paces.iter().find(|(known, _)| *known == pace)?;
+    config.options.get(spec.option_named(key)?).copied()
 }
 
 /// Returns true if two options accept the same values.

@@ -1,8 +1,7 @@
-//! Summarises a comparison: the periods without a leader, the first difference, and a one-sentence verdict.
+//! Summarises a comparison: the periods without a leader, and the whole of each run in one sentence.
 
-use crate::frame::{ContentKind, ReplyKind};
+use crate::play::failover::Wait;
 use crate::play::tally::{ClientAnswer, Tally};
-use protocol::phrase::listed;
 use protocol::{ProtocolSpec, Time};
 
 /// A period in which no leader could reach a majority.
@@ -15,6 +14,8 @@ pub(super) struct Gap {
     pub(super) answered_at: Option<Time>,
     /// The name of the fault that caused the gap; empty if there wasn't one.
     pub(super) fault: &'static str,
+    /// What the next leader waited for, if the run shows that.
+    pub(super) wait: Option<Wait>,
 }
 
 /// Returns every period without a leader, except empty ones and the one before the first election.
@@ -26,6 +27,7 @@ pub(super) fn gaps(tally: &Tally) -> Vec<Gap> {
         recovered_at: leader_changes.get(i + 1).map(|next| next.at),
         answered_at: first_answer(&tally.answers, change.at),
         fault: change.fault,
+        wait: leader_changes.get(i + 1).and_then(|next| next.wait),
     });
     gaps.filter(|gap| gap.recovered_at != Some(gap.lost_at)).collect()
 }
@@ -38,147 +40,6 @@ fn first_answer(answers: &[ClientAnswer], since: Time) -> Option<Time> {
 /// Returns the total time without a leader up to `until`, in microseconds.
 pub(super) fn leaderless_micros(gaps: &[Gap], until: Time) -> u64 {
     gaps.iter().map(|gap| (gap.recovered_at.unwrap_or(until) - gap.lost_at).0).sum()
-}
-
-/// When and how the runs diverge.
-pub(super) struct Difference {
-    pub(super) at: Time,
-    pub(super) words: String,
-}
-
-/// Finds the first point at which a client gets different results, or an entry is overwritten or renumbered under
-/// only some of the protocols. Failing that, reports how their leaders differ.
-pub(super) fn difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
-    let overwritten = ["overwrites", "overwrite"].map(|verb| format!("{verb} a stored entry"));
-    let term = renumbering_term(specs, tallies);
-    let renumbered = ["gives", "give"].map(|verb| format!("{verb} a stored entry a new {term}"));
-
-    let parts = [
-        result_difference(specs, tallies),
-        partial_difference(specs, tallies, &overwritten, |tally| tally.entries.overwritten.at),
-        partial_difference(specs, tallies, &renumbered, |tally| tally.entries.renumbered.at),
-    ];
-
-    let first = parts.into_iter().flatten().min_by_key(|difference| difference.at);
-    first.or_else(|| election_difference(specs, tallies))
-}
-
-/// Returns the word for a term in the first protocol that renumbers an entry.
-fn renumbering_term(specs: &[&ProtocolSpec], tallies: &[Tally]) -> &'static str {
-    let each = tallies.iter().zip(specs);
-    let first = each.filter_map(|(tally, spec)| tally.entries.renumbered.at.map(|at| (at, spec.term))).min();
-    first.map_or("term", |(_, term)| term)
-}
-
-/// Finds the first operation whose result differs between protocols.
-fn result_difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
-    let mut first: Option<Difference> = None;
-    for answers in tallies.iter().flat_map(|tally| &tally.answers) {
-        let ends = tallies.iter().map(|tally| {
-            tally
-                .answers
-                .iter()
-                .find(|other| (other.client, other.op.seq) == (answers.client, answers.op.seq))
-        });
-        let ends: Vec<Option<&ClientAnswer>> = ends.collect();
-
-        let result_of = |end: &Option<&ClientAnswer>| end.map(|end| (end.op.outcome, end.op.reply.clone()));
-        if ends.iter().all(|end| result_of(end) == result_of(&ends[0])) {
-            continue;
-        }
-
-        let at = ends.iter().flatten().filter_map(|end| end.op.ended_at.map(Time)).min()?;
-        if first.as_ref().is_none_or(|first| at < first.at) {
-            let each = ends.iter().zip(specs).map(|(end, spec)| {
-                let end = end.map_or("no answer", |end| match end.op.outcome {
-                    "ok" if end.op.reply_kind == Some(ReplyKind::Done)
-                        && end.op.kind != ContentKind::Sync =>
-                    {
-                        "saved"
-                    }
-                    "ok" => end.op.reply.as_str(),
-                    other => other,
-                });
-                format!("{end} in {}", spec.name)
-            });
-            let each: Vec<String> = each.collect();
-            first = Some(Difference {
-                at,
-                words: format!("{}’s {}: {}.", answers.client, answers.op.text, each.join(", ")),
-            });
-        }
-    }
-
-    first
-}
-
-/// Describes something that only some of the protocols do, given its singular and plural wording.
-fn partial_difference(
-    specs: &[&ProtocolSpec],
-    tallies: &[Tally],
-    [one, several]: &[String; 2],
-    when: impl Fn(&Tally) -> Option<Time>,
-) -> Option<Difference> {
-    let (does, does_not): (Vec<_>, Vec<_>) = tallies
-        .iter()
-        .zip(specs)
-        .map(|(tally, spec)| (when(tally), spec.name))
-        .partition(|(at, _)| at.is_some());
-    let at = does.iter().filter_map(|(at, _)| *at).min()?;
-
-    let names = |list: &[(Option<Time>, &'static str)]| {
-        listed(&list.iter().map(|(_, name)| *name).collect::<Vec<_>>())
-    };
-    // The sentence is shown at the first of these moments, when the other protocols haven't done it yet.
-    let (first, later): (Vec<_>, Vec<_>) = does.into_iter().partition(|(when, _)| *when == Some(at));
-    let what = if first.len() > 1 { several } else { one };
-    let others = match later.len() {
-        0 => String::new(),
-        1 => format!(", as {} does later", names(&later)),
-        _ => format!(", as {} do later", names(&later)),
-    };
-    let verb = if does_not.len() > 1 { "don't" } else { "doesn't" };
-    let words = format!("{} {what}{others}, but {} {verb}.", names(&first), names(&does_not));
-    (!does_not.is_empty()).then_some(Difference { at, words })
-}
-
-/// Finds which protocols keep their leader or replace it soonest or, failing that, elect their first one soonest.
-fn election_difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
-    let elected = |tally: &Tally| tally.leader_changes.first().map(|change| change.at);
-    let lost = |tally: &Tally| gaps(tally).first().map(|gap| gap.lost_at);
-    let recovered = |tally: &Tally| gaps(tally).first().and_then(|gap| gap.recovered_at);
-
-    // Recovering first only means something while all the others are without a leader too.
-    let soonest = tallies.iter().filter_map(recovered).min();
-    let is_race =
-        tallies.iter().all(|tally| lost(tally).is_some_and(|at| soonest.is_none_or(|end| at < end)));
-
-    let after_loss = if is_race {
-        first_to(specs, tallies, "have a leader again", recovered)
-    } else if tallies.iter().all(|tally| elected(tally).is_some()) {
-        let loses = ["loses its leader", "lose their leaders"].map(str::to_owned);
-        partial_difference(specs, tallies, &loses, lost)
-            .or_else(|| first_to(specs, tallies, "lose a leader", lost))
-    } else {
-        None
-    };
-    after_loss.or_else(|| first_to(specs, tallies, "elect a leader", elected))
-}
-
-/// Names the protocols that do something soonest, unless all of them do it at once.
-fn first_to(
-    specs: &[&ProtocolSpec],
-    tallies: &[Tally],
-    what: &str,
-    when: impl Fn(&Tally) -> Option<Time>,
-) -> Option<Difference> {
-    let at = tallies.iter().filter_map(&when).min()?;
-    let first = tallies.iter().zip(specs).filter(|(tally, _)| when(tally) == Some(at));
-    let names: Vec<&str> = first.map(|(_, spec)| spec.name).collect();
-
-    let verb = if names.len() > 1 { "are" } else { "is" };
-    let words = format!("{} {verb} the first to {what}.", listed(&names));
-    (names.len() < specs.len()).then_some(Difference { at, words })
 }
 
 /// Summarises the whole comparison in one sentence. `is_equal` is false if the runs didn't all get the same input.
@@ -201,6 +62,10 @@ pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time, 
         _ => "In the same scenario".to_owned(),
     };
 
+    let loses_entries =
+        |Tally { entries, .. }: &Tally| entries.overwritten.count() + entries.renumbered.count() > 0;
+    let mentions_entries = tallies.iter().any(loses_entries);
+
     let each = all.iter().zip(tallies).zip(specs).map(|((gaps, tally), spec)| {
         let service = match gaps.last() {
             None if !has_led(tally) => "never has a leader".to_owned(),
@@ -208,7 +73,9 @@ pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time, 
             Some(Gap { recovered_at: None, .. }) => "ends without a leader".to_owned(),
             Some(_) => format!("has no leader for {}", format_ms(leaderless_micros(gaps, until))),
         };
-        format!("{} {service} and {}", spec.name, describe_entries(tally, spec))
+        let entries =
+            if mentions_entries { format!(" and {}", describe_entries(tally, spec)) } else { String::new() };
+        format!("{} {service}{entries}", spec.name)
     });
     format!("{head}: {}.", each.collect::<Vec<_>>().join("; "))
 }

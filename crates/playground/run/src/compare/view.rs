@@ -1,6 +1,7 @@
 //! Defines the results of a comparison as plain data, including all the text, so that a front end only has to
 //! display it.
 
+use super::difference::{Side, difference};
 use super::inequality::{self, Omission};
 use super::script::Script;
 use super::story::StoryView;
@@ -97,7 +98,7 @@ pub struct Comparison {
     pub passed: u16,
     /// The story that covers all the protocols. It has no steps if there isn't one.
     pub story: StoryView,
-    /// The settings and actions that only some of the runs had, which belong before any result. Empty if there are none.
+    /// The settings, actions and faults that only some of the runs had, as a caveat. Empty if there are none.
     pub inequality: String,
     /// The result, in one sentence.
     pub sentence: String,
@@ -107,7 +108,7 @@ pub struct Comparison {
     pub sides: Vec<SideView>,
     /// The faults of the scenario's own run.
     pub faults: Vec<FaultView>,
-    /// The first difference between the runs.
+    /// The difference between the runs that matters most to the clients.
     pub difference: Option<DifferenceView>,
     /// The counters.
     pub counters: Vec<CounterView>,
@@ -146,9 +147,11 @@ pub(super) fn comparison(
         omissions.push(omitted);
     }
 
-    let inequality = inequality::sentence(specs, &omissions);
+    let inequality = inequality::caveat(specs, &omissions, tallies);
     let is_equal = inequality.is_empty();
-    let difference = verdict::difference(specs, tallies);
+    let played = specs.iter().zip(scripts).zip(tallies);
+    let played: Vec<Side<'_>> =
+        played.map(|((spec, script), tally)| Side { spec, config: &script.scenario.config, tally }).collect();
     Comparison {
         title: scenario.title.clone(),
         until: until.0,
@@ -160,7 +163,7 @@ pub(super) fn comparison(
         terms: if is_equal { format!("{EQUAL_TERMS} {DISCLAIMER}") } else { DISCLAIMER.to_owned() },
         sides,
         faults,
-        difference: difference.map(|part| DifferenceView { at: part.at.0, text: part.words }),
+        difference: difference(&played).map(|part| DifferenceView { at: part.at.0, text: part.words }),
         counters: counters(tallies, until),
         words: words(specs),
     }

@@ -6,16 +6,18 @@ use protocol::{Fact, Index, NodeId, Table, Term, Time};
 /// Entries that servers stored and later replaced or removed.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LostEntries {
-    /// The index and content hash of each entry, counted once however many servers stored it.
-    entries: Table<(Index, u64), ()>,
-    /// The time of the first such loss.
-    pub(crate) at: Option<Time>,
+    /// When a server last lost each entry, by its index and content hash.
+    entries: Table<(Index, u64), Time>,
 }
 
 impl LostEntries {
     fn note(&mut self, index: Index, entry: Entry, at: Time) {
-        self.entries.insert((index, entry.content), ());
-        self.at.get_or_insert(at);
+        self.entries.insert((index, entry.content), at);
+    }
+
+    /// Returns when an entry with this content was last lost.
+    pub(crate) fn last_loss(&self, content: u64) -> Option<Time> {
+        self.entries.iter().filter(|((_, lost), _)| *lost == content).map(|(_, at)| *at).max()
     }
 
     /// Returns the number of entries.
@@ -40,6 +42,8 @@ pub(crate) struct StoredEntries {
     pub(crate) overwritten: LostEntries,
     /// Entries that were stored again under a newer term.
     pub(crate) renumbered: LostEntries,
+    /// The hash of everything that has been in a log, with the time at which it was first applied.
+    pub(crate) contents: Table<u64, Option<Time>>,
     logs: Vec<Log>,
     /// The entry that was first applied at each index, which is the one that a snapshot stands for.
     applied: Log,
@@ -56,10 +60,17 @@ impl StoredEntries {
         StoredEntries { logs, settled: vec![0; servers], ..StoredEntries::default() }
     }
 
+    /// Returns true if any server still has an entry with this content.
+    pub(crate) fn holds(&self, content: u64) -> bool {
+        let mut entries = self.logs.iter().flat_map(Table::iter);
+        entries.any(|(_, entry)| entry.is_some_and(|entry| entry.content == content))
+    }
+
     pub(crate) fn note_fact(&mut self, node: NodeId, fact: Fact, at: Time) {
         let Some(log) = self.logs.get_mut(node.slot()) else { return };
         match fact {
             Fact::Appended { index, term, content, .. } => {
+                self.contents.at(content);
                 match log.at(index).replace(Entry { term, content }) {
                     Some(before) if before.content != content => self.overwritten.note(index, before, at),
                     Some(before) if before.term != term => self.renumbered.note(index, before, at),
@@ -75,6 +86,7 @@ impl StoredEntries {
             Fact::Applied { index, content } => {
                 let term = log.at(index).map_or_default(|entry| entry.term);
                 self.applied.at(index).get_or_insert(Entry { term, content });
+                self.contents.at(content).get_or_insert(at);
             }
             _ => {}
         }

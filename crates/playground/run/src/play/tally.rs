@@ -2,6 +2,7 @@
 
 use crate::frame::OpView;
 use crate::play::cluster::{Cluster, Message, Server};
+use crate::play::failover::{Failovers, Wait};
 use crate::play::recorder::Recorder;
 use crate::play::stored_entries::StoredEntries;
 use protocol::{ClientId, Fact, Members, NodeId, NodeSet, ProtocolSpec, RoleKind, Time, WriteId};
@@ -12,6 +13,8 @@ use sim::{Addr, Event, Kind, Operation, Outcome, What};
 pub(crate) struct ClientAnswer {
     pub(crate) client: ClientId,
     pub(crate) op: OpView,
+    /// The command's hash, if it is a write.
+    pub(crate) write: Option<u64>,
     /// When the server sent the reply; `None` if there was no reply.
     pub(crate) sent_at: Option<Time>,
 }
@@ -23,6 +26,8 @@ pub(crate) struct LeaderChange {
     pub(crate) leader: Option<NodeId>,
     /// What happened to the previous leader, such as “leader crash”; empty if it stepped down.
     pub(crate) fault: &'static str,
+    /// What the new leader waited for before it gave up on the previous one, if the run shows that.
+    pub(crate) wait: Option<Wait>,
 }
 
 /// Why a message was sent.
@@ -52,7 +57,10 @@ pub(crate) struct Tally {
     /// For each successful write, the length of the message chain between the request's arrival and the
     /// reply, where there is such a chain.
     pub(crate) hops: Vec<u32>,
-    now: Time,
+    has_waiting_client: bool,
+    failovers: Failovers,
+    /// The time of the latest event.
+    pub(crate) now: Time,
     event: Option<What>,
     causes: Vec<Cause>,
     begun: Vec<Vec<WriteBatch>>,
@@ -66,13 +74,18 @@ pub(crate) struct Tally {
 impl Tally {
     pub(crate) fn new(servers: u8) -> Tally {
         let servers = usize::from(servers);
-        Tally { begun: vec![Vec::new(); servers], entries: StoredEntries::new(servers), ..Tally::default() }
+        Tally {
+            begun: vec![Vec::new(); servers],
+            entries: StoredEntries::new(servers),
+            failovers: Failovers::new(servers),
+            ..Tally::default()
+        }
     }
 
     /// Whether the cluster has lost its leader or a client is waiting for a reply.
     pub(crate) fn unsettled(&self) -> bool {
         let lost = self.leader_changes.last().is_some_and(|change| change.leader.is_none());
-        lost || self.answers.len() < self.requests as usize
+        lost || self.has_waiting_client
     }
 
     /// Returns the message that caused the current event, if any.
@@ -191,6 +204,7 @@ impl Recorder for Tally {
         self.answers.push(ClientAnswer {
             client: operation.command.client(),
             op: OpView::of(operation),
+            write: writes.then(|| operation.command.hash()),
             sent_at,
         });
     }
@@ -218,12 +232,16 @@ impl Recorder for Tally {
             has_new_cut = self.cuts.iter().any(|cut| !before.contains(cut));
         }
 
+        self.has_waiting_client = cluster.clients().iter().any(|client| client.busy_with().is_some());
+        self.failovers.follow(event, cluster);
         let leads = leader(cluster);
         let led = self.leader_changes.last().and_then(|change| change.leader);
         if leads != led {
             let previous = led.and_then(|node| cluster.server(node));
             let fault = previous.map_or_default(|previous| fault_of(previous, event, has_new_cut));
-            self.leader_changes.push(LeaderChange { at: self.now, leader: leads, fault });
+            let lost_at = self.leader_changes.last().filter(|_| led.is_none()).map(|loss| loss.at);
+            let wait = leads.zip(lost_at).and_then(|(node, lost_at)| self.failovers.wait_of(node, lost_at));
+            self.leader_changes.push(LeaderChange { at: self.now, leader: leads, fault, wait });
         }
     }
 }
