@@ -1,15 +1,18 @@
 //! `consensus compare`: runs one scenario with several protocols and prints the results side by side.
 
-use crate::examples;
-use crate::input::{is_file, not_a_link, read};
-use crate::output::{print_json, print_prose};
+use crate::input::{Input, load};
+use crate::output::{print_json, print_prose, print_stderr};
+use crate::report::Findings;
+use crate::{checked_code, examples};
 use playground::{Comparison, ComparisonSession, GapView};
 use protocols::PROTOCOLS;
+use std::process::ExitCode;
 
 /// Run a scenario with several protocols and compare the results
 #[derive(clap::Args)]
 #[command(after_help = examples!(
-    ["The scenario names the other protocols, in a line such as `compare zab`."]
+    ["The scenario names the other protocols, in a line such as `compare zab`. Exits with 1 if an \
+         expectation fails, as `verify` does."]
     "consensus compare crash.scenario"
 ))]
 pub(crate) struct Arguments {
@@ -21,17 +24,18 @@ pub(crate) struct Arguments {
     json: bool,
 }
 
-/// Runs the comparison and prints it.
+/// Runs the comparison, prints it and returns the exit code for its checks.
 ///
 /// # Errors
 /// Fails if the scenario can't be opened or doesn't name another protocol.
-pub(crate) fn compare(arguments: &Arguments) -> Result<bool, String> {
+pub(crate) fn compare(arguments: &Arguments) -> Result<ExitCode, String> {
     let what = &arguments.what;
-    let session = if is_file(what)? {
-        ComparisonSession::of_text(&PROTOCOLS, &read(what)?).map_err(|error| format!("{what}: {error}"))?
-    } else {
-        ComparisonSession::of_link(&PROTOCOLS, what).map_err(|error| not_a_link(what, error))?
-    };
+    let Input { warnings, source, .. } = load(what)?;
+    let session = ComparisonSession::of(&PROTOCOLS, source.scenario.clone())
+        .map_err(|error| format!("{what}: {error}"))?;
+
+    let Findings { failures, unchecked } = Findings::of_all_runs(what, source);
+    warnings.iter().chain(&unchecked).for_each(|message| print_stderr(message));
 
     let comparison = session.comparison();
     if arguments.json {
@@ -39,22 +43,22 @@ pub(crate) fn compare(arguments: &Arguments) -> Result<bool, String> {
     } else {
         print_prose(&format_text(comparison));
     }
-    Ok(true)
+
+    failures.iter().for_each(|message| print_stderr(message));
+    Ok(checked_code(failures.is_empty(), warnings.is_empty() && unchecked.is_empty()))
 }
 
 fn format_text(comparison: &Comparison) -> String {
     let Comparison { inequality, sentence, terms, sides, difference, faults, .. } = comparison;
-    let mut text = format!("{inequality}\n{sentence}\n{terms}\n").trim_start().to_owned();
+    let headline = difference.as_ref().map_or_default(|difference| difference.text.as_str());
+    let paragraph = [headline, sentence, inequality, terms].into_iter().filter(|line| !line.is_empty());
+    let mut text: String = paragraph.map(|line| format!("{line}\n")).collect();
 
     for fault in faults {
         text += &format!("\n{:>9}  {}", time(fault.at), fault.text);
     }
     if !faults.is_empty() {
         text += "\n";
-    }
-
-    if let Some(difference) = difference {
-        text += &format!("\nfirst difference at {}: {}\n", time(difference.at), difference.text);
     }
 
     for side in sides {

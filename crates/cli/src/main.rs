@@ -155,7 +155,7 @@ fn main() -> ExitCode {
         Command::Verify(arguments) => Ok(verify::verify(arguments)),
         Command::Link(arguments) => link::link(arguments).map(code),
         Command::Text(arguments) => link::text(arguments).map(code),
-        Command::Compare(arguments) => compare::compare(arguments).map(code),
+        Command::Compare(arguments) => compare::compare(arguments),
         Command::Explore(arguments) => explore::explore(arguments),
         Command::Plan(arguments) => plan::plan(arguments),
         Command::Rules(arguments) => rules::rules(arguments),
@@ -188,4 +188,9 @@ const INCONCLUSIVE: u8 = 3;
 
 fn code(passed: bool) -> ExitCode {
     if passed { ExitCode::SUCCESS } else { ExitCode::from(1) }
+}
+
+/// Returns the exit code of a command that may have left something unchecked. A failure takes precedence.
+fn checked_code(passed: bool, is_conclusive: bool) -> ExitCode {
+    if passed && !is_conclusive { ExitCode::from(INCONCLUSIVE) } else { code(passed) }
 }

@@ -4,7 +4,8 @@
 use crate::output::{BAD, GOOD, PLAIN, WARNING};
 use clap::builder::styling::Style;
 use playground::frame::Checks;
-use playground::{Opened, Run};
+use playground::{Opened, Remark, Run, Source};
+use protocols::PROTOCOLS;
 
 /// Prefixes a message with a position that editors and terminals can open: `file.scenario:27:8: …`.
 pub(crate) fn located(file: &str, line: u32, column: u32, text: &str) -> String {
@@ -17,10 +18,40 @@ pub(crate) fn at_line(file: &str, opened: &Opened, line: usize, text: &str) -> S
     place.map_or_else(|| format!("{file}: {text}"), |place| located(file, place.line, place.column, text))
 }
 
-/// Returns a message for each failed expectation.
-pub(crate) fn failures(file: &str, opened: &Opened) -> Vec<String> {
-    let failures = opened.run.failures().into_iter();
-    failures.map(|(line, at, found)| at_line(file, opened, line, &format!("{found} (at {at})"))).collect()
+/// What a scenario's checks have found. Each message starts with its position.
+pub(crate) struct Findings {
+    pub(crate) failures: Vec<String>,
+    pub(crate) unchecked: Vec<String>,
+}
+
+impl Findings {
+    /// Returns the findings of a run that has been played.
+    pub(crate) fn of_run(file: &str, opened: &Opened) -> Findings {
+        let failure = |(line, at, found)| at_line(file, opened, line, &format!("{found} (at {at})"));
+        let unchecked = |(line, why)| at_line(file, opened, line, &format!("inconclusive: {why}"));
+        Findings {
+            failures: opened.run.failures().into_iter().map(failure).collect(),
+            unchecked: opened.run.unchecked().into_iter().map(unchecked).collect(),
+        }
+    }
+
+    /// Checks a scenario as `verify` does, which includes its rival and the other protocols in its story.
+    pub(crate) fn of_all_runs(file: &str, source: Source) -> Findings {
+        let (unchecked, failures): (Vec<_>, Vec<_>) =
+            PROTOCOLS.findings(source).into_iter().partition(|remark| remark.kind == "unknown");
+        let format =
+            |remarks: Vec<Remark>| remarks.iter().map(|remark| format_remark(file, remark)).collect();
+        Findings { failures: format(failures), unchecked: format(unchecked) }
+    }
+}
+
+pub(crate) fn format_remark(file: &str, remark: &Remark) -> String {
+    let label = match remark.kind {
+        "hint" => "hint: ",
+        "unknown" => "inconclusive: ",
+        _ => "",
+    };
+    located(file, remark.line, remark.column, &format!("{label}{}", remark.text))
 }
 
 /// The summary of a run, and whether the scenario passed.

@@ -2,9 +2,9 @@
 
 use crate::input::{Input, load};
 use crate::output::{WARNING, print, print_stderr, print_styled};
-use crate::{INCONCLUSIVE, code, example_scenario, examples, report};
+use crate::report::{self, Findings};
+use crate::{checked_code, example_scenario, examples};
 use histories::history_of;
-use playground::Opened;
 use std::process::ExitCode;
 
 /// Run a scenario or link and print the outcome
@@ -34,7 +34,7 @@ pub(crate) struct Arguments {
 /// Fails if the scenario can't be opened.
 pub(crate) fn run(arguments: &Arguments) -> Result<ExitCode, String> {
     let what = &arguments.what;
-    let Input { mut opened, mut warnings, rival_at } = load(what)?;
+    let Input { mut opened, mut warnings, source } = load(what)?;
     warnings.extend(opened.differs.clone());
     warnings.iter().for_each(|warning| print_stderr(warning));
 
@@ -45,9 +45,10 @@ pub(crate) fn run(arguments: &Arguments) -> Result<ExitCode, String> {
         }
     }
 
-    let unchecked = unchecked(what, &opened, rival_at);
+    let has_other_runs = source.scenario.compares() || source.scenario.rival.is_some();
+    let Findings { failures, unchecked } =
+        if has_other_runs { Findings::of_all_runs(what, source) } else { Findings::of_run(what, &opened) };
     let is_conclusive = warnings.is_empty() && unchecked.is_empty();
-    let failures = report::failures(what, &opened);
     let report = report::of(&mut opened, end, &failures, is_conclusive);
 
     let lines = unchecked.into_iter().map(|message| (WARNING, message)).chain(report.lines);
@@ -59,19 +60,5 @@ pub(crate) fn run(arguments: &Arguments) -> Result<ExitCode, String> {
         lines.for_each(|(style, line)| print_styled(&[(style, &line)]));
     }
 
-    Ok(if report.passed && !is_conclusive { ExitCode::from(INCONCLUSIVE) } else { code(report.passed) })
-}
-
-/// Returns a message for everything in a scenario that playing its one run hasn't checked.
-fn unchecked(file: &str, opened: &Opened, rival_at: Option<(u32, u32)>) -> Vec<String> {
-    let mut found = opened.run.unchecked();
-    if let Some(line) = opened.run.scenario().lines.iter().position(|line| line.names_a_protocol()) {
-        found.push((line, "only `consensus verify` checks conditions that name a protocol".to_owned()));
-    }
-
-    let at_line = |(line, why)| report::at_line(file, opened, line, &format!("inconclusive: {why}"));
-    let rival = rival_at.map(|(line, column)| {
-        report::located(file, line, column, "inconclusive: only `consensus verify` plays the rival")
-    });
-    found.into_iter().map(at_line).chain(rival).collect()
+    Ok(checked_code(report.passed, is_conclusive))
 }

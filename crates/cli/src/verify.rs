@@ -69,7 +69,7 @@ fn verify_file(file: &str) -> Outcome {
         // There is no line with a verdict, so the first one has to say what wasn't checked.
         remarks.sort_by_key(|remark| remark.kind == "hint");
     }
-    let messages: Vec<String> = remarks.iter().map(|remark| format_remark(file, remark)).collect();
+    let messages: Vec<String> = remarks.iter().map(|remark| report::format_remark(file, remark)).collect();
     remarks.iter().for_each(|remark| annotate(file, remark));
 
     let Some(mut opened) = played else {
@@ -96,15 +96,6 @@ fn verify_file(file: &str) -> Outcome {
         }
     }
     outcome
-}
-
-fn format_remark(file: &str, remark: &Remark) -> String {
-    let label = match remark.kind {
-        "hint" => "hint: ",
-        "unknown" => "inconclusive: ",
-        _ => "",
-    };
-    report::located(file, remark.line, remark.column, &format!("{label}{}", remark.text))
 }
 
 /// In GitHub Actions, also prints the remark as an annotation, which GitHub shows next to the line.

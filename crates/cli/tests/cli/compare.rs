@@ -9,7 +9,7 @@ const TEXT: &str =
 fn compare_prints_a_summary_faults_counters_and_terminology() {
     let (code, out, err) = run(&["compare", "-"], TEXT);
     assert_eq!((code, err.as_str()), (0, ""));
-    assert!(out.starts_with("After the same leader crash: Raft "), "{out}");
+    assert!(out.starts_with("To replace the leader, Raft waits for an election timeout"), "{out}");
     for part in ["crash leader", "Raft: leader lost at", "ZAB: leader lost at", "Messages  ", "epoch"] {
         assert!(out.contains(part), "{part}: {out}");
     }
@@ -26,6 +26,14 @@ fn verify_checks_a_story_against_each_protocol_it_names() {
     let (code, out, _) = run(&["verify", "-"], format!("{TEXT}expect zab(leader.last == 7)\n"));
     assert_eq!(code, 1, "{out}");
     assert!(out.contains("ZAB: leader.last == 7 does not hold: leader.last is 0"), "{out}");
+}
+
+#[test]
+fn a_false_expectation_fails_the_comparison_but_still_prints_it() {
+    for condition in ["zab(not leader)", "not leader"] {
+        let (code, out, err) = run(&["compare", "-"], format!("{TEXT}expect {condition}\n"));
+        assert!(code == 1 && err.starts_with("-:8:8: ") && out.contains("Messages"), "{code} {err}{out}");
+    }
 }
 
 #[test]

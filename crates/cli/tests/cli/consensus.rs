@@ -710,11 +710,7 @@ fn run_exits_with_3_and_starts_with_what_it_has_not_checked() {
     for (script, first) in [
         ("expect n1.up != yes", "-:3:17: warning: unknown value `yes`"),
         ("expect never(leader.term > 1)", "-:3:8: inconclusive: never(leader.term > 1) couldn't be checked"),
-        ("compare zab\nexpect zab(leaders == 7)", "-:4:8: inconclusive: only `consensus verify` checks"),
-        (
-            "rival\nconsensus 1\nprotocol raft\nexpect leaders == 7",
-            "-:6:8: inconclusive: only `consensus verify` plays",
-        ),
+        ("compare zab\nexpect zab(never(leader.term > 1))", "-:4:8: inconclusive: side by side: ZAB: "),
     ] {
         let text = format!("consensus 1\nprotocol raft\n{script}\n");
         let (code, out, err) = run_on(&["run", "-"], &text);
@@ -724,6 +720,27 @@ fn run_exits_with_3_and_starts_with_what_it_has_not_checked() {
 
     let failing = "consensus 1\nprotocol raft\nexpect never(leader.term > 1)\nexpect leader\n";
     assert_eq!(["run", "verify"].map(|command| run_on(&[command, "-"], failing).0), [1, 1]);
+}
+
+#[test]
+fn run_checks_a_comparison_and_a_rival_in_a_file_or_a_link() {
+    for script in
+        ["compare zab\nexpect zab(leaders == N)", "rival\nconsensus 1\nprotocol raft\nexpect leaders == N"]
+    {
+        for (leaders, code) in [("0", 0), ("7", 1)] {
+            let text = format!("consensus 1\nprotocol raft\n{}\n", script.replace('N', leaders));
+            assert_eq!(run_on(&["run", "-"], &text).0, code, "{text}");
+            assert_eq!(run(&["run", run_on(&["link", "-"], &text).1.trim()]).0, code, "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_link_does_not_warn_about_a_deliberate_option_that_has_its_default_value() {
+    let text =
+        "consensus 1\nprotocol raft\noption election-timeout-min 300ms\noption election-timeout-max 300ms\n";
+    let (code, _, err) = run(&["run", run_on(&["link", "-"], text).1.trim()]);
+    assert_eq!((code, err.as_str()), (0, ""));
 }
 
 #[test]

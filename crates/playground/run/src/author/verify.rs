@@ -66,14 +66,10 @@ impl Protocols {
         let Ok(source) = source else { return Verified::unplayed(remarks) };
         remarks.extend(hints::hints(text, &source));
 
-        let rival = source.rival().map(|rival| self.play(rival, "rival: "));
-        let (opened, mut found, answers) = match self.play(source, "") {
+        let (opened, mut found, answers) = match self.play_all(source) {
             Ok(played) => played,
             Err(error) => return Verified::unplayed(vec![error]),
         };
-        if let Some(rival) = rival {
-            found.extend(rival.map_or_else(|error| vec![error], |(_, found, _)| found));
-        }
 
         // If this engine couldn't check something, an older one can't either. Nor is a run that has reached a
         // limit played again, which would take as long for each engine.
@@ -89,6 +85,21 @@ impl Protocols {
         protocol::sort_by_key(&mut remarks, |remark| (remark.line, remark.column));
 
         Verified { remarks, played: Some(opened), answers }
+    }
+
+    /// Returns the failures and inconclusive checks that [`Protocols::verify`] finds by playing a scenario.
+    pub fn findings(&self, source: Source) -> Vec<Remark> {
+        self.play_all(source).map_or_else(|error| vec![error], |(_, found, _)| found)
+    }
+
+    /// Like [`Protocols::play`], but adds the problems of the scenario's rival.
+    fn play_all(&self, source: Source) -> Result<(Opened, Vec<Remark>, Vec<RightAnswer>), Remark> {
+        let rival = source.rival();
+        let (opened, mut found, answers) = self.play(source, "")?;
+        if let Some(rival) = rival {
+            found.extend(self.play(rival, "rival: ").map_or_else(|error| vec![error], |(_, found, _)| found));
+        }
+        Ok((opened, found, answers))
     }
 
     /// Plays one run to the end of its script. Returns it with its problems, whose messages start with `prefix`, and

@@ -2,22 +2,48 @@
 
 use super::cursor::Cursor;
 use super::header::Header;
-use protocol::{Pace, Span};
+use protocol::{Pace, ProtocolSpec, Span};
+
+/// Two options, of which the first should be the shorter.
+struct Pair {
+    shorter: &'static str,
+    longer: &'static str,
+    /// Whether a run can work with these values although they are out of order.
+    is_usable: fn(Span, Span) -> bool,
+}
+
+/// Returns the pairs among a protocol's heartbeat interval and timeouts.
+fn pairs(spec: &ProtocolSpec) -> impl Iterator<Item = Pair> {
+    let of = |pace: Pace| spec.paces.iter().find(|(other, _)| *other == pace).map(|(_, key)| *key);
+    let pair = |shorter: Option<_>, longer: Option<_>, is_usable: fn(Span, Span) -> bool| {
+        Some(Pair { shorter: shorter?, longer: longer?, is_usable })
+    };
+
+    let least = of(Pace::ElectionTimeoutMin);
+    let range = pair(least, of(Pace::ElectionTimeoutMax), |short, long| short == long);
+    let heartbeat = pair(of(Pace::Heartbeat), least.or(of(Pace::Patience)), |_, _| true);
+    range.into_iter().chain(heartbeat)
+}
+
+/// Returns true if an option is out of order with another. A text has to set both, even to their defaults, to show that
+/// this is deliberate.
+pub(super) fn is_out_of_order(spec: &ProtocolSpec, values: &[i64], key: &str) -> bool {
+    let value = |key: &str| spec.option_named(key).and_then(|index| values.get(index));
+    pairs(spec).any(|Pair { shorter, longer, .. }| {
+        [shorter, longer].contains(&key) && value(shorter) >= value(longer)
+    })
+}
 
 impl Header<'_> {
     /// Checks that the heartbeat interval and the election timeouts are in a sensible order.
     pub(super) fn check_timing(&self) {
-        let of = |pace: Pace| self.spec.paces.iter().find(|(other, _)| *other == pace).map(|(_, key)| *key);
-        let least = of(Pace::ElectionTimeoutMin);
-        self.check_pair(least, of(Pace::ElectionTimeoutMax), |short, long| short == long);
-        self.check_pair(of(Pace::Heartbeat), least.or(of(Pace::Patience)), |_, _| true);
+        pairs(self.spec).for_each(|pair| self.check_pair(&pair));
     }
 
     /// Warns unless the option `shorter` is less than the option `longer`. An author who sets both may be
     /// studying the mismatch on purpose, so there's no warning in that case if `is_usable` accepts the
     /// values.
-    fn check_pair(&self, shorter: Option<&str>, longer: Option<&str>, is_usable: fn(Span, Span) -> bool) {
-        let (Some(shorter), Some(longer)) = (shorter, longer) else { return };
+    fn check_pair(&self, &Pair { shorter, longer, is_usable }: &Pair) {
         let (short, short_at) = self.option_set(shorter);
         let (long, long_at) = self.option_set(longer);
         let are_both_set = short_at.is_some() && long_at.is_some();
