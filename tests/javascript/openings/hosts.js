@@ -7,7 +7,7 @@ import { Figure } from "../../../www/playground/embed/figure.js";
 import { withHeader } from "../../../www/playground/embed/header.js";
 import { LiveFigure } from "../../../www/playground/embed/live.js";
 import { FigureSteps } from "../../../www/playground/embed/steps.js";
-import { sidesToWriteTo } from "../../../www/playground/sandbox/partitions.js";
+import { isMinoritysTurn, sidesToWriteTo } from "../../../www/playground/sandbox/partitions.js";
 import { Toolbar } from "../../../www/playground/sandbox/toolbar.js";
 import { FeedSource } from "../../../www/views/player/feed-source.js";
 import { Player } from "../../../www/views/player/player.js";
@@ -95,14 +95,17 @@ export class HeadlessFigure extends Host {
     return figure;
   }
 
-  /** Returns the toolbar's buttons, and Crash, Restart and Cut off from each server's menu. */
+  /** Returns the toolbar's enabled buttons, and Crash, Restart and Cut off from each server's menu. */
   async moves() {
     const { frame, toolbar, player } = this;
-    const halves = sidesToWriteTo(frame, player.info).map(({ side, server }) => ({
-      kind: "submit",
-      label: `Submit to ${side}`,
-      press: () => toolbar.submit(server),
-    }));
+    const isEnabled = ({ side }) => side === "minority" || !isMinoritysTurn(frame, player.info);
+    const halves = sidesToWriteTo(frame, player.info)
+      .filter(isEnabled)
+      .map(({ side, server }) => ({
+        kind: "submit",
+        label: `Submit to ${side}`,
+        press: () => toolbar.submit(server),
+      }));
     const whole = { kind: "submit", label: "Submit", press: () => toolbar.submit() };
     const [kind, label] = frame.cuts.length > 0 ? ["heal", "Heal"] : ["partition", "Partition"];
 

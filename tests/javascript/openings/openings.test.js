@@ -57,7 +57,14 @@ const FOR_ALL = {
 };
 
 const WITH_A_LEADER = {
-  "a follower that hears from no leader or candidate has timed out": ({ frame }) => {
+  "a follower that hears from no leader or candidate has timed out": ({ frame, kind }) => {
+    // A figure rests before the timeouts if they would take a stranded leader away.
+    if (
+      kind === "partition" &&
+      leadersOf(frame).some((one) => one.role === "Leading" && !hasMajority(frame, one))
+    )
+      return true;
+
     const running = frame.nodes.filter(({ up }) => up);
     return running.every((node) =>
       running.some((other) => other.kind !== "idle" && isLinked(frame, node, other)),

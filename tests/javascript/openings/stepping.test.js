@@ -21,7 +21,7 @@ async function partitioned(protocol) {
   return figure;
 }
 
-test.each(["raft", "multi-paxos", "zab"])(
+test.each(["raft", "multi-paxos"])(
   "in %s, Heal doesn't let the minority's write through",
   async (protocol) => {
     for (const steps of [1, 2, 4]) {
@@ -35,6 +35,25 @@ test.each(["raft", "multi-paxos", "zab"])(
     }
   },
 );
+
+test.each([3, 5])("%i ZAB servers lose the write that their stranded leader gets first", async (servers) => {
+  const figure = await HeadlessFigure.open(`protocol zab\nservers ${servers}`);
+  for (const label of ["Submit", "Partition"]) await figure.press(label);
+  expect((await figure.moves()).map(({ label }) => label)).not.toContain("Submit to majority");
+
+  for (const label of ["Submit to minority", "Submit to majority", "Heal"]) await figure.press(label);
+  expect(outcomesOf(figure)).toEqual({ "x=1": "ok", "x=2": "unknown", "x=3": "ok" });
+  expect((await figure.headline()).title).toBe("x=3 survived. x=2 was discarded.");
+});
+
+test("in zab, Heal doesn't let the minority's write through either", async () => {
+  const figure = await HeadlessFigure.open("protocol zab");
+  for (const label of ["Submit", "Partition"]) await figure.press(label);
+  await stepThrough(figure, "Submit to minority", 2);
+  await figure.press("Heal");
+
+  expect(figure.frame.nodes.map(({ state }) => state)).toEqual(["x=1", "x=1", "x=1"]);
+});
 
 test("a partition that ends in another way leaves retries off until the waiting client has given up", async () => {
   const figure = await partitioned("raft");

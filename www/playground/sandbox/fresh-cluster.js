@@ -12,8 +12,10 @@ const SEED = 16;
  * tenth.
  */
 const WIDE_TIMEOUTS = "option election-timeout-max 1200ms\n";
-/** The protocols whose servers start elections after a random timeout. */
-const WITH_ELECTION_TIMEOUTS = ["raft", "multi-paxos"];
+/** At the sandbox's usual speed, this leaves about eight seconds to send something to a stranded server before it times out. */
+const LONG_SYNC_LIMIT = "option sync-limit 900ms\n";
+/** @type {Record<string, string>} */
+const TIMEOUTS = { raft: WIDE_TIMEOUTS, "multi-paxos": WIDE_TIMEOUTS, zab: LONG_SYNC_LIMIT };
 
 /**
  * Returns the scenario for a cluster with no story. It has two clients, one for each side of a partition.
@@ -23,7 +25,7 @@ const WITH_ELECTION_TIMEOUTS = ["raft", "multi-paxos"];
  * @param {number} [servers]
  */
 export function freshCluster(protocol, servers = DEFAULT_SERVERS) {
-  const timeouts = WITH_ELECTION_TIMEOUTS.includes(protocol) ? WIDE_TIMEOUTS : "";
+  const timeouts = TIMEOUTS[protocol] ?? "";
   const cluster = `protocol ${protocol}\nservers ${servers}\nclients 2\nseed ${SEED}\n`;
   return `consensus 1\ntitle "${FREE}"\n${cluster}${timeouts}auto-retry off\n`;
 }

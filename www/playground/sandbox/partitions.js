@@ -134,6 +134,21 @@ export function sidesToWriteTo(frame, info) {
 }
 
 /**
+ * True while a stranded leader is waiting for its write, in a protocol where that has to come first. Such a leader steps
+ * down before the majority has replaced it.
+ * @param {Parameters<typeof sidesToWriteTo>[0]} frame
+ * @param {Info} info
+ */
+export function isMinoritysTurn(frame, info) {
+  const sides = info.protocol.timesOutTogether ? sidesToWriteTo(frame, info) : [];
+  const led = sides.filter(({ hasLeader }) => hasLeader);
+  return led.length === 1 && led[0].side === "minority" && led[0].writers.every(isIdle);
+}
+
+/** @param {Frame["clients"][number]} client */
+const isIdle = ({ ops }) => ops.every(({ outcome }) => outcome !== "pending");
+
+/**
  * Whether a request and its reply can both get through.
  * @param {Cluster["cuts"]} cuts
  * @param {string} a
@@ -151,6 +166,5 @@ function isConnected(cuts, a, b) {
  */
 export function clientFor({ clients, cuts }, server) {
   const reaching = clients.filter(({ name }) => isConnected(cuts, name, server));
-  const idle = reaching.find(({ ops }) => ops.every(({ outcome }) => outcome !== "pending"));
-  return (idle ?? reaching[0] ?? clients[0])?.name;
+  return (reaching.find(isIdle) ?? reaching[0] ?? clients[0])?.name;
 }

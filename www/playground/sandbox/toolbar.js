@@ -12,7 +12,7 @@ import { base, controls } from "../../ui/styles.js";
 import { textWidth } from "../../views/draw/labels.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
-import { clientFor, leaderMinority, reachableServer, sidesToWriteTo } from "./partitions.js";
+import { clientFor, isMinoritysTurn, leaderMinority, reachableServer, sidesToWriteTo } from "./partitions.js";
 import { toolbarStyles } from "./toolbar-styles.js";
 import { submitCall } from "./typed-command.js";
 
@@ -181,13 +181,15 @@ export class Toolbar extends BaseElement {
     const isCut = cuts.length > 0;
     const info = this.owner?.player.info;
     const sidesIn = (/** @type {Frame} */ shown) => (this.splits && info ? sidesToWriteTo(shown, info) : []);
-    const halves = sidesIn(frame).map(
-      ({ side, server }) => html`
-        <button class="half" title="Submit ${this.shortCommand} to ${server}"
+    const halves = sidesIn(frame).map(({ side, server }) => {
+      const isEarly = side === "majority" && info && isMinoritysTurn(frame, info);
+      const title = isEarly ? "This side has no leader yet" : `Submit ${this.shortCommand} to ${server}`;
+      return html`
+        <button class="half" title=${title} ?disabled=${isEarly}
           @click=${() => this.submit((now) => sidesIn(now).find((one) => one.side === side)?.server)}>
           <span>Submit to</span> <small>${side}</small>
-        </button>`,
-    );
+        </button>`;
+    });
     const label = `Submit ${this.shortCommand}`;
     const [key, value] = this.shortCommand.split(/(=.*)/);
     const isLong = this.shortCommand.length > MAX_INLINE_COMMAND;

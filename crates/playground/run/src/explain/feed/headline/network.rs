@@ -144,9 +144,12 @@ impl<'a> Draft<'a> {
     /// Sets the title for a write that a server has proposed, but can't get to a quorum.
     pub(super) fn no_quorum_for(&mut self, kind: HeadlineKind, server: NodeId, write: &Phrase) {
         self.title(kind, "{0} can't get a {1} for {2}.", &[&server, &self.narrator.quorum(), write]);
+
+        // A proposer's ballots are for the write, but the elections of a leader that has stepped down aren't.
+        let is_proposer = self.narrator.style == Style::Decree;
         self.title_is_about(|what| {
             matches!(what, Happening::CannotCommit { node, .. } if *node == server)
-                || candidate_in(what) == Some(server)
+                || is_proposer && candidate_in(what) == Some(server)
         });
     }
 }
