@@ -1,10 +1,13 @@
 //! FIFO channels, which model TCP connections between servers.
 //!
-//! A channel stays open while both servers are up and their link isn't cut. When it breaks, the messages in
-//! flight are lost immediately, and each end notices one latency later. A paused server notices when it
-//! resumes, and a crashed one has nothing to notice. A new channel opens one latency after both ends know
-//! that the old one is gone. An end therefore never confuses two connections, however quickly the link is
-//! restored.
+//! A channel stays open while both servers are up and their link isn't cut in either direction. When it breaks,
+//! the messages in flight are lost immediately. An end notices a crash one latency later, because the other
+//! machine resets the connection. A cut is silent: nobody notices anything across it until one latency after the
+//! link is restored, so a protocol has to rely on its own timeouts.
+//!
+//! A paused server notices when it resumes, and a crashed one has nothing to notice. A new channel opens one
+//! latency after both ends know that the old one is gone. An end therefore never confuses two connections,
+//! however quickly the link is restored.
 
 use crate::queue::{Due, Ticket};
 use crate::watch::{Watch, What};
@@ -116,13 +119,8 @@ impl<P: Protocol> Sim<P> {
                 let pair = self.channels.pair(a, b);
                 if self.channels.open[pair] && !self.can_connect(a, b) {
                     self.channels.open[pair] = false;
-                    let a = Addr::Server(a);
-                    let b = Addr::Server(b);
-                    let loss = if self.network.is_cut(a, b) || self.network.is_cut(b, a) {
-                        Loss::Cut
-                    } else {
-                        Loss::Closed
-                    };
+                    let loss = if self.is_link_cut(a, b) { Loss::Cut } else { Loss::Closed };
+                    let (a, b) = (Addr::Server(a), Addr::Server(b));
                     self.mark_in_flight_lost(a, b, loss);
                     self.mark_in_flight_lost(b, a, loss);
                 }
@@ -150,17 +148,23 @@ impl<P: Protocol> Sim<P> {
         }
     }
 
+    /// Whether the link between two servers is cut in either direction.
+    fn is_link_cut(&self, a: NodeId, b: NodeId) -> bool {
+        let (a, b) = (Addr::Server(a), Addr::Server(b));
+        self.network.is_cut(a, b) || self.network.is_cut(b, a)
+    }
+
     /// Whether both servers are up and their link works in both directions.
     fn can_connect(&self, a: NodeId, b: NodeId) -> bool {
-        let are_up = self.machines[a.slot()].is_up() && self.machines[b.slot()].is_up();
-        let (a, b) = (Addr::Server(a), Addr::Server(b));
-        are_up && !self.network.is_cut(a, b) && !self.network.is_cut(b, a)
+        self.machines[a.slot()].is_up() && self.machines[b.slot()].is_up() && !self.is_link_cut(a, b)
     }
 
     /// Whether `node` has yet to notice that its channel to `other` broke, and is able to.
     fn has_unnoticed_break(&self, node: NodeId, other: NodeId) -> bool {
-        let broken = !self.channels.open[self.channels.pair(node, other)];
-        broken && self.channels.noticed[self.channels.row(node, other)] && !self.machines[node.slot()].paused
+        let is_broken = !self.channels.open[self.channels.pair(node, other)];
+        let is_silent = self.is_link_cut(node, other) && !self.earlier.reports_cuts;
+        let can_notice = !is_silent && !self.machines[node.slot()].paused;
+        is_broken && self.channels.noticed[self.channels.row(node, other)] && can_notice
     }
 
     /// Whether a new channel can open: the link works, neither end is paused, and both know that the old one

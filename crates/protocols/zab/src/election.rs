@@ -335,8 +335,8 @@ impl Zab {
     pub(crate) fn on_finalize(&mut self, now: Time, fx: &mut Fx) {
         let Role::Looking(looking) = &self.role else { return };
         if self.options.oracle {
-            // The oracle names the reachable server with the largest id.
-            let largest_reachable = self.channels.with(self.id).iter().last();
+            // The oracle names the reachable server with the largest id. A channel across a cut still looks open.
+            let largest_reachable = self.channels.difference(self.suspected).with(self.id).iter().last();
             self.vote.leader = largest_reachable.unwrap_or(self.id);
         } else if looking.finalizing.is_none() {
             return;

@@ -58,7 +58,8 @@
 //! # Channels
 //!
 //! ZAB relies on TCP-like channels, which deliver messages in order and can only lose a suffix of them when
-//! they break. Both ends notice a broken channel, and it can trigger a new election. ZooKeeper opens a new
+//! they break. A crash closes a server's channels, so its followers start an election at once. A partition is
+//! silent, so the servers on both sides carry on until `sync-limit` has passed. ZooKeeper opens a new
 //! connection each time a server starts following. Here a channel stays open as long as both servers are up
 //! and connected, so the follower numbers its logical connections instead; see [`Message`].
 //!

@@ -51,6 +51,8 @@ pub struct Zab {
     pub(crate) connections: u32,
     /// The servers to which this one has an open channel.
     pub(crate) channels: NodeSet,
+    /// The leaders on which this server has timed out, and from which it hasn't heard since. Only the oracle uses them.
+    pub(crate) suspected: NodeSet,
 
     // Delivery.
     pub(crate) last_committed: Index,
@@ -117,6 +119,7 @@ impl Protocol for Zab {
             role: Role::Looking(Looking::default()),
             connections: 0,
             channels: NodeSet::default(),
+            suspected: NodeSet::default(),
             last_committed: 0,
             last_delivered: 0,
             state_machine: StateMachine::of(setup.engine),
@@ -214,6 +217,8 @@ impl Zab {
             return;
         }
 
+        self.suspected = self.suspected.without(from);
+
         let Message { connection, packet } = message;
         match packet {
             Packet::Notification { vote, round, state } => {
@@ -273,7 +278,12 @@ impl Zab {
     fn on_limit_timeout(&mut self, fx: &mut Fx) {
         match &self.role {
             Role::Looking(_) => {}
-            Role::Following(following) => self.lose_leader(following.leader, Cause::TimedOut, fx),
+            &Role::Following(Following { leader, .. }) => {
+                if self.options.oracle_suspects {
+                    self.suspected = self.suspected.with(leader);
+                }
+                self.lose_leader(leader, Cause::TimedOut, fx);
+            }
             Role::Leading(_) => self.step_down(Cause::TimedOut, fx),
         }
     }

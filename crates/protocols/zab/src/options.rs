@@ -21,6 +21,8 @@ pub(crate) struct Options {
     pub(crate) joins_by_round: bool,
     /// Whether the oracle names a server that is already leading, as it has since engine 7.
     pub(crate) oracle_keeps_leader: bool,
+    /// Whether the oracle skips the servers on which this one has timed out, as it has since engine 8.
+    pub(crate) oracle_suspects: bool,
     /// Whether a leader adopts a follower's more recent history instead of stepping down. True with an
     /// oracle, except in engine 1.
     pub(crate) leader_takes_over: bool,
@@ -56,6 +58,7 @@ impl Options {
             oracle: value("election") == 1,
             joins_by_round: setup.engine <= 6,
             oracle_keeps_leader: value("election") == 1 && setup.engine > 6,
+            oracle_suspects: value("election") == 1 && setup.engine > 7,
             logs_once: setup.engine > 2,
             replies_carry_zxid: setup.engine > 4,
             early_server_trusts_history: setup.engine > 5,

@@ -1,4 +1,4 @@
-//! FIFO channels, which deliver in order and close at both ends.
+//! FIFO channels, which deliver in order. A crash closes them, and a cut breaks them silently.
 
 use crate::harness::{FifoHarness, at, cut, fire, n, ping, server, submit};
 use crate::toy::TICK;
@@ -56,7 +56,7 @@ fn random_loss_and_duplication_affect_client_links_but_not_channels() {
 }
 
 #[test]
-fn a_cut_loses_messages_in_flight_and_both_ends_notice_once() {
+fn a_cut_loses_messages_in_flight_and_nobody_notices_until_the_link_returns() {
     let mut run = FifoHarness::new(|config| config.servers = 2);
     run.act(fire(1, TICK));
     run.run(5);
@@ -64,14 +64,30 @@ fn a_cut_loses_messages_in_flight_and_both_ends_notice_once() {
     run.act(cut(server(1), server(2), false));
     run.run(50);
     assert_eq!(run.heard(2), [""; 0]);
-    assert_eq!(noticed(&run, 1)[1..], ["35ms channel to n2 closes"]);
-    assert_eq!(noticed(&run, 2)[1..], ["35ms channel to n1 closes"]);
+    assert_eq!((noticed(&run, 1).len(), noticed(&run, 2).len()), (1, 1), "even a one-way cut is silent");
+
     run.act(Action::Heal);
     run.run(50);
-    assert_eq!(noticed(&run, 1)[2..], ["85ms channel to n2 opens"]);
+    assert_eq!(noticed(&run, 1)[1..], ["85ms channel to n2 closes", "95ms channel to n2 opens"]);
+    assert_eq!(noticed(&run, 2)[1..], ["85ms channel to n1 closes", "95ms channel to n1 opens"]);
     run.act(fire(1, TICK));
     run.run(10);
     assert_eq!(run.heard(2), ["ping 3 from n1"]);
+}
+
+#[test]
+fn a_crash_behind_a_cut_goes_unnoticed_until_the_link_returns() {
+    for (from, to) in [(1, 2), (2, 1)] {
+        let mut run = FifoHarness::new(|config| config.servers = 2);
+        run.act(cut(server(from), server(to), false));
+        run.act(Action::Crash(n(2)));
+        run.run(50);
+        assert_eq!(noticed(&run, 1).len(), 1);
+
+        run.act(Action::Heal);
+        run.run(50);
+        assert_eq!(noticed(&run, 1)[1..], ["80ms channel to n2 closes"]);
+    }
 }
 
 #[test]

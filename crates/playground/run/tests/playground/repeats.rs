@@ -83,7 +83,7 @@ fn the_heartbeats_that_confirm_a_read_are_shown() {
 
 #[test]
 fn a_heal_shows_the_entries_that_a_follower_sets_aside_but_only_one_refusal() {
-    for (protocol, kind, expected) in [("zab", "DIFF", 2), ("multi-paxos", "Nack", 1)] {
+    for (protocol, kind, expected) in [("zab", "TRUNC", 2), ("multi-paxos", "Nack", 1)] {
         let mut run = sandbox(protocol, BOTH_SIDES);
         let arrivals = stops(&mut *run).into_iter().filter_map(|stop| run.step_card(stop).ok()?.message);
         assert_eq!(arrivals.filter(|message| message.kind == kind).count(), expected, "{protocol}");

@@ -58,7 +58,7 @@ fn a_sync_is_answered_after_earlier_proposals_commit() {
 fn a_sync_is_rejected_if_the_leader_is_lost() {
     let mut cluster = cluster_with_leader();
     cluster.request(1, sync(6));
-    cluster.cut(1, 3);
+    cluster.crash(3);
     assert!(
         matches!(cluster.answers()[..], [(ClientId(6), 1, Answer::NotLeader { .. })]),
         "{:?}",
@@ -90,7 +90,7 @@ fn a_leader_and_its_followers_disconnect_after_a_timeout() {
 fn a_pending_write_is_unknown_when_its_server_loses_the_leader() {
     let mut cluster = cluster_with_leader();
     cluster.request(1, command('A'));
-    cluster.cut(1, 3);
+    cluster.crash(3);
     assert_eq!(cluster.answers(), [(ClientId(1), 1, Answer::Unknown)]);
     cluster.request(1, get(6));
     assert_eq!(cluster.answers().last(), Some(&(ClientId(6), 1, Answer::NotLeader { hint: None })));

@@ -7,7 +7,7 @@ use protocol::{Fact, NodeId, RuleId, Term, Verdict};
 #[test]
 fn a_vote_from_an_earlier_round_is_answered_but_not_counted() {
     let mut cluster = Cluster::led_by_last(&[], &[], &[2, 3]);
-    cluster.cut(2, 3);
+    cluster.crash(3);
     assert_eq!((cluster.node(2).logical_clock, cluster.node(1).logical_clock), (2, 1));
     cluster.restore_link(1, 2);
     assert_eq!(cluster.deliver(1, 2), "vote n1");
@@ -67,7 +67,7 @@ fn a_changed_vote_says_whether_the_epoch_the_zxid_or_the_id_decided() {
         last_sentence(&cluster, 1, rules::ADOPT_A_BETTER_VOTE),
         "n1 changes its vote from n1 to n2, because the epochs and zxids tie and the larger id wins."
     );
-    cluster.cut(1, 2);
+    cluster.crash(2);
     cluster.restore_link(1, 3);
     cluster.deliver_all();
     assert_eq!(
@@ -91,6 +91,6 @@ fn a_follower_says_why_it_left_its_leader() {
     let mut cluster = Cluster::led_by_last(&[], &[], &[1, 2, 3]);
     cluster.fire(1, "limit");
     assert!(last_sentence(&cluster, 1, rules::NO_LEADER_NO_FOLLOWER).contains("timed out"));
-    cluster.cut(2, 3);
+    cluster.crash(3);
     assert!(last_sentence(&cluster, 2, rules::NO_LEADER_NO_FOLLOWER).contains("lost its connection"));
 }

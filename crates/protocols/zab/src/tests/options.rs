@@ -137,6 +137,23 @@ fn with_an_oracle_a_server_joins_an_existing_leader_unless_it_has_an_epoch() {
 }
 
 #[test]
+fn the_oracle_skips_a_leader_that_has_timed_out_until_it_is_heard_again() {
+    let mut cluster = Cluster::led_by_last(&[ORACLE], &[], &[1, 2, 3]);
+    let next_choice = |cluster: &mut Cluster| {
+        cluster.fire(1, "finalize");
+        cluster.node(1).leader().map(|leader| leader.0)
+    };
+
+    cluster.fire(1, "limit");
+    assert_eq!(next_choice(&mut cluster), Some(2), "its channel to n3 still looks open");
+
+    cluster.fire(1, "limit");
+    let epoch = cluster.node(3).current_epoch;
+    cluster.inject(3, 1, Packet::Ping { epoch });
+    assert_eq!(next_choice(&mut cluster), Some(3));
+}
+
+#[test]
 fn ackepoch_only_carries_the_history_with_an_oracle() {
     for (options, expected) in [(None, (false, 0)), (Some(ORACLE), (true, 1))] {
         let mut cluster = Cluster::led_by_last(options.as_slice(), &[], &[1, 2, 3]);

@@ -111,7 +111,7 @@ fn a_write_that_is_retried_while_it_waits_is_answered_once() {
     cluster.request(2, command('A'));
     cluster.request(2, command('A'));
 
-    cluster.cut(2, 3);
+    cluster.crash(3);
     assert_eq!(cluster.answers(), [(ClientId(1), 1, Answer::Unknown)]);
 }
 

@@ -122,7 +122,7 @@ fn no_message_is_said_to_cross_a_closed_channel() {
 
 #[test]
 fn a_step_down_is_not_blamed_on_a_fault_from_before_the_election() {
-    let mut run = sandbox("zab", "partition n5\nrun 500ms\npause n4\nrun 1500ms\nresume n4\nrun 800ms");
+    let mut run = sandbox("zab", "partition n5\nrun 1s\npause n4\nrun 1500ms\nresume n4\nrun 800ms");
     assert_says(&why(run.as_mut(), KeyEventKind::SteppedDown).join(" "), "n4 stepped down", "isolated");
 }
 
