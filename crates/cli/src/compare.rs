@@ -4,7 +4,7 @@ use crate::input::{Input, load};
 use crate::output::{print_json, print_prose, print_stderr};
 use crate::report::Findings;
 use crate::{checked_code, examples};
-use playground::{Comparison, ComparisonSession, GapView};
+use playground::{Comparison, ComparisonSession, GapView, Source};
 use protocols::PROTOCOLS;
 use std::process::ExitCode;
 
@@ -34,7 +34,7 @@ pub(crate) fn compare(arguments: &Arguments) -> Result<ExitCode, String> {
     let session = ComparisonSession::of(&PROTOCOLS, source.scenario.clone())
         .map_err(|error| format!("{what}: {error}"))?;
 
-    let Findings { failures, unchecked } = Findings::of_all_runs(what, source);
+    let Findings { failures, unchecked } = findings(what, source, &session);
     warnings.iter().chain(&unchecked).for_each(|message| print_stderr(message));
 
     let comparison = session.comparison();
@@ -46,6 +46,22 @@ pub(crate) fn compare(arguments: &Arguments) -> Result<ExitCode, String> {
 
     failures.iter().for_each(|message| print_stderr(message));
     Ok(checked_code(failures.is_empty(), warnings.is_empty() && unchecked.is_empty()))
+}
+
+/// Checks the scenario as `verify` does, and the invariants of every run that is compared.
+fn findings(file: &str, source: Source, session: &ComparisonSession) -> Findings {
+    // `verify` only plays the other protocols if the story names one. A scenario that expects a violation may cause
+    // it in any of them.
+    let is_covered = source.scenario.compares() || session.expects_violation();
+    let mut findings = Findings::of_all_runs(file, source);
+
+    if !is_covered && findings.failures.is_empty() {
+        findings.failures.extend(session.violations().iter().map(|violation| format!("{file}: {violation}")));
+        findings
+            .unchecked
+            .extend(session.unchecked().iter().map(|(_, why)| format!("{file}: inconclusive: {why}")));
+    }
+    findings
 }
 
 fn format_text(comparison: &Comparison) -> String {

@@ -37,6 +37,17 @@ fn a_false_expectation_fails_the_comparison_but_still_prints_it() {
 }
 
 #[test]
+fn a_violation_in_another_protocol_fails_the_comparison() {
+    // With this timing, wiping a disk only loses the write in Raft.
+    let text = "consensus 1\nprotocol zab\ncompare raft\nrun 2s\ncrash n1\nrun 2s\nsubmit c1 set x=1\nrun 1s\n\
+                wipe n3\nrestart n3\nrestart n1\nrun 3s\n";
+    let (code, _, err) = run(&["compare", "-"], text);
+
+    assert!(code == 1 && err.starts_with("-: Raft, violated at"), "{code} {err}");
+    assert_eq!(run(&["run", "-"], text).0, 0);
+}
+
+#[test]
 fn json_output_contains_the_whole_comparison() {
     let (code, out, _) = run(&["compare", "-", "--json"], TEXT);
     let json: serde_json::Value = serde_json::from_str(&out).expect("it is JSON");
