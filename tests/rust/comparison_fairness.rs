@@ -64,6 +64,15 @@ fn a_protocol_without_a_leader_gets_the_same_fault_and_the_comparison_says_so() 
 }
 
 #[test]
+fn a_request_before_the_first_election_of_only_some_protocols_is_pointed_out() {
+    let caveat =
+        |wait| result("zab", &format!("option sync-limit 900ms\nrun {wait}\nsubmit c1 set x=1")).inequality;
+
+    assert_eq!(caveat("500ms"), "Raft and Multi-Paxos had no leader yet when the first request was sent.");
+    assert_eq!([caveat("10ms"), caveat("2s")], ["", ""]);
+}
+
+#[test]
 fn if_only_the_times_differ_the_headline_says_what_each_protocol_waited_for() {
     assert_eq!(
         headline("raft", "option election-timeout-max 1200ms\nrun 2s\npartition n5\nrun 3s"),

@@ -1,5 +1,6 @@
 //! Says how the runs of a comparison were set up or treated differently, which their results may be due to.
 
+use super::roles::elects_unprompted;
 use super::verdict::format_ms;
 use crate::play::tally::{LeaderChange, Tally};
 use protocol::ProtocolSpec;
@@ -28,6 +29,7 @@ struct Group<'a> {
 /// Returns a sentence for each way in which the runs were unequal, or an empty string if they weren't.
 pub(super) fn caveat(specs: &[&ProtocolSpec], omissions: &[Vec<Omission>], tallies: &[Tally]) -> String {
     let mut clauses: Vec<String> = groups(omissions).iter().map(|group| clause(specs, group)).collect();
+    clauses.extend(early_request(specs, tallies));
     clauses.extend(missed_leader(specs, tallies));
 
     let sentences: Vec<String> = clauses.iter().map(|clause| format!("{}.", capitalised(clause))).collect();
@@ -66,6 +68,20 @@ fn clause(specs: &[&ProtocolSpec], Group { is_omitted, is_action, items }: &Grou
     } else {
         format!("only {} {} {}", listed(&with), if with.len() == 1 { "has" } else { "have" }, listed(&named))
     }
+}
+
+/// Names the protocols that were still waiting for their first election when the first request was sent, if only
+/// some were. What becomes of that request mostly depends on their timers.
+fn early_request(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<String> {
+    let sent_at = tallies.iter().flat_map(|tally| &tally.answers).map(|answer| answer.op.invoked_at).min()?;
+    let is_waiting = |(spec, tally): (&&ProtocolSpec, &Tally)| {
+        elects_unprompted(spec) && tally.leader_changes.first().is_none_or(|first| first.at.0 > sent_at)
+    };
+
+    let flags: Vec<bool> = specs.iter().zip(tallies).map(is_waiting).collect();
+    let (waiting, ready) = names(specs, &flags);
+    let is_unequal = !waiting.is_empty() && !ready.is_empty();
+    is_unequal.then(|| format!("{} had no leader yet when the first request was sent", listed(&waiting)))
 }
 
 /// Describes the first fault that only cost some protocols their leader, because the others had another or none.
