@@ -60,7 +60,7 @@ async function stepsOf(page) {
 /** Expects the figure to have stopped after its last action, with none of that action's results still to come. */
 async function expectResult(page, history) {
   const state = await page.locator("consensus-playground").evaluate(async (figure, horizon) => {
-    const { at, position, nodes } = await figure.frame();
+    const { at, position, nodes, groups } = await figure.frame();
     const { at: actedAt, info } = (await figure.window(0, at, 1, "time")).actions.at(-1);
     await figure.ahead(actedAt + horizon);
 
@@ -68,7 +68,9 @@ async function expectResult(page, history) {
     const missed = later.filter((event) => event.at <= actedAt + horizon).map(({ kind }) => kind);
 
     // A partition's result in ZAB is its stranded leader, which is gone before anything else happens.
-    const isStranded = info.kind === "partition" && nodes.some(({ up, role }) => up && role === "Leading");
+    const leader = nodes.find(({ up, role }) => up && role === "Leading");
+    const isInMinority = groups.some((side) => side.includes(leader?.name) && 2 * side.length < nodes.length);
+    const isStranded = info.kind === "partition" && isInMinority;
     return { canPause: figure.figure.canPause, hasPlayed: at > actedAt, missed: isStranded ? [] : missed };
   }, HORIZON);
 
