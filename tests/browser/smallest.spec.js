@@ -15,3 +15,13 @@ test("the minimal front end elects a leader and shows a client's write", { tag: 
   const saved = page.getByText(/x=1/).last();
   while (!(await saved.isVisible())) await step.click();
 });
+
+test("the minimal front end's buttons wait for the engine", async ({ page }) => {
+  const { promise: released, resolve: release } = Promise.withResolvers();
+  await page.route("**/*.wasm*", (route) => released.then(() => route.continue()));
+  await page.goto("smallest.html");
+  await expect(page.getByRole("button", { disabled: true })).toHaveCount(3);
+
+  release();
+  await expect(page.getByRole("button", { disabled: false })).toHaveText(["Step", "Submit"]);
+});
