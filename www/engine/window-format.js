@@ -4,6 +4,9 @@
 /** The number of columns in each array. */
 export const WIDTHS = { lanes: 8, messages: 8, marks: 4 };
 
+/** The kinds of role in a lane that the page uses. */
+export const ROLE = { leading: 2 };
+
 /** Message flags. */
 export const MESSAGE = { reply: 1, lost: 2, routine: 4, inFlight: 8 };
 
