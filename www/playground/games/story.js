@@ -20,6 +20,7 @@ import { MAX_WAIT_SECONDS, unservedIn } from "./trial.js";
  */
 /**
  * @typedef {object} Replay
+ * @property {Step[]} [leadUp] the player's own moves, which play by themselves before the steps
  * @property {Step[]} steps
  * @property {number} opensAt the index of the first step to show. The player has seen the earlier ones
  * @property {number} [everydayStart] the index of the everyday test's first step
@@ -53,9 +54,14 @@ export function attackOf(played, subject, n) {
  * @returns {Step[]}
  */
 function writtenSteps(played, subject, n, count) {
-  return subject.rounds[n].story
-    .slice(0, count)
-    .map(({ to, arrows, says }) => ({ text: says, picture: pictureOf(played, subject, n, to, arrows) }));
+  const { story } = subject.rounds[n];
+  const lapses = played.moves.map((_, at) => subject.describeLapse(played.frames.slice(0, at + 2), n));
+
+  return story.slice(0, count).map(({ to, arrows, says }, at) => ({
+    text: says,
+    picture: pictureOf(played, subject, n, to, arrows),
+    lapse: lapses.slice(story[at - 1]?.to, to).find(Boolean),
+  }));
 }
 
 /**
@@ -93,12 +99,12 @@ export function replayOf({ outcome, attack: played, everyday }, attack, subject,
   }
 
   const stop = ruleStepOf(played, subject, n, card.stopsAt ?? [events[departure].move]);
-  const test = subject.rounds[n].everyday.steps.map((moves) => stepOf(everyday, subject, n, moves));
+  const workload = workloadOf(everyday, subject, n);
   return {
-    steps: [...shared, stop, ...test],
+    steps: [...shared, stop, ...workload.steps],
     opensAt: shared.length,
     everydayStart: shared.length + 1,
-    ending: stallOf(everyday, subject, n),
+    ending: workload.ending,
   };
 }
 
@@ -157,18 +163,36 @@ function ruleStepOf(played, subject, n, moves) {
 }
 
 /**
- * Returns the end of an everyday test, which names the clients that weren't served.
+ * Returns the steps of an everyday test, and its result, which names any clients that weren't served.
  * @param {Played} played
  * @param {Subject} subject
  * @param {number} n the round, counting from 0
- * @returns {Step}
+ * @returns {{ steps: Step[], ending: Step }}
  */
-function stallOf(played, subject, n) {
+export function workloadOf(played, subject, n) {
+  const all = subject.rounds[n].everyday.steps.map((moves) => stepOf(played, subject, n, moves));
+  const steps = all.filter(({ text }) => text);
   const unserved = unservedIn(played);
+  if (unserved.length === 0) {
+    const ending = {
+      text: `Within ${MAX_WAIT_SECONDS} seconds, every client has an answer.`,
+      picture: servedPictureOf(played, subject, n),
+    };
+    return { steps: [...steps, ending], ending };
+  }
+
   const have = unserved.length > 1 ? "have" : "has";
-  return {
-    text: `${listed(unserved)} still ${have} no result ${MAX_WAIT_SECONDS} seconds later.`,
-    // The frame from before time passed, because the clients' retries would only clutter the logs.
-    picture: pictureOf(played, subject, n, played.moves.length),
-  };
+  const text = `${listed(unserved)} still ${have} no result ${MAX_WAIT_SECONDS} seconds later.`;
+  // The frame from before time passed, because the clients' retries would only clutter the logs.
+  return { steps, ending: { text, picture: pictureOf(played, subject, n, played.moves.length) } };
+}
+
+/**
+ * Returns the picture at the very end of a run.
+ * @param {Played} played
+ * @param {Subject} subject
+ * @param {number} n the round, counting from 0
+ */
+function servedPictureOf({ frames }, subject, n) {
+  return subject.draw(frames.slice(-1), n);
 }

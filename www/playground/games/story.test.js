@@ -8,6 +8,8 @@ import { arrives, describePicture, withFailure } from "./picture.js";
 /** More arrows would crowd a phone's screen. */
 const MAX_ARROWS = 3;
 const MAX_STEPS = 6;
+/** A round that can only be watched has to be over quickly. */
+const MAX_WATCHED_STEPS = 4;
 
 /** The names that each one could be mistaken for. */
 const ALTERNATIVES = [
@@ -61,7 +63,8 @@ describe.each(ROUNDS)("%s, round %i", (_, n, round, subject) => {
     const ends = story.map(({ to = Number.POSITIVE_INFINITY }) => to);
     const arrows = [...steps, ending].map(({ picture }) => picture.frame.messages.length);
 
-    expect(story.length).toBeLessThanOrEqual(MAX_STEPS);
+    const isHandsOn = subject.puzzles.some((puzzle) => puzzle.round === n);
+    expect(story.length).toBeLessThanOrEqual(isHandsOn ? MAX_STEPS : MAX_WATCHED_STEPS);
     expect(ends).toEqual([...new Set(ends)].sort((a, b) => a - b));
     expect(ends.at(-1)).toBe(Number.POSITIVE_INFINITY);
     expect(arrows).toEqual(story.map((beat) => beat.arrows?.length ?? 0));

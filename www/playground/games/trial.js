@@ -31,27 +31,28 @@ const INVARIANT = /^expect violation (\S+)$/m;
 export const MAX_WAIT_SECONDS = 4;
 
 /**
- * Plays a round's run to its last move, with a card's rules if one is given.
+ * Plays a round's attack to its last move, with a card's rules if one is given.
  * @param {Ask} ask
  * @param {Round} round
  * @param {Card} [card]
+ * @param {{ moves: string[], invariant: string }} [own] the player's attack, to play instead of the written one
  * @returns {Promise<Trial>}
  */
-export async function play(ask, { text, everyday, after, later }, card) {
-  const [header, moves] = text.split("\n\n");
+export async function play(ask, { text, everyday, after, later }, card, own) {
+  const [header, script] = text.split("\n\n");
   const settings = card ? settingsWith(header, card) : header;
-  const invariant = INVARIANT.exec(text)?.[1];
+  const { moves, invariant } = own ?? { moves: script.split("\n"), invariant: INVARIANT.exec(text)?.[1] };
   const isBroken = (/** @type {Frame} */ { checks }) => checks.broken.some(({ key }) => key === invariant);
 
-  const attack = await playMoves(ask, settings, moves.split("\n"), later ? MAX_WAIT_SECONDS : 0);
+  const attack = await playMoves(ask, settings, moves, later ? MAX_WAIT_SECONDS : 0);
   if (attack.frames.some(isBroken)) return { outcome: "broken", attack, everyday: null };
 
   const test = await playMoves(ask, settings, everyday.moves, MAX_WAIT_SECONDS);
   if (unservedIn(test).length > 0) return { outcome: "strict", attack, everyday: test };
+  if (own) return { outcome: "prevented", attack, everyday: test };
 
-  const all = [...moves.split("\n"), ...(after ?? [])];
   // Play until every client has an answer.
-  const whole = await playMoves(ask, settings, all, after ? 0 : MAX_WAIT_SECONDS);
+  const whole = await playMoves(ask, settings, [...moves, ...(after ?? [])], after ? 0 : MAX_WAIT_SECONDS);
   return { outcome: "prevented", attack: whole, everyday: test };
 }
 

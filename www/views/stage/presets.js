@@ -12,6 +12,8 @@
  *   arrows, because no caption says who is who
  * @property {boolean} [isWide] true if the ring uses the stage's whole width even if that flattens it, so that the
  *   arrows have room for labels
+ * @property {boolean} [isBoard] true if buttons are laid over the picture. There is no room for a log grid or for the
+ *   count next to a majority, so each server shows all of its writes
  */
 
 /** @type {Preset} */

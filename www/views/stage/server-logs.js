@@ -4,7 +4,7 @@ import { stateOfCopy, stateOfEntry, stateWords } from "../draw/entry.js";
 import { overlap, padded, round } from "../draw/geometry.js";
 import { entryHeight, entryShape, entryText, entryWidth } from "./entry-shape.js";
 import { boxOf, positionOf } from "./layout.js";
-import { entryOnRing, isRead, lastOf } from "./log-end.js";
+import { entryOnRing, isRead, isWrite, lastOf } from "./log-end.js";
 import { decorative, group, isFull, movedTo, part, textShape } from "./scene.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
@@ -106,13 +106,13 @@ function missingDataParts({ fault }, size) {
  */
 function entryParts(node, size, scene) {
   const room = roomFor(node.name, size, scene);
-  const held = entryOnRing(node, scene.frame);
+  const held = scene.layout.preset.isBoard ? node.cells.filter(isWrite) : [entryOnRing(node, scene.frame)];
   const lost = lastOf(node.lost?.cells ?? []);
 
   /** @type {Shape[]} */
   const parts = [];
   let x = 0;
-  for (const cell of [held, lost].flatMap((one) => one ?? [])) {
+  for (const cell of [...held, lost].flatMap((one) => one ?? [])) {
     const whole = commandOf(cell, room, size, scene);
     const isCrowded = x > 0 && x + entryWidth({ text: whole }, size) > room;
     const text = isCrowded ? (cell.brief ?? whole) : whole;
@@ -121,11 +121,11 @@ function entryParts(node, size, scene) {
 
     /** @type {Omit<DrawnEntry, "text">} */
     const appearance =
-      cell === held
+      cell !== lost
         ? { state: stateOf(cell, node, scene), isUnsaved: !cell.durable, isDamaged: cell.damaged }
         : { state: "discarded" };
     const entry = { ...appearance, text, term: cell.term, isPlain: cell.plain };
-    parts.push(entryShape(`${cell === held ? "entry" : "lost"} ${cell.index}`, entry, { x, y: 0, w }, size));
+    parts.push(entryShape(`${cell === lost ? "lost" : "entry"} ${cell.index}`, entry, { x, y: 0, w }, size));
     x += w + GAP;
   }
   return { parts, w: x - GAP };

@@ -12,6 +12,7 @@ import { awaitsGoal, awaitsResult } from "../consequences.js";
  *   `again`, `rewatch`, `breaks`, `cards`, or a kind defined by a mode's `acts`
  * @property {string} words the button's label
  * @property {boolean} lit true if the button is highlighted as the recommended action
+ * @property {boolean} [isPlain] true if the button looks like a link, because the real choices are elsewhere
  * @property {boolean} [isDestructive] true if an accidental press would do damage
  */
 
