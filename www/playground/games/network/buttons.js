@@ -23,7 +23,7 @@ import { movedInto } from "../overlay.js";
  * @property {Move} move
  * @property {string} id the same for as long as the move stays possible, unlike its key
  * @property {Box} box
- * @property {Curve} path a message's arrow, or the line from a server to its power
+ * @property {Curve} path a message's arrow, or the line from a power to its server
  */
 /**
  * The layout, the area that buttons may use, and the parts of it that are already covered.
@@ -88,9 +88,10 @@ function buttonAt(move, box, layout) {
   const { message, server = "" } = move;
   const through = centreOf(box);
   if (!message) {
-    const centre = positionOf(layout, server);
-    const a = lerp(centre, through, layout.radius / distance(centre, through));
-    return { move, id: idOf(move), box, path: { a, c: lerp(a, through, 0.5), b: through } };
+    const b = positionOf(layout, server);
+    const line = { a: through, c: lerp(through, b, 0.5), b };
+    const [path = line] = partsOutside(line, bodiesOf(server, { ...layout, halo: layout.radius, log: null }));
+    return { move, id: idOf(move), box, path };
   }
 
   const [a, b] = [message.from, message.to].map((name) => positionOf(layout, name));
