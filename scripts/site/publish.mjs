@@ -10,9 +10,9 @@ import {
   readFileSync,
   statSync,
   unlinkSync,
-  writeFileSync,
 } from "node:fs";
 import path from "node:path";
+import { replaceFile } from "../../www/package/cli/files.js";
 import { filesIn, isStray } from "../files.mjs";
 import { hashOf, UserError } from "../tools.mjs";
 
@@ -23,25 +23,25 @@ import { hashOf, UserError } from "../tools.mjs";
 
 /** Lists what the builds wrote. It isn't hidden, so that `cp -r site/* …` keeps it with the files that it describes. */
 const RECORD = "site-files.json";
-/** These files identify an earlier build that has no record. */
-const MARKER_FILES = ["embed.js", "lesson.js", "site.css"];
 const MAX_LISTED = 5;
+const START_AFRESH = "build into a new folder, and copy your own files and edits there";
 
 /** @param {string} file */
 const isAsset = (file) => file.startsWith("assets/");
 
-/** @param {string} out */
-const hasMarkers = (out) => MARKER_FILES.every((file) => existsSync(path.join(out, file)));
-
 /**
- * Throws unless a folder is new, holds an earlier site, or only has what a fresh `gh-pages` checkout has.
+ * Throws unless a folder is new, has a record of an earlier build, or only has what a fresh `gh-pages` checkout has.
  * @param {string} out
  */
 export function checkFolder(out) {
-  if (!existsSync(out) || existsSync(path.join(out, RECORD)) || hasMarkers(out)) return;
+  if (!existsSync(out)) return;
   if (!statSync(out).isDirectory()) throw new UserError(`${out} is a file: choose a folder`);
-  if (readdirSync(out).some((name) => !isStray(name) && name !== "CNAME"))
-    throw new UserError(`${out} isn't empty and doesn't contain an earlier site: choose another folder`);
+
+  const isEmpty = readdirSync(out).every((name) => isStray(name) || name === "CNAME");
+  if (!recordIn(out) && !isEmpty)
+    throw new UserError(
+      `${out} isn't empty, and has no ${RECORD} to show which files a build wrote: ${START_AFRESH}`,
+    );
 }
 
 /**
@@ -53,7 +53,7 @@ export function publish(built, out) {
   // Assets come first, so that a folder that is being served never has a page without its scripts.
   const files = filesIn(built).sort((a, b) => Number(isAsset(b)) - Number(isAsset(a)));
   const fresh = files.map((file) => ({ file, hash: hashAt(built, file) }));
-  const earlier = recordIn(out, files).filter(({ file, hash }) => hashAt(out, file) === hash);
+  const earlier = (recordIn(out) ?? []).filter(({ file, hash }) => hashAt(out, file) === hash);
   const replaceable = new Set(earlier.map(({ file }) => file));
   const unknown = fresh.filter(({ file, hash }) => !replaceable.has(file) && hashAt(out, file) !== hash);
   refuseObstacles(out, unknown);
@@ -95,24 +95,22 @@ function hashAt(folder, file) {
 }
 
 /**
- * Returns what earlier builds wrote in a folder. A site without a record is credited with the files that this build has too.
+ * Returns what earlier builds wrote in a folder, or null if it has no record.
  * @param {string} out
- * @param {string[]} files the paths in this build
- * @returns {Written[]}
+ * @returns {Written[] | null}
  */
-function recordIn(out, files) {
+function recordIn(out) {
   const record = path.join(out, RECORD);
-  if (!existsSync(record)) {
-    const found = hasMarkers(out) ? files.map((file) => ({ file, hash: hashAt(out, file) })) : [];
-    return found.filter(({ hash }) => hash);
-  }
+  if (!existsSync(record)) return null;
 
   try {
     /** @type {Written[]} */
     const written = JSON.parse(readFileSync(record, "utf8")).consensusPlayground;
     return written.filter(({ file, hash }) => hash && !file.split(/[\\/]/).includes(".."));
   } catch {
-    throw new UserError(`${record} is damaged or wasn't written by this command: move it, and build again`);
+    throw new UserError(
+      `${record} is damaged or wasn't written by this command: restore it, or ${START_AFRESH}`,
+    );
   }
 }
 
@@ -121,10 +119,8 @@ function recordIn(out, files) {
  * @param {Written[]} written
  */
 function writeRecord(out, written) {
-  const record = path.join(out, RECORD);
   const lines = written.map((entry) => JSON.stringify(entry));
-  remove(record); // it may be a hard link too
-  writeFileSync(record, `{"consensusPlayground":[\n${lines.join(",\n")}\n]}\n`);
+  replaceFile(path.join(out, RECORD), `{"consensusPlayground":[\n${lines.join(",\n")}\n]}\n`);
 }
 
 /**
@@ -139,7 +135,7 @@ function refuseObstacles(out, wanted) {
   const more = obstacles.length > MAX_LISTED ? ` and ${obstacles.length - MAX_LISTED} more` : "";
   throw new UserError(
     `the site would replace files in ${out} that you added or edited: ${obstacles.slice(0, MAX_LISTED).join(", ")}${more}. ` +
-      "Nothing was changed. Move them, or choose another folder",
+      "Nothing was changed. Move them out of the folder, or choose another one",
   );
 }
 

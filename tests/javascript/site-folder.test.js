@@ -8,9 +8,9 @@ import { expect, onTestFinished, test } from "vitest";
 import { filesIn } from "../../scripts/files.mjs";
 import { checkFolder, publish } from "../../scripts/site/publish.mjs";
 
-const MARKERS = { "embed.js": "1", "lesson.js": "1", "site.css": "1" };
-const FIRST = { ...MARKERS, "index.html": "one\n", "lessons/gone.html": "1", "assets/a-1.js": "1" };
-const SECOND = { ...MARKERS, "index.html": "two\n", "lessons/new.html": "2", "assets/a-2.js": "2" };
+const UNCHANGED = { "embed.js": "1", "lesson.js": "1", "site.css": "1" };
+const FIRST = { ...UNCHANGED, "index.html": "one\n", "lessons/gone.html": "1", "assets/a-1.js": "1" };
+const SECOND = { ...UNCHANGED, "index.html": "two\n", "lessons/new.html": "2", "assets/a-2.js": "2" };
 const CHECKOUT = { ".git/HEAD": "ref: refs/heads/gh-pages", CNAME: "example.org" };
 const OWNERS = { ...CHECKOUT, "my.scenario": "mine", "lessons/mine.html": "mine", "assets/mine.css": "mine" };
 
@@ -48,13 +48,6 @@ test("a rebuild keeps the owner's files and the old assets, and deletes its own 
   expect(contentsOf(out)).toEqual({ ...OWNERS, ...SECOND, "assets/a-1.js": "1" });
 });
 
-test("a site without a record is updated, and nothing in it is deleted", () => {
-  const out = folderWith({ ...FIRST, ...OWNERS });
-  build(SECOND, out);
-
-  expect(contentsOf(out)).toEqual({ ...FIRST, ...OWNERS, ...SECOND });
-});
-
 test.each([
   ["an edited page", { "index.html": "mine" }, "index.html"],
   [
@@ -82,7 +75,8 @@ test("an outdated page that was edited stays, and Git's line endings aren't an e
 });
 
 test("a backup that is a hard link keeps its contents", () => {
-  const [out, backup] = [folderWith(FIRST), folderWith({})];
+  const [out, backup] = [folderWith({}), folderWith({})];
+  build(FIRST, out);
   linkSync(path.join(out, "index.html"), path.join(backup, "index.html"));
   build(SECOND, out);
 
@@ -91,7 +85,8 @@ test("a backup that is a hard link keeps its contents", () => {
 
 // Windows needs extra rights for a symbolic link to a file.
 test.skipIf(process.platform === "win32")("a rebuild never writes through a symbolic link", () => {
-  const [out, elsewhere] = [folderWith(MARKERS), folderWith({ "page.html": "mine" })];
+  const [out, elsewhere] = [folderWith({}), folderWith({ "page.html": "mine" })];
+  build(UNCHANGED, out);
   symlinkSync(path.join(elsewhere, "page.html"), path.join(out, "index.html"));
 
   expect(() => build(SECOND, out)).toThrow("added or edited: index.html. ");
@@ -99,8 +94,13 @@ test.skipIf(process.platform === "win32")("a rebuild never writes through a symb
 });
 
 test.each([
-  [{ "index.html": "mine" }, "doesn't contain an earlier site"],
-  [{ ...MARKERS, "site-files.json": '["mine"]' }, "wasn't written by this command"],
+  [{ "index.html": "mine" }, "has no site-files.json"],
+  [{ ...FIRST, "index.html": "edited" }, "has no site-files.json"],
+  [{ ...UNCHANGED, "site-files.json": '["mine"]' }, "wasn't written by this command"],
 ])("the folder %j is refused", (files, message) => {
-  expect(() => build(FIRST, folderWith(files))).toThrow(message);
+  const out = folderWith(files);
+  const before = contentsOf(out);
+
+  expect(() => build(FIRST, out)).toThrow(message);
+  expect(contentsOf(out)).toEqual(before);
 });

@@ -1,7 +1,7 @@
 // Reads scenarios and programs, however an editor or operating system has saved them, and keeps outputs from
 // replacing them.
 
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { chmodSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeText } from "../../views/panel/editor/decode-text.js";
 import { UserError } from "./user-error.js";
@@ -48,6 +48,24 @@ export function read(file) {
  * @param {string} file
  */
 export const readSource = (file) => read(file).replace(/\r+\n?/g, "\n");
+
+/**
+ * Writes a file in one step, so that an interruption leaves either the old text or the new one. It keeps the file's
+ * permissions, and never writes through a link.
+ * @param {string} file
+ * @param {string} text
+ */
+export function replaceFile(file, text) {
+  const temporary = path.join(path.dirname(file), `.${crypto.randomUUID()}.tmp`);
+  const mode = statSync(file, { throwIfNoEntry: false })?.mode;
+  try {
+    writeFileSync(temporary, text, { flush: true, mode });
+    if (mode !== undefined) chmodSync(temporary, mode); // the umask may have narrowed it
+    renameSync(temporary, file);
+  } finally {
+    rmSync(temporary, { force: true });
+  }
+}
 
 /**
  * Throws if an output file is one of the command's other files, however the paths are spelled.
