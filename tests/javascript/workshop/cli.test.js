@@ -10,7 +10,7 @@ import { text as textOf } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { attack } from "../../../www/workshop/cli/attack.js";
-import { createCsv } from "../../../www/workshop/cli/csv.js";
+import { Spreadsheet } from "../../../www/workshop/cli/csv.js";
 import { grade, isProvisional, unfinished } from "../../../www/workshop/cli/grade.js";
 import { Journal } from "../../../www/workshop/cli/journal.js";
 import { readOptions } from "../../../www/workshop/cli/options.js";
@@ -167,9 +167,9 @@ test("each student's folder gives a program or a reason, and wildcards need no s
 
 test("no cell of the spreadsheet is a formula, and Excel reads it as UTF-8", () => {
   const file = path.join(folder, "cells.csv");
-  const addRow = createCsv(file, false);
+  const sheet = new Spreadsheet(file, false);
   for (const name of ["Zoë", "=1+1", " @x", '-"a",b', "a;=b", "a\n+b"])
-    addRow({ name, ...unfinished(SETTINGS) });
+    sheet.add({ name, ...unfinished(SETTINGS) }, {});
   const names = readFileSync(file, "utf8").match(/^.*(?=,(verdict|unfinished),)/gm);
   expect(names).toEqual(["\uFEFFname", "Zoë", "'=1+1", "' @x", `"'-""a"",b"`, `"a;'=b"`, "a +b"]);
 });
@@ -195,10 +195,10 @@ test("a submission is never overwritten by a spreadsheet or a journal", async ()
   expect(readFileSync(one, "utf8")).toBe(THROWS);
 });
 
-test("a spreadsheet only replaces a file that has exactly its own header", async () => {
+test("a spreadsheet only changes a file that has exactly its own header", async () => {
   const results = path.join(folder, "results.csv");
-  createCsv(results, true)({ name: "Ann", ...unfinished(SETTINGS) });
-  createCsv(results, false);
+  new Spreadsheet(results, true);
+  new Spreadsheet(results, false);
   const header = readFileSync(results, "utf8");
   expect(header).toMatch(/^\uFEFFname,verdict,stage,.+\r\n$/);
 
@@ -206,6 +206,7 @@ test("a spreadsheet only replaces a file that has exactly its own header", async
     "Student,Midterm,Final\nAnn Lee,81,92\n",
     header.replace("\r", ",mark\r"),
     "\nAnn,81",
+    `${header}Ann,passed,,,,,,,,,well done\r\n`,
   ]) {
     const gradebook = write("gradebook.csv", marks);
     await expect(run(linkTo(THROWS), "--csv", gradebook)).rejects.toThrow("won't be overwritten");
@@ -213,9 +214,73 @@ test("a spreadsheet only replaces a file that has exactly its own header", async
   }
 });
 
+/** Records results such as `Ann:a`, for a name and a program, with `stage` as a label. Returns the file's rows. */
+function record(file, stage, results) {
+  const sheet = new Spreadsheet(file, false);
+  for (const [name, source] of results.map((result) => result.split(":"))) {
+    const report = { name, ...unfinished({ stage }), link: source && linkTo(source) };
+    sheet.add(report, { source, isUnnamed: name.startsWith("link") });
+  }
+  if (sheet.hasEarlier) sheet.update();
+
+  const rows = readFileSync(file, "utf8").matchAll(/^(.+),unfinished,(old|new),/gm);
+  return Array.from(rows, ([, name, label]) => `${name} ${label}`);
+}
+
+test.each([
+  [
+    ["Ann:a", "Bob:b"],
+    ["Cy:c", "Ann:d"],
+    ["Ann new", "Bob old", "Cy new"],
+  ],
+  [
+    ["Lee, Ann:a", "=Bob:b"],
+    ["=Bob:c", "Lee, Ann:d"],
+    ['"Lee, Ann" new', "'=Bob new"],
+  ],
+  [
+    ["Ann:a", "Bob"],
+    ["Ann", "Bob:b"],
+    ["Ann old", "Bob new"],
+  ],
+  [
+    ["Ann:a", "Ann:b"],
+    ["Ann:b", "Ann:c"],
+    ["Ann old", "Ann new", "Ann new"],
+  ],
+  [
+    ["link 1:a", "link 2:b"],
+    ["link 1:c", "link 2:b"],
+    ["link 1 old", "link 2 new", "link 1 new"],
+  ],
+])("a spreadsheet with %j is updated with %j, and loses nobody's grade", (earlier, later, rows) => {
+  const file = write("class.csv", "");
+  record(file, "old", earlier);
+  expect(record(file, "new", later)).toEqual(rows);
+});
+
+test("a late student is added to a file that a spreadsheet has saved, and an interrupted run changes nothing", async () => {
+  vi.spyOn(console, "error").mockImplementation(() => {});
+  const header = "name,verdict,highest,stage,schedules,invariant,line,details,warnings,link,provisional";
+  const ann = '"Ann",passed,elect,elect,5,,,"Good,\n""tidy"" work",,,';
+  const saved = `${header.replace(/\w+/g, '"$&"')}\n${ann}\n,,,,,,,,,,\n`;
+  const [csv, late] = [write("saved.csv", saved), write("late.js", "let = ;")];
+
+  // Only the command's own listener hears the signal, and the command mustn't end this process.
+  const listen = vi
+    .spyOn(process, "once")
+    .mockImplementation((event, listener) => event === "SIGINT" && listener(event));
+  await run(late, "--csv", csv);
+  expect(readFileSync(csv, "utf8")).toBe(saved);
+
+  listen.mockRestore();
+  await run(late, "--csv", csv);
+  expect(readFileSync(csv, "utf8")).toContain(`\uFEFF${header}\r\n${ann}\r\n${late},invalid,,retries,`);
+});
+
 test("an input is never written to, however its path is spelled", async () => {
   const list = write("real/earlier.csv", "");
-  createCsv(list, false)({ name: "Ann", ...unfinished(SETTINGS), link: linkTo("a") });
+  new Spreadsheet(list, false).add({ name: "Ann", ...unfinished(SETTINGS), link: linkTo("a") }, {});
   const empty = write("real/ann/raft.js", "");
   symlinkSync(path.join(folder, "real"), path.join(folder, "linked"), "junction");
   linkSync(list, path.join(folder, "hard.csv"));

@@ -1,10 +1,10 @@
 // The `attack` command, which searches for runs that break users' programs and prints a verdict for each.
-// Submissions are attacked one after another, each on all cores, and every result is written as soon as it's
+// Submissions are attacked one after another, each on all cores, and every result is printed as soon as it's
 // known. Whatever happens to one submission, the others still get theirs.
 
 import { refuseSameFile } from "../../package/cli/files.js";
 import { print, printError, printJsonItem } from "../../package/cli/output.js";
-import { createCsv } from "./csv.js";
+import { Spreadsheet } from "./csv.js";
 import { grade, isProvisional, unfinished, withLink } from "./grade.js";
 import { Journal } from "./journal.js";
 import { defaultTimeLimit, HELP, readOptions } from "./options.js";
@@ -46,9 +46,9 @@ export async function attack(args, version) {
   const timeLimit = options.timeLimit ?? (isClass ? defaultTimeLimit(settings) : 0);
   protectInputs(options, submissions);
   const journal = options.resume === undefined ? null : new Journal(options.resume, settings, version);
-  const addRow = options.csv === undefined ? null : createCsv(options.csv, settings.findsHighest);
+  const sheet = options.csv === undefined ? null : new Spreadsheet(options.csv, settings.findsHighest);
   // A link has thousands of characters, which would bury a class's verdicts.
-  const showsLink = !isClass || !(addRow || process.stdout.isTTY);
+  const showsLink = !isClass || !(sheet || process.stdout.isTTY);
   warnAboutStages(options, submissions);
   warnAboutUnusedFlags(options, submissions, showsLink);
 
@@ -66,13 +66,14 @@ export async function attack(args, version) {
 
       showProgress("");
       reports.push(report);
-      addRow?.(report);
+      sheet?.add(report, submission);
       if (options.json) printJsonItem(report, n, submissions.length);
       else if (wasReached) printReport(report, { isLink, showsLink });
     }
   });
 
-  if (isClass && !options.json) printSummary(reports, options, showsLink);
+  const isSaved = !sheet?.hasEarlier || updateSpreadsheet(sheet, Boolean(endedBy));
+  if (isClass && !options.json) printSummary(reports, options, showsLink, isSaved);
   // A shell only stops its own loop if the command dies of the signal.
   if (endedBy) process.once("beforeExit", () => process.kill(process.pid, endedBy));
   return reports.reduce((code, { verdict }) => Math.max(code, EXIT_CODES[verdict]), 0);
@@ -87,6 +88,22 @@ function protectInputs({ csv, resume }, submissions) {
   const inputs = [...new Set(submissions.map(({ file }) => file))];
   if (resume !== undefined) refuseSameFile(resume, inputs);
   if (csv !== undefined) refuseSameFile(csv, resume === undefined ? inputs : [...inputs, resume]);
+}
+
+/**
+ * Updates a spreadsheet that has earlier results, unless the run was interrupted. Returns true if it did.
+ * @param {Spreadsheet} sheet
+ * @param {boolean} wasInterrupted
+ */
+function updateSpreadsheet(sheet, wasInterrupted) {
+  if (wasInterrupted) {
+    printError(`${sheet.file} wasn't changed, because the run was interrupted.`);
+    return false;
+  }
+
+  const { added, replaced, kept } = sheet.update();
+  printError(`Rows in ${sheet.file}: ${added} added, ${replaced} replaced, ${kept} kept.`);
+  return true;
 }
 
 /**
@@ -165,11 +182,12 @@ function warnAboutUnusedFlags({ column, page, csv, json }, submissions, showsLin
  * @param {Report[]} reports
  * @param {Options} options
  * @param {boolean} showsLink
+ * @param {boolean} isSaved false if the spreadsheet wasn't updated
  */
-function printSummary(reports, { csv, resume }, showsLink) {
+function printSummary(reports, { csv, resume }, showsLink, isSaved) {
   printTotals(reports);
-  if (csv) print(`The results and their links are in ${csv}.`);
-  else if (!showsLink) print("For each submission's link, add --csv FILE.csv or --json.");
+  if (csv && isSaved) print(`The results and their links are in ${csv}.`);
+  if (!csv && !showsLink) print("For each submission's link, add --csv FILE.csv or --json.");
   if (resume && reports.some(({ verdict }) => verdict === "unfinished"))
     print("Run the same command again to continue, with a larger --time-limit if necessary.");
 }

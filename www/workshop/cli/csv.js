@@ -1,9 +1,21 @@
-// Writes the spreadsheet behind `--csv`, a row at a time. Names and messages come from students, so no cell may
-// be run as a formula.
+// Reads and writes the spreadsheet behind `--csv`. A new file grows a row at a time, and one with earlier results is
+// updated in one step at the end. Names and messages come from students, so no cell may be run as a formula.
 
-import { appendFileSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  appendFileSync,
+  constants,
+  existsSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import path from "node:path";
+import { read, replaceFile } from "../../package/cli/files.js";
+import { merged, textOf } from "./rows.js";
 import { describe } from "./text.js";
 
+/** @import { Result, Row } from "./rows.js" */
 /** @import { Report } from "./text.js" */
 
 /** Without this mark, Excel reads the file in the system's legacy encoding, which garbles accents. */
@@ -12,6 +24,8 @@ const BYTE_ORDER_MARK = "\uFEFF";
 const FORMULA = /^\s*[=+\-@＝＋－＠]/;
 /** Matches a formula that would start a cell if the file were split at semicolons, as much of Europe does. */
 const FORMULA_AFTER_SEMICOLON = /;(?=[\s"]*[=+\-@＝＋－＠])/g;
+/** Matches a cell, quoted or not, and the comma or line break after it. */
+const CELL = /((?:"[^"]*")+|[^,\r\n]*)(,|\r*\n|\r|$)/g;
 
 /** @type {Record<string, (report: Report) => string | number>} */
 const COLUMNS = {
@@ -28,41 +42,115 @@ const COLUMNS = {
   provisional: ({ provisional }) => (provisional ? "yes" : ""),
 };
 
-/**
- * Creates a CSV file with its header, and returns a function that adds a report to it. Throws if the file has
- * anything other than earlier results.
- * @param {string} file
- * @param {boolean} hasHighest
- * @returns {(report: Report) => void}
- */
-export function createCsv(file, hasHighest) {
-  if (existsSync(file) && !isReplaceable(file))
-    throw new Error(
-      `--csv ${file}: this file doesn't have the header that --csv writes, so it won't be overwritten; choose another name`,
-    );
+/** The spreadsheet of one run of `attack`. */
+export class Spreadsheet {
+  /** @type {Result[]} */
+  #results = [];
 
-  const names = columnNames(hasHighest);
-  writeFileSync(file, BYTE_ORDER_MARK + row(names));
-  return (report) => appendFileSync(file, row(names.map((name) => COLUMNS[name](report))));
+  /**
+   * Creates the file, unless it has earlier results. Throws if it has anything else, or can't be written.
+   * @param {string} file
+   * @param {boolean} hasHighest
+   */
+  constructor(file, hasHighest) {
+    this.file = file;
+    this.columns = columnNames(hasHighest);
+    /** True if the file has earlier results, and so only changes in `update`. */
+    this.hasEarlier = readRows(file).length > 0;
+
+    if (this.hasEarlier) {
+      appendFileSync(file, ""); // fails before any grading if the file is read-only, or locked by Excel
+      accessSync(path.dirname(realpathSync(file)), constants.W_OK);
+    } else writeFileSync(file, BYTE_ORDER_MARK + csvText(this.columns, []));
+  }
+
+  /**
+   * @param {Report} report
+   * @param {Result["submission"]} submission
+   */
+  add(report, submission) {
+    const row = Object.fromEntries(this.columns.map((name) => [name, cell(COLUMNS[name](report))]));
+    if (this.hasEarlier) this.#results.push({ row, submission });
+    else appendFileSync(this.file, csvLine(this.columns, row));
+  }
+
+  /** Merges this run's results into the earlier ones, and returns the numbers of rows affected. */
+  update() {
+    // Grading can take hours, so the file may have been edited since it was opened.
+    const earlier = readRows(this.file);
+    const rows = merged(earlier, this.#results);
+    const columns = columnNames(rows.some((row) => "highest" in row));
+    const target = existsSync(this.file) ? realpathSync(this.file) : this.file;
+    replaceFile(target, BYTE_ORDER_MARK + csvText(columns, rows));
+
+    const kept = earlier.filter((row, n) => rows[n] === row).length;
+    return { added: rows.length - earlier.length, replaced: earlier.length - kept, kept };
+  }
 }
 
 /** @param {boolean} hasHighest */
 const columnNames = (hasHighest) => Object.keys(COLUMNS).filter((name) => hasHighest || name !== "highest");
 
 /**
- * Whether a file is empty or starts with exactly this command's header. A teacher's own column changes the header.
+ * Returns the results in a file, if it exists. Throws unless it's empty or has exactly this command's header. A
+ * teacher's own column changes the header.
  * @param {string} file
+ * @returns {Row[]}
  */
-function isReplaceable(file) {
-  if (!statSync(file).isFile()) return false;
+function readRows(file) {
+  if (!existsSync(file)) return [];
+  /** @param {string} reason */
+  const refusal = (reason) =>
+    new Error(`--csv ${file}: ${reason}, so it won't be overwritten; choose another name`);
 
-  const text = readFileSync(file, "utf8");
-  const [header] = text.replace(BYTE_ORDER_MARK, "").split(/[\r\n]/, 1);
-  return text === "" || [true, false].some((hasHighest) => header === columnNames(hasHighest).join(","));
+  if (!statSync(file).isFile()) throw refusal("this isn't a regular file");
+
+  const [header, ...records] = recordsOf(read(file));
+  if (!header) return [];
+  const columns = header.map(textOf);
+  if (![true, false].some((hasHighest) => columns.join("\n") === columnNames(hasHighest).join("\n")))
+    throw refusal("this file doesn't start with the comma-separated header that --csv writes");
+
+  const odd = records.findIndex((cells) => cells.length !== columns.length && !isBlank(cells));
+  if (odd >= 0) throw refusal(`row ${odd + 2} of this file doesn't have ${columns.length} cells`);
+
+  return records
+    .filter((cells) => !isBlank(cells))
+    .map((cells) => Object.fromEntries(columns.map((name, n) => [name, cells[n]])));
 }
 
-/** @param {(string | number)[]} values */
-const row = (values) => `${values.map(cell).join(",")}\r\n`;
+/** @param {string[]} cells */
+const isBlank = (cells) => cells.every((cell) => textOf(cell).trim() === "");
+
+/**
+ * Splits CSV into records. The cells keep their quotes, so that they can be written back unchanged.
+ * @param {string} text
+ */
+function recordsOf(text) {
+  /** @type {string[][]} */
+  const records = [];
+  let isNewRecord = true;
+  for (const [, cell, end] of text.matchAll(CELL)) {
+    if (isNewRecord && !cell && !end) break;
+    if (isNewRecord) records.push([]);
+    records[records.length - 1].push(cell);
+    isNewRecord = end !== ",";
+  }
+  return records;
+}
+
+/**
+ * @param {string[]} columns
+ * @param {Row[]} rows
+ */
+const csvText = (columns, rows) =>
+  `${columns.join(",")}\r\n${rows.map((row) => csvLine(columns, row)).join("")}`;
+
+/**
+ * @param {string[]} columns
+ * @param {Row} row
+ */
+const csvLine = (columns, row) => `${columns.map((name) => row[name] ?? "").join(",")}\r\n`;
 
 /** @param {string | number} value */
 function cell(value) {

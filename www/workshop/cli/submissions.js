@@ -18,6 +18,7 @@ import { fileToGrade, isScript } from "./paths.js";
  * @property {string} name a short name: the path, or the student's name in a list
  * @property {boolean} isLink
  * @property {boolean} [isListed] true for a link in a class list
+ * @property {boolean} [isUnnamed] true if the name is only a position, such as `link 2`, which may be anybody's next time
  * @property {string} [source]
  * @property {StageKey} [stage] the stage that its link names
  * @property {Mistake} [mistake] why it has no source
@@ -49,7 +50,7 @@ export async function readSubmissions(args, column) {
   const submissions = [];
   for (const [n, argument] of args.entries()) {
     const isLink = (isProgramLink(argument) || /^(https?:\/\/|#)/i.test(argument)) && !existsSync(argument);
-    if (isLink) submissions.push([fromLink(argument, `link ${n + 1}`, argument)]);
+    if (isLink) submissions.push([{ ...fromLink(argument, `link ${n + 1}`, argument), isUnnamed: true }]);
     else submissions.push(await fromPath(argument, column));
   }
   return submissions.flat();
@@ -109,7 +110,7 @@ async function fromText(file, text, column) {
 
   return links.map(({ line, submission }) => {
     const name = list?.rows.find((row) => row.line === line)?.name;
-    return name ? { ...submission, name: shortened(name) } : submission;
+    return name ? { ...submission, name: shortened(name) } : { ...submission, isUnnamed: true };
   });
 }
 
@@ -151,8 +152,9 @@ function fromList(file, { rows, doubt, skipped }) {
 
   return rows.map(({ line, name, link, remark }) => {
     const label = shortened(name) || (rows.length === 1 ? file : `${file}, line ${line}`);
-    if (!link) return unreadable(file, label, "no link");
-    return { ...fromLink(file, label, link), isListed: true, ...(remark && { remark }) };
+    const isUnnamed = !name;
+    if (!link) return { ...unreadable(file, label, "no link"), isUnnamed };
+    return { ...fromLink(file, label, link), isListed: true, isUnnamed, ...(remark && { remark }) };
   });
 }
 
