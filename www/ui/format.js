@@ -182,3 +182,10 @@ export function isRightToLeft(text) {
  * @param {string} text
  */
 export const directionOf = (text) => (isRightToLeft(text) ? "rtl" : "auto");
+
+/**
+ * Cuts text to a number of characters, including an ellipsis.
+ * @param {string} text
+ * @param {number} width
+ */
+export const truncate = (text, width) => (text.length > width ? `${text.slice(0, width - 1)}…` : text);

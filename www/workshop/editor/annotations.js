@@ -1,7 +1,7 @@
 // Turns what a program did in one event into marks for the editor: the lines that ran, and short notes at the
 // ends of lines for changed variables, console output and exceptions.
 
-import { truncate } from "../program/format.js";
+import { truncate } from "../../ui/format.js";
 
 /** @import { Mistake, StepNotes } from "../program/types" */
 

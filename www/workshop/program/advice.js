@@ -1,7 +1,7 @@
 // Adds what the source reveals to the interpreter's terse error messages. These mistakes are only reported
 // when their line runs, because the program may be in a link that has to replay up to there.
 
-import { truncate } from "./format.js";
+import { truncate } from "../../ui/format.js";
 import { lineOf } from "./syntax.js";
 
 /** @import { Failure } from "./inside/runtime.js" */

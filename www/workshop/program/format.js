@@ -1,6 +1,8 @@
 // Formats a program's values compactly, for display beside its source. The values are in the JSON form that
 // values.js describes.
 
+import { truncate } from "../../ui/format.js";
+
 /** The length at which a changed value is abbreviated. */
 const WIDTH = 48;
 
@@ -10,12 +12,6 @@ export const isRecord = (value) => typeof value === "object" && value !== null &
 /** @param {any} value */
 export const isCommand = (value) =>
   isRecord(value) && ["client", "op", "key"].every((name) => typeof value[name] === "string");
-
-/**
- * @param {string} text
- * @param {number} width
- */
-export const truncate = (text, width) => (text.length > width ? `${text.slice(0, width - 1)}…` : text);
 
 /** @param {any} command */
 export function formatCommand({ op, key, old, value }) {

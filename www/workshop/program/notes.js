@@ -1,7 +1,8 @@
 // Turns the trace of an event into the notes that the editor shows: what the event was, which variables it
 // changed, and on which lines.
 
-import { formatChange, formatCommand, formatValue, hasFields, isCommand, truncate } from "./format.js";
+import { truncate } from "../../ui/format.js";
+import { formatChange, formatCommand, formatValue, hasFields, isCommand } from "./format.js";
 import { LIMITS } from "./limits.js";
 
 /** @import { Trace } from "./inside/tracer.js" */

@@ -1,6 +1,6 @@
 // Finds the variable that holds a server's role, and works out what its values mean.
 
-import { truncate } from "../format.js";
+import { truncate } from "../../../ui/format.js";
 import { assignedBy } from "../syntax.js";
 import { ambiguity, changesOf, disagree, highestRanked, OWNER, problemAt, wordOf } from "./fields.js";
 
