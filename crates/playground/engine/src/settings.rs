@@ -16,7 +16,8 @@ impl Run {
         let text = scenario_of(&settings.unwrap_or_default())?;
 
         // The caller never sees the text, so its line numbers would only confuse them.
-        let source = PROTOCOLS.read_text(&text).source.map_err(|error| invalid(&error.said()))?;
+        let source =
+            playground::parse_without_comments(&text, &PROTOCOLS).map_err(|error| invalid(&error.said()))?;
         PROTOCOLS.open_source(source).map(Run::from).map_err(js_error)
     }
 }

@@ -61,9 +61,9 @@ impl RunSession {
         let value = value.split_whitespace().collect::<Vec<_>>().join(" ");
         let header =
             format!("consensus 1\nprotocol {}\nservers {}\noption {key} {value}\n", spec.key, config.servers);
-        let parsed = scenario::parse(&header, &|_: &str| Some(spec))
+        let parsed = scenario::parse_without_comments(&header, &|_: &str| Some(spec))
             .map_err(|error| format!("{key}: {}", error.said()))?;
-        config.options[index] = parsed.config.options[index];
+        config.options[index] = parsed.scenario.config.options[index];
         Ok((config, index))
     }
 

@@ -3,10 +3,9 @@
 
 use crate::play::ending::without_ending;
 use crate::play::session::RunSession;
-use crate::text::{as_caption, truncate_title};
+use crate::views::Error;
 use protocol::{Span, Time};
-use scenario::{Line, Scenario, ScriptSize, print};
-use sim::Refusal;
+use scenario::{Line, Scenario, ScriptSize, as_caption, is_refused, limits, print};
 
 /// The caption that marks a cut while the scenario is printed.
 const MARKER: &str = "step";
@@ -15,13 +14,13 @@ const MARKER: &str = "step";
 /// events don't change.
 ///
 /// # Errors
-/// Fails if the result would exceed the scenario size limits.
-pub(crate) fn for_sharing(session: &RunSession, title: &str, sentence: &str) -> Result<Scenario, Refusal> {
-    let mut scenario = Scenario { title: truncate_title(&one_line(title)), ..session.saved() };
-    let sentence = one_line(sentence);
-    if !sentence.is_empty() {
-        add_caption(session, &mut scenario, &sentence);
-        session.check_size(ScriptSize::default(), &scenario.lines)?;
+/// Fails if a scenario can't hold the whole title or caption, or if the result would exceed the scenario size limits.
+pub(crate) fn for_sharing(session: &RunSession, title: &str, sentence: &str) -> Result<Scenario, Error> {
+    let mut scenario = Scenario { title: one_line("the title", title)?, ..session.saved() };
+    let caption = one_line("the caption", &as_caption(sentence))?;
+    if !caption.is_empty() {
+        add_caption(session, &mut scenario, caption);
+        session.check_size(ScriptSize::default(), &scenario.lines).map_err(|refusal| refusal.to_string())?;
     }
     Ok(scenario)
 }
@@ -56,7 +55,7 @@ pub(crate) fn cut_at(session: &mut RunSession, moments: &[(Time, u32)]) -> Vec<S
 }
 
 /// Adds a caption at the cursor.
-fn add_caption(session: &RunSession, scenario: &mut Scenario, sentence: &str) {
+fn add_caption(session: &RunSession, scenario: &mut Scenario, caption: String) {
     let line = session.cursor.line;
     let rest = lines_from_here(session);
 
@@ -66,7 +65,7 @@ fn add_caption(session: &RunSession, scenario: &mut Scenario, sentence: &str) {
 
     let mut lines =
         if session.waits_at().is_some() { scenario.lines[..line].to_vec() } else { session.lines_to_here(0) };
-    lines.push(Line::Caption(as_caption(sentence)));
+    lines.push(Line::Caption(caption));
     let added = lines.len() - line;
     lines.extend(rest.iter().map(without_ending));
 
@@ -90,6 +89,16 @@ fn lines_from_here(session: &RunSession) -> Vec<Line> {
     std::iter::once(now).chain(later.iter().cloned()).collect()
 }
 
-fn one_line(words: &str) -> String {
-    words.split_whitespace().collect::<Vec<_>>().join(" ")
+/// Returns a title or a caption on one line. Fails if a scenario that contained it wouldn't open.
+fn one_line(what: &str, text: &str) -> Result<String, Error> {
+    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    if let Some(c) = line.chars().find(|c| is_refused(*c)) {
+        return Err(format!("{what} has an invisible character (U+{:04X}) that isn't allowed", u32::from(c)));
+    }
+
+    let length = line.chars().count();
+    if length > limits::CAPTION {
+        return Err(format!("{what} has {length} characters; the limit is {}", limits::CAPTION));
+    }
+    Ok(line)
 }

@@ -70,6 +70,19 @@ fn sharing_without_a_caption_only_adds_the_title() {
 }
 
 #[test]
+fn a_title_or_a_caption_is_shared_whole_or_refused() {
+    let run = open(FREE);
+    let longest = "é".repeat(500);
+    let links = shared(run.as_ref(), &longest, &longest);
+    assert_eq!(opened(&links.here).run.text().matches(&longest).count(), 2);
+
+    for text in [format!("{longest}!"), "a\u{7}b".to_owned()] {
+        assert!(run.shared(&text, "").is_err_and(|error| error.starts_with("the title has")));
+        assert!(run.shared("", &text).is_err_and(|error| error.starts_with("the caption has")));
+    }
+}
+
+#[test]
 fn a_story_keeps_its_steps_and_its_waits() {
     let story = "consensus 1
 protocol raft

@@ -153,8 +153,10 @@ impl Parser<'_> {
         let to = if self.cursor.eat("->") { Some(self.target()?) } else { None };
         let op = self.command()?;
 
-        let has_more =
-            self.cursor.peek_word().is_some_and(|next| !super::vocabulary::keywords().contains(&next));
+        let has_more = match self.cursor.peek_word() {
+            Some(next) => !super::vocabulary::keywords().contains(&next),
+            None => !self.cursor.at_end() && (self.cursor.is_next("#") || self.cursor.is_next("//")),
+        };
         if has_more && matches!(op, Op::Set { .. } | Op::Append { .. }) {
             return Err(self
                 .cursor

@@ -3,6 +3,9 @@
 //! A character's meaning depends on its context: `12.5ms` is a duration, `3.1` a term, `n1.up` a field, `#2`
 //! an ordinal and `# two` a comment. The parser therefore asks for the token it needs instead of consuming a
 //! token stream.
+//!
+//! Only a written scenario has comments. In text from a field or an argument, a comment would silently drop part of
+//! what the user gave us.
 
 use super::characters::is_in_word;
 use super::diagnostics::Diagnostics;
@@ -39,13 +42,20 @@ pub(crate) struct Cursor<'a> {
     text: &'a str,
     at: usize,
     line: u32,
+    /// False if `#` and `//` are ordinary characters.
+    has_comments: bool,
     /// Collects errors, warnings and completions.
     diagnostics: Option<&'a Diagnostics>,
 }
 
 impl<'a> Cursor<'a> {
     pub(crate) fn new(text: &'a str, line: u32) -> Cursor<'a> {
-        Cursor { text, at: 0, line, diagnostics: None }
+        Cursor { text, at: 0, line, has_comments: true, diagnostics: None }
+    }
+
+    /// Returns a copy of the cursor that does or doesn't recognise comments.
+    pub(super) fn with_comments(self, has_comments: bool) -> Cursor<'a> {
+        Cursor { has_comments, ..self }
     }
 
     /// Returns a copy of the cursor that reports to the given collector.
@@ -101,6 +111,7 @@ impl<'a> Cursor<'a> {
         let mut chars = self.rest().chars();
         match chars.next() {
             None => true,
+            Some(_) if !self.has_comments => false,
             Some('#') => !chars.next().is_some_and(|c| c.is_ascii_digit()),
             Some('/') => chars.next() == Some('/'),
             Some(_) => false,
@@ -148,10 +159,11 @@ impl<'a> Cursor<'a> {
         found
     }
 
-    /// Reads an unquoted key or value.
+    /// Reads an unquoted key or value. It may contain `#` wherever that can't start a comment.
     pub(crate) fn unquoted(&mut self) -> Option<&'a str> {
         self.here();
-        let length = self.rest().find(|c| !is_unquoted(c)).unwrap_or(self.rest().len());
+        let continues = |c| is_unquoted(c) || (c == '#' && !self.has_comments);
+        let length = self.rest().find(|c| !continues(c)).unwrap_or(self.rest().len());
         (length > 0).then(|| self.advance(length))
     }
 
@@ -229,7 +241,9 @@ impl<'a> Cursor<'a> {
         self.next_char();
         let mut text = String::new();
         loop {
-            let plain = self.rest().find(|c| c == '\\' || quotes.contains(&c)).ok_or_else(|| {
+            let next =
+                self.rest().char_indices().find(|(_, c)| matches!(c, '\\' | '\n') || quotes.contains(c));
+            let (plain, _) = next.filter(|(_, c)| *c != '\n').ok_or_else(|| {
                 self.error(begin, "unterminated string".into(), "a closing `\"` on the same line")
             })?;
             text.push_str(self.advance(plain));
@@ -290,7 +304,7 @@ impl<'a> Cursor<'a> {
         };
 
         let hint = HINTS.iter().find(|(chars, _)| self.rest().starts_with(chars));
-        let hint = hint.map(|(_, hint)| *hint);
+        let hint = hint.map(|(_, hint)| *hint).filter(|hint| self.has_comments || *hint != COMMENT);
         let hint = hint.or_else(|| self.piece().contains(SINGLE).then_some(DOUBLE_QUOTES));
         match hint {
             Some(hint) if !self.at_end() => self.error(at, message, &format!("{expected}, or {hint}")),

@@ -32,6 +32,6 @@ pub fn offers(text: &str, specs: &dyn ProtocolSpecs) -> Vec<Offer> {
     let marked = text.trim_end_matches(is_word_char).to_owned() + MARKER.encode_utf8(&mut [0; 4]);
 
     let diagnostics = Diagnostics::default();
-    let _ = parser::read_all(&marked, &diagnostics, specs, true); // we only need the completions
+    let _ = parser::read_all(&marked, &diagnostics, specs, parser::Syntax::WRITTEN); // we only need the completions
     diagnostics.offers()
 }

@@ -1,7 +1,7 @@
 //! Checks that common alternative notations are accepted wherever they're unambiguous.
 
 use crate::common::{TOY, read, specs};
-use scenario::{offers, print};
+use scenario::{offers, parse_action, parse_without_comments, print, print_action};
 
 #[test]
 fn alternative_notations_parse_to_the_same_scenario() {
@@ -83,6 +83,44 @@ fn alternative_notations_do_not_change_existing_syntax() {
     ] {
         assert_eq!(read(typed), read(meant), "{typed}");
     }
+}
+
+#[test]
+fn an_action_on_its_own_is_read_whole_or_refused() {
+    let config = read("").config;
+    let printed =
+        |text: &str| parse_action(text, &TOY, &config, &[]).map(|action| print_action(&action, &TOY));
+
+    for (typed, meant) in [
+        ("submit lang=C#", "submit c1 set lang=\"C#\""),
+        ("submit set colour=#ff0000", "submit c1 set colour=\"#ff0000\""),
+        ("submit #1=http://h/p#frag", "submit c1 set \"#1\"=\"http://h/p#frag\""),
+        ("submit cas a#b # #2", "submit c1 cas \"a#b\" \"#\" \"#2\""),
+        ("submit x=\"a # b\"\n", "submit c1 set x=\"a # b\""),
+        ("drop AppendEntries n1->n2 #2", "drop AppendEntries n1->n2 #2"),
+    ] {
+        assert_eq!(printed(typed).as_deref(), Ok(meant));
+    }
+
+    for (typed, advice) in [
+        ("submit x=a #b", "quotes around a value"),
+        ("submit x=a // b", "quotes around a value"),
+        ("submit x=\"a\nb\"", "on the same line"),
+        ("submit get x # y", "the end of the line"),
+        ("partition n1 # | n2", "n1"),
+    ] {
+        let error = printed(typed).expect_err(typed);
+        assert!(error.expected.contains(advice) && !error.expected.contains("comment"), "{typed}: {error}");
+    }
+}
+
+#[test]
+fn only_a_written_scenario_has_comments() {
+    assert_eq!(read("submit lang=C# is fun"), read("submit lang=C"));
+
+    let assembled =
+        |servers| parse_without_comments(&format!("consensus 1\nprotocol raft\nservers {servers}"), &specs);
+    assert_eq!(["5", "5#x", "5 // 2"].map(|servers| assembled(servers).is_ok()), [true, false, false]);
 }
 
 #[test]
