@@ -6,6 +6,7 @@ import { live } from "lit/directives/live.js";
 import { leadersOf } from "../../engine/leaders.js";
 import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { BaseElement, define, html, nothing, onSend } from "../../ui/element.js";
+import { truncate } from "../../ui/format.js";
 import { menuItem } from "../../ui/menu-item.js";
 import { nameOf, templateWithNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
@@ -24,6 +25,8 @@ const NARROW_BUTTON = 28;
 const MAX_WIDE_BUTTONS = 192;
 /** A longer command gets a line of its own on a compact button. In characters. */
 const MAX_INLINE_COMMAND = 7;
+/** A label cuts a longer command, because the field may hold a paste of any size. In characters. */
+const MAX_LABEL = 256;
 /** Matches a write of a number, such as `set x=1` or `x=1`, and captures the number separately. */
 const NUMERIC_WRITE = /^((?:set .*|\S+)=)(\d{1,9})$/;
 
@@ -66,7 +69,7 @@ export class Toolbar extends BaseElement {
 
   /** The command as a label, such as `x=4`. */
   get shortCommand() {
-    return this.typed?.replace(/^set /, "") ?? this.frame?.nextRequests.pair ?? "";
+    return truncate(this.typed?.replace(/^set /, "") ?? this.frame?.nextRequests.pair ?? "", MAX_LABEL);
   }
 
   /** False for a protocol in which any server may propose. */
@@ -217,7 +220,7 @@ export class Toolbar extends BaseElement {
     };
     /** @param {Event} event */
     const offerServers = (event) =>
-      this.owner?.openMenu?.(`Submit ${this.command} to`, this.serverItems(), event);
+      this.owner?.openMenu?.(`Submit ${truncate(this.command, MAX_LABEL)} to`, this.serverItems(), event);
 
     const { stale } = termsOf({ nodes, quorums });
     /** @param {Frame["nodes"][number]} node */
@@ -233,7 +236,7 @@ export class Toolbar extends BaseElement {
 
     return html`
       <form class="group">
-        <input aria-label="Command to submit" maxlength="256" spellcheck="false" autocomplete="off"
+        <input aria-label="Command to submit" spellcheck="false" autocomplete="off"
           autocapitalize="off" .value=${live(this.command)} @input=${onInput}>
         <button title="Submit this command (S)" @click=${onSend(() => this.submit())}>
           <span>Submit${this.hasLeaders ? html`<span class="wide"> to leader</span>` : nothing}</span>

@@ -163,9 +163,11 @@ export const layoutStyles = css`
   .heading .name {
     margin-top: 0;
   }
-  #names-problem:not(:empty) {
+  .problem:not(:empty) {
     margin-top: 4px;
     color: var(--red);
+  }
+  #names-problem {
     text-align: right;
   }
   .afresh {

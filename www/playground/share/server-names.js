@@ -1,9 +1,12 @@
 // Reads the names that an author types for the servers, and takes them out of a caption before it is stored.
 
+import { truncate } from "../../ui/format.js";
 import { IN_WORD, PATH, wholeWord } from "../../ui/letters.js";
 
 /** The scenario language's limit on a name, in characters. */
 const MAX_LENGTH = 12;
+/** The most characters of a name that a message quotes. */
+const MAX_QUOTED = 30;
 const COMMA = /[,，、]/;
 const SEPARATOR = /\s*[,，、]\s*(?:and\s+)?|\s+(?:and\s+)?/;
 /** Matches the two ends of a range, such as `s1 to s3` or `A–C`. */
@@ -68,10 +71,11 @@ function seriesFrom(first, length) {
  */
 function problemWith(names, count) {
   for (const [n, name] of names.entries()) {
+    if ([...name].length > MAX_LENGTH)
+      return `“${truncate(name, MAX_QUOTED)}” is too long. The limit is ${MAX_LENGTH} characters.`;
     if (/\s/.test(name)) return `A name can't contain a space. Try “${name.replace(/\s+/g, "-")}”.`;
     if (!new RegExp(`^(${IN_WORD}|-)+$`, "u").test(name))
       return "A name can only have letters, digits, hyphens and underscores.";
-    if ([...name].length > MAX_LENGTH) return `“${name}” is too long. The limit is ${MAX_LENGTH} characters.`;
     if (/^c\d+$/.test(name)) return `“${name}” would be mistaken for a client.`;
     if (/^n\d+$/.test(name) && name !== `n${n + 1}`) return `“${name}” would be mistaken for another server.`;
     if (names.indexOf(name) < n) return `Two servers are called “${name}”.`;

@@ -54,7 +54,7 @@ export class CommandBox extends BaseElement {
   render() {
     return html`
       <form aria-label="Send a command from ${this.client}">
-        <input id="command" type="text" aria-label="Command" value="set x=1" maxlength="256"
+        <input id="command" type="text" aria-label="Command" value="set x=1"
           spellcheck="false" autocomplete="off">
         <select id="target" aria-label="Target server">
           <option value="">${this.finds ? "to the leader" : "to any server"}</option>

@@ -70,5 +70,5 @@ function renderControl({ key, value, choices, values, default: standard }, send)
 
   return html`
     <input type="text" aria-label=${label} title=${values} data-setting value=${value} .value=${value}
-      maxlength="20" autocomplete="off" spellcheck="false" @change=${onChange}>`;
+      autocomplete="off" spellcheck="false" @change=${onChange}>`;
 }

@@ -1,6 +1,6 @@
 // Turns a run's scenario into a story, by adding a caption and a stop at each step. The events don't change.
 
-import { checkSize, fits } from "./size.js";
+import { checkSize, fits, lengthProblem } from "./size.js";
 
 /** @import { Frame, Info, Shared } from "../../../engine/types" */
 /** @import { Call } from "../../../engine/worker-host.js" */
@@ -170,12 +170,16 @@ export function keepingRun(engine) {
 }
 
 /**
- * Returns the scenario of a story.
+ * Returns the scenario of a story. Throws if the title or a caption is too long.
  * @param {string[]} pieces see `cutAt`
  * @param {string} title
  * @param {{ caption: string, looks: string[] }[]} steps one for each piece
  */
 export function storyText(pieces, title, steps) {
+  if (lengthProblem("title", title)) throw new Error("Shorten the title to share this story.");
+  const long = steps.findIndex(({ caption }) => lengthProblem("caption", caption));
+  if (long >= 0) throw new Error(`Shorten the caption of step ${long + 1} to share this story.`);
+
   const written = steps.map(({ caption, looks }, n) => {
     const lines = [captionLine(caption), ...looks, "stop"];
     return `${pieces[n]}${lines.join("\n")}\n`;
