@@ -1,6 +1,7 @@
 // Replays the player's own attack with a card's rule, up to the move that the rule changes.
 
 import { arrowOf, withArrows } from "../picture.js";
+import { rightCardOf } from "../rounds.js";
 import { arrivedIn, isChanged, messagesOnlyIn, pictureOf, sentenceOf } from "../steps.js";
 import { workloadOf } from "../story.js";
 import { describeDelivery } from "./network.js";
@@ -35,9 +36,25 @@ export function ownReplayOf({ outcome, attack: played, everyday }, network) {
 
   const { move, step } = stopOf(played, network);
   const leadUp = all.filter((_, n) => ends[n] < move);
-  const workload = workloadOf(everyday, network.game, round);
+  const workload = workloadOf(everyday, { ...subject, draw: (frames) => network.draw(frames) }, round);
   const ending = outcome === "prevented" ? step : workload.ending;
   return { leadUp, steps: [step, ...workload.steps], opensAt: 0, everydayStart: 1, ending };
+}
+
+/**
+ * If the puzzle is won, finds the move that the round's rule would have changed, and records what happened in it.
+ * @param {Network} network
+ */
+export async function explainWin(network) {
+  const { game, subject, round, turn } = network;
+  if (!network.isWon || turn.cause) return;
+
+  const { attack } = await network.trial(rightCardOf(game.rounds[round]));
+  if (network.turn !== turn) return; // the player has taken the move back
+
+  const { move } = stopOf(attack, network);
+  const number = network.turns.findIndex(({ played }) => played.moves.length >= move);
+  turn.cause = `It went wrong in move ${number}: ${sentenceOf(turn.played, subject, round, move)}`;
 }
 
 /**
