@@ -48,7 +48,7 @@ export function clientState({ frame, info, clients, server, focusRequest }, send
 function clientTemplate({ name, leader, session, ops }, servers, info, focusRequest, send) {
   const { protocol, byHand } = info;
   const earlier = (ops[0]?.seq ?? 1) - 1;
-  const target = leader ? `Will ask ${leader} first.` : "Will ask any server.";
+  const target = `Left to itself, it asks ${leader ? `${leader} first` : "any server"}.`;
   const rows = ops
     .toReversed()
     .map((op) => opTemplate(op, byHand, send("why", `${name}.op[${op.seq}].outcome`)));
