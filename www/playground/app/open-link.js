@@ -1,7 +1,14 @@
 // Opens whatever a link leads to: a mode, a lesson, a run or a program. A link that was altered on its way
 // here is first repaired by the engine, whose parser the CLI uses too.
 
-import { openingScenario, parseLessonAddress } from "../../content/scenarios.js";
+import {
+  findLesson,
+  lesson as lessonText,
+  openingScenario,
+  parseLessonAddress,
+  puzzleKeys,
+} from "../../content/scenarios.js";
+import { taskOf } from "../../engine/goals.js";
 import { pageOfLink } from "../../side-products/links.js";
 import { RULE_OFF } from "./shown-lesson.js";
 
@@ -52,8 +59,25 @@ export async function openLink({ connection, modes, lesson }, pasted, to) {
   if (mode) return modes.enter(to, mode, link);
 
   const named = await parseLessonAddress(link.replace(RULE_OFF, ""));
-  if (!named) return to.open(to.memory.run?.source ?? { link });
+  if (!named) return to.memory.run?.source ? to.open(to.memory.run.source) : openRun(to, link);
 
   await lesson.open(to, named.key, named.step);
   if (link.endsWith(RULE_OFF)) await lesson.switchRuleOff();
+}
+
+/**
+ * Opens a link to a run. An attempt at one of the course's puzzles counts as that lesson, so the user can solve it from there.
+ * @param {Navigation} to
+ * @param {string} link
+ */
+async function openRun(to, link) {
+  const run = await to.load({ link });
+  const { key = "" } = findLesson({ title: run.info?.title }) ?? {};
+
+  // A teacher may have changed a puzzle and kept its title.
+  if (run.cameWithAttempt && puzzleKeys().includes(key)) {
+    const original = await to.load({ text: await lessonText(key) });
+    if (taskOf(original.text) === taskOf(run.text)) run.source = { link, lesson: key };
+  }
+  await to.show(run);
 }

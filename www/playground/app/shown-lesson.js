@@ -41,7 +41,7 @@ export class ShownLesson {
     addEventListener("pagehide", () => this.noteStep());
   }
 
-  /** The lesson's key if the current run was opened as a lesson, or an empty string. */
+  /** The lesson's key if the current run was opened as a lesson or as an attempt at one, or an empty string. */
   get key() {
     return this.page.run.source.lesson ?? "";
   }
@@ -94,7 +94,7 @@ export class ShownLesson {
   /** Saves the user's progress for the course page. */
   noteStep() {
     const { key } = this;
-    const { story, player } = this.page;
+    const { story, player, presenter } = this.page;
     if (this.isFirst && (story.isOver || player.frame?.harm)) noteCard(RULE_CARDS[0].name);
 
     if (this.progressKey === this.jumpedTo) return;
@@ -103,8 +103,8 @@ export class ShownLesson {
     const { now, steps, isOver, onStory } = story;
     const of = steps.length;
     const isPuzzle = puzzleKeys().includes(key); // a puzzle is only done once the user solves it
-    const { attempt } = player.frame ?? {};
-    if (isPuzzle && attempt?.reached) noteProgress(key, { step: of, of, isDone: true, moves: attempt.moves });
+    const moves = player.frame?.attempt?.moves;
+    if (isPuzzle && presenter.isSolvedByUser) noteProgress(key, { step: of, of, isDone: true, moves });
     else if (key && onStory && now >= 0)
       noteProgress(key, { step: now + 1, of, isDone: isOver && !isPuzzle });
 

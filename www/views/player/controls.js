@@ -1,5 +1,6 @@
 // Translates key presses and button clicks into player operations.
 
+import { isBeforeGoal } from "../../engine/goals.js";
 import { isManual } from "../../engine/manual-mode.js";
 import { track } from "../../ui/pending.js";
 import { lineOfStep, stepsOf } from "./story/story.js";
@@ -10,6 +11,9 @@ import { nextStoryStep } from "./time/story-pace.js";
 /** @import { Offer } from "./story/offer.js" */
 /** @import { Player } from "./player.js" */
 /** @import { Story } from "./story/story.js" */
+
+/** The most of a puzzle's opening that one press skips, in microseconds. */
+const MAX_OPENING = 60_000_000;
 
 /** @type {Partial<Record<Move, (cursor: Cursor) => Promise<unknown>>>} */
 const MOVES = {
@@ -50,17 +54,29 @@ async function play(player) {
  * @param {Offer["kind"]} kind
  */
 export async function performOffer(player, kind) {
+  if (kind === "play" && player.frame?.attempt) await player.move(skipOpening);
+
+  const { pause, attempt } = player.frame ?? {};
   if (kind === "proceed") await proceed(player);
   else if (kind === "skip") await skip(player);
   else if (kind === "return") await player.move((cursor) => cursor.toStory());
   else if (kind === "halt") player.pause();
   else if (kind === "moment") await player.move(toNextMoment);
-  else if (kind === "play" && player.frame?.pause?.kind === "goal") await playFromGoal(player);
-  else if (kind === "play" && player.frame?.pause?.kind === "stop") await proceed(player);
+  else if (kind === "play" && pause?.kind === "goal") await playFromGoal(player);
+  else if (kind === "play" && pause && (pause.kind === "stop" || attempt)) await proceed(player);
   else {
     await player.move((cursor) => kind === "again" && cursor.seek(0));
     if (!player.frame?.pause) player.play();
   }
+}
+
+/**
+ * Runs up to an attempt's goal. Playback would otherwise stop there, before it had shown any move.
+ * @param {Cursor} cursor
+ */
+async function skipOpening(cursor) {
+  const { frame } = cursor;
+  if (isBeforeGoal(frame) && !frame.pause) await cursor.runTo(frame.at + MAX_OPENING);
 }
 
 /**

@@ -6,6 +6,7 @@
 // throughout. The cluster then keeps running, and pauses after 20 seconds without another action. Playback never
 // starts by itself after the user pauses it or after a host page calls a method.
 
+import { isBeforeGoal } from "../../engine/goals.js";
 import { isManual } from "../../engine/manual-mode.js";
 import { track } from "../../ui/pending.js";
 import { Captions } from "./captions.js";
@@ -64,11 +65,13 @@ export class Presenter {
     /** How many times the user has restarted an unsolved puzzle. A hint appears after the second time. */
     this.restarts = 0;
     this.hint = "";
+    /** True if the user has made one of the moves that count in the current attempt. */
+    this.hasMoved = false;
   }
 
   get memory() {
-    const { without, restarts, hint } = this;
-    return { without, restarts, hint };
+    const { without, restarts, hint, hasMoved } = this;
+    return { without, restarts, hint, hasMoved };
   }
 
   /** Resets the state for a new run. */
@@ -132,7 +135,7 @@ export class Presenter {
     captions.follow(player);
 
     const isReplay = player.isWithoutRule && this.actionCount === 0;
-    if (!isFree || player.hasTarget) this.reaction.reset();
+    if (!isFree || player.hasTarget || isBeforeGoal(frame)) this.reaction.reset();
     else if (!player.isActing && (this.reaction.phase || !isReplay)) this.reaction.follow(frame, now);
 
     if (isFree && !isReplay && !this.isBareScript) this.narrate(frame);
@@ -267,6 +270,12 @@ export class Presenter {
     });
   }
 
+  /** True if the puzzle has been solved by the user, not just by the moves that came in a link. */
+  get isSolvedByUser() {
+    const { frame, run } = this.player;
+    return frame?.attempt?.reached === true && (this.hasMoved || !run.cameWithAttempt);
+  }
+
   /** The server changed by the event that solved the puzzle. */
   get solvingServer() {
     const { frame } = this.player;
@@ -290,6 +299,10 @@ export class Presenter {
       ...calls,
       ...(isAct && player.state !== "paused" ? timerReleaseCalls(before) : []),
     );
+
+    // The engine stops counting moves once the goal is reached. Another branch may be the one from the link.
+    const isCounted = (cursor.frame.attempt?.moves ?? 0) > (before.attempt?.moves ?? 0);
+    this.hasMoved = isAct && (this.hasMoved || isCounted);
 
     if (isAct) this.reaction.begin();
   }

@@ -1,5 +1,6 @@
 // The sandbox controls shown alongside a story: pause playback, break something or write a value.
 
+import { isAtGoal } from "../../../engine/goals.js";
 import { html, nothing } from "../../../ui/element.js";
 import { clientFor } from "../../sandbox/partitions.js";
 import { renderSmallPlayback } from "../bar.js";
@@ -27,14 +28,6 @@ export function renderTools(page, { name, bar, hasTools }) {
       ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
       ${bar === "none" ? renderSmallPlayback(page) : nothing}
     </span>`;
-}
-
-/**
- * True if the story has set a goal, which the user may already be attempting.
- * @param {Frame} frame
- */
-function isAtGoal({ attempt, pause }) {
-  return Boolean(attempt) || pause?.kind === "goal";
 }
 
 /**

@@ -130,9 +130,7 @@ export class RunMode {
     const { story, presenter, lesson } = this.page;
     const hasKeptTrying = story.endsFree && story.isFree && presenter.actionCount >= TRIES_BEFORE_CHALLENGE;
     if (tone !== "solved" && !hasKeptTrying) return {};
-
-    // The user has never been at this puzzle's goal, so the solution is somebody else's.
-    if (tone === "solved" && !story.last) return {};
+    if (tone === "solved" && !presenter.isSolvedByUser) return {};
 
     const handIn = { kind: "hand-in", words: "Copy the link to your solution" };
     // A puzzle that isn't in the course was assigned, so its solution has to be handed in.
@@ -202,12 +200,16 @@ export class RunMode {
     if (kind === "return") this.showHint();
   }
 
-  /** Returns to the story. If the user has made a run of their own, that keeps its history entry. */
+  /**
+   * Returns to the story. If the user has made a run of their own, that keeps its history entry. So does a link to an
+   * attempt, which lacks the puzzle's hint and solution.
+   */
   async returnToStory() {
-    const { presenter, lesson, navigate } = this.page;
+    const { presenter, lesson, run, navigate } = this.page;
     const toStory = () => presenter.performOffer("return");
 
-    if (lesson.isUsersOwnRun && presenter.actionCount > 0) await navigate((to) => to.keepRun(toStory));
+    if (lesson.key && run.cameWithAttempt) await lesson.pick(lesson.key);
+    else if (lesson.isUsersOwnRun && presenter.actionCount > 0) await navigate((to) => to.keepRun(toStory));
     else await toStory();
   }
 

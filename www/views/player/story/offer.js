@@ -117,6 +117,7 @@ function offerInPuzzle({ frame, isPlaying, byHand, next }, { reached, moves, of 
       : offer("return", "Back to the puzzle", true);
   if (isPlaying) return offer("ahead", "Skip ahead", false);
   if (moves >= of && !awaitsGoal(frame)) return offer("return", "Try again", true);
+  if (!frame.scriptDone) return offer("play", "Play the moves", true);
   return byHand ? offer("moment", "Next", true) : offer("play", "Let time run", true);
 }
 

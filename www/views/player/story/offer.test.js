@@ -86,6 +86,7 @@ test("in a puzzle, the button starts playback but never acts, and leads to the n
     offerWith(OWN, {
       frame: {
         storyWaits: true,
+        scriptDone: true,
         at: 5,
         attempt: { deadline: 5, moves: 1, of: 2, reached: false, ...attempt },
       },
