@@ -6,6 +6,7 @@ import { html, nothing } from "../../ui/element.js";
 import { submenu } from "../../ui/menu-item.js";
 import { openAnswers } from "../player/story/picture-answers.js";
 import { messageText } from "../stage/message-text.js";
+import { withGoalRequests } from "./goal-requests.js";
 
 /** @import { ActionView, Inside } from "../../engine/types" */
 /** @import { MenuItem, MenuView } from "../../ui/menu.js" */
@@ -107,7 +108,8 @@ export class ActionMenus {
     if (this.showsState(target)) calls.push(["inside", [target]]);
     const [actions, inside] = /** @type {[ActionView[], Inside?]} */ (await this.owner.run.all(calls));
 
-    return { items: arranged(actions, own), state: inside?.facts.filter(({ isMain }) => isMain) };
+    const items = arranged(withGoalRequests(actions, this.owner.run), own);
+    return { items, state: inside?.facts.filter(({ isMain }) => isMain) };
   }
 
   /**
@@ -159,7 +161,7 @@ export class ActionMenus {
 
 /**
  * Puts the common actions first, and the rare ones in a submenu after the owner's items.
- * @param {ActionView[]} actions
+ * @param {(Item & Pick<ActionView, "rank">)[]} actions
  * @param {OwnItem[]} own
  * @returns {Item[]}
  */
