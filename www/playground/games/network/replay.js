@@ -1,6 +1,6 @@
 // Replays the player's own attack with a card's rule, up to the move that the rule changes.
 
-import { arrowOf, withArrows } from "../picture.js";
+import { arrowOf, withArrows, withoutLosses } from "../picture.js";
 import { rightCardOf } from "../rounds.js";
 import { arrivedIn, isChanged, messagesOnlyIn, pictureOf, sentenceOf } from "../steps.js";
 import { workloadOf } from "../story.js";
@@ -30,8 +30,11 @@ export function ownReplayOf({ outcome, attack: played, everyday }, network) {
   }));
 
   if (!everyday) {
-    const ending = { ...all[all.length - 1], text: subject.describeResult(played.frames, network) };
-    return { leadUp: all.slice(0, -1), steps: [], opensAt: 0, ending };
+    const ending = {
+      text: subject.describeResult(played.frames, network),
+      picture: pictureOf(played, subject, round),
+    };
+    return { leadUp: all, steps: [], opensAt: 0, ending };
   }
 
   const { move, step } = stopOf(played, network);
@@ -71,7 +74,7 @@ function stopOf(played, network) {
     if (!text) continue;
 
     const [before, after] = played.frames.slice(move - 1, move + 1);
-    const picture = pictureOf(played, subject, round, move, [move]);
+    const picture = withoutLosses(pictureOf(played, subject, round, move, [move]));
     const reaction = reactionIn(messagesOnlyIn(after, before))
       .filter(({ from, to }) => !after.cuts.some((cut) => cut.from === from && cut.to === to))
       .map((one) => arrowOf(one, subject.labelOf(one, round), "in flight"));
