@@ -10,10 +10,11 @@ import { presetFor } from "../picture.js";
 import { placeButtons } from "./buttons.js";
 import { Network } from "./network.js";
 
-/** The stage's size on a small phone, on a usual one, and on a laptop below twelve rules. */
+/** The stage's size on a small phone, on a usual one held either way, and on a laptop below twelve rules. */
 const STAGES = [
   [304, 326, SIZES.small],
   [374, 326, SIZES.small],
+  [490, 280, SIZES.small],
   [930, 380, SIZES.page],
 ];
 
