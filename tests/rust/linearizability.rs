@@ -57,7 +57,7 @@ fn some_history(number: u64) -> Vec<Call> {
         // Make all timestamps distinct.
         let at = |time: u64, kind: u64| time * 64 + place * 4 + kind;
         let open = random.below(6) == 0;
-        calls.push(Call { op: some_op(&mut random), from: at(start, 0), response: None });
+        calls.push(Call::new(some_op(&mut random), at(start, 0), None));
         if !open || random.below(2) == 0 {
             instants.push((
                 at(start + takes, 1),

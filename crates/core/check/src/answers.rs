@@ -92,14 +92,13 @@ impl Checker {
         let (Outcome::Done(reply), op) = (&read.outcome, read.command.op()) else { return false };
         let open = |other: &Request| other.in_log.is_none() && other.command.op().writes();
         let writes = self.clients.on_key(op.key()).filter(|(other, _)| open(other));
-        let mut calls: Vec<Call> = writes
-            .map(|(other, _)| Call { op: other.command.op().clone(), from: 0, response: None })
-            .collect();
+        let mut calls: Vec<Call> =
+            writes.map(|(other, _)| Call::new(other.command.op().clone(), 0, None)).collect();
         if calls.is_empty() {
             return false;
         }
 
-        calls.push(Call { op: op.clone(), from: 0, response: Some((1, Response::Reply(reply.clone()))) });
+        calls.push(Call::new(op.clone(), 0, Some((1, Response::Reply(reply.clone())))));
         let mut budget = BUDGET;
         values
             .into_iter()

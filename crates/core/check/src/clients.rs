@@ -187,7 +187,7 @@ impl Request {
             (Outcome::Done(reply), Some((tick, _))) => Some((tick, Response::Reply(reply.clone()))),
             _ => None,
         };
-        Call { op: self.command.op().clone(), from: invocation.tick, response }
+        Call::new(self.command.op().clone(), invocation.tick, response)
     }
 
     pub(crate) fn who(&self) -> ClientId {

@@ -373,7 +373,7 @@ impl History {
         let operations = self.keys[key].operations.iter().enumerate();
         let call = |(index, request): (usize, &Request)| {
             let response = request.answer().map(|(entry, it)| (self.time_of(entry) * 2 + 1, it.clone()));
-            (index, Call { op: request.op.clone(), from: self.invoked_at(request), response })
+            (index, Call::new(request.op.clone(), self.invoked_at(request), response))
         };
         let (indexes, calls) =
             operations.filter(|(_, request)| !matches!(request.end, End::Failed(_))).map(call).unzip();

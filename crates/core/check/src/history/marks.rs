@@ -21,6 +21,10 @@ impl Marks {
         Marks { words: vec![0; bound.div_ceil(64)], full: 0 }
     }
 
+    pub(super) fn contains(&self, number: usize) -> bool {
+        self.words[number / 64] & (1 << (number % 64)) != 0
+    }
+
     pub(super) fn insert(&mut self, number: usize) {
         self.words[number / 64] |= 1 << (number % 64);
         while self.words.get(self.full) == Some(&u64::MAX) {

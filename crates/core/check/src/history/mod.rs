@@ -7,7 +7,8 @@
 //! (Herlihy and Wing 1990), so [`check_linearizable`] checks one key at a time. It uses the search of Wing
 //! and Gong (1993) with the memoization of Lowe (2017), which visits each combination of linearized
 //! operations and current value only once. The search can still take exponential time, so it has a step
-//! budget and may return [`Verdict::Unknown`].
+//! budget and may return [`Verdict::Unknown`]. A caller that uses [`Call::after`] must itself check that the keys'
+//! orders fit together.
 //!
 //! Histories may come from any key-value store, so the length of a value isn't limited.
 //!
@@ -66,9 +67,16 @@ pub struct Call {
     pub from: u64,
     /// The response and its time, or `None` if the call is open.
     pub response: Option<(u64, Response)>,
+    /// The indices of the calls that must take effect before this one can, although their times don't show it.
+    pub after: Vec<usize>,
 }
 
 impl Call {
+    /// Creates a call that is only ordered by its times.
+    pub fn new(op: Op, from: u64, response: Option<(u64, Response)>) -> Call {
+        Call { op, from, response, after: Vec::new() }
+    }
+
     /// Whether the call leaves the value unchanged, whatever that value is.
     fn only_reads(&self) -> bool {
         let refused = |response: &Response| {

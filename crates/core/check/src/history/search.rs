@@ -16,6 +16,8 @@ struct Search<'a> {
     /// The linearized calls in order, each with the id of the value before it.
     done: Vec<(usize, u32)>,
     marks: Marks,
+    /// The calls that are listed in another call's `after`.
+    awaited: Marks,
     /// The number of completed calls that haven't been linearized yet.
     missing: usize,
     value: u32,
@@ -50,8 +52,14 @@ pub fn check_linearizable_within(first: Option<Arc<str>>, calls: &[Call], budget
 
 impl<'a> Search<'a> {
     fn of(first: Option<&Arc<str>>, mut values: Values, calls: &'a [Call]) -> Search<'a> {
+        let mut awaited = Marks::below(calls.len());
+        for earlier in calls.iter().flat_map(|call| &call.after) {
+            awaited.insert(*earlier);
+        }
+
         Search {
             calls,
+            awaited,
             order: Order::of(calls),
             done: Vec::new(),
             marks: Marks::below(calls.len()),
@@ -110,10 +118,14 @@ impl Search<'_> {
     /// Linearizes a call next if that matches its response and leads to an unvisited state.
     fn attempt(&mut self, call: usize) -> bool {
         let request = &self.calls[call];
+        if !request.after.iter().all(|earlier| self.marks.contains(*earlier)) {
+            return false;
+        }
         let Some(value) = self.values.after(call, request, self.value) else { return false };
 
-        // An open call is only useful if it changes the value to one that another call needs.
-        if request.response.is_none() && (value == self.value || !self.values.is_wanted(value)) {
+        // An open call is only useful if another call waits for it, or needs the value that it changes to.
+        let is_optional = request.response.is_none() && !self.awaited.contains(call);
+        if is_optional && (value == self.value || !self.values.is_wanted(value)) {
             return false;
         }
 

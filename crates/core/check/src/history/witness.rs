@@ -76,7 +76,7 @@ mod tests {
     }
 
     fn call(op: Op, (from, until): (u64, Option<u64>), reply: Reply) -> Call {
-        Call { op, from, response: until.map(|until| (until, Response::Reply(reply))) }
+        Call::new(op, from, until.map(|until| (until, Response::Reply(reply))))
     }
 
     #[test]

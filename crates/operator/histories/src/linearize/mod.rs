@@ -112,7 +112,7 @@ fn history_until(calls: &[Call], (end, last): (u64, usize)) -> Vec<Call> {
         } else {
             call.op.clone()
         };
-        Call { op, from: call.from, response }
+        Call::new(op, call.from, response)
     };
     begun.map(known).collect()
 }

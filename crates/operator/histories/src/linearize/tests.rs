@@ -48,7 +48,7 @@ fn some_history(first: Option<&Arc<str>>, random: &mut Random) -> Vec<Call> {
         let at = |time: u64, kind: u64| time * 64 + number * 4 + kind + 1; // keeps all times distinct
         let is_open = random.below(5) == 0;
         let op = some_op(random, number);
-        calls.push(Call { op, from: at(start, 0), response: None });
+        calls.push(Call::new(op, at(start, 0), None));
         if !is_open || random.below(2) == 0 {
             instants.push((at(effect, 1), calls.len() - 1, (!is_open).then(|| at(effect + answer, 2))));
         }
