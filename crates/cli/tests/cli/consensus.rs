@@ -418,6 +418,7 @@ fn exported_histories_can_be_checked() {
     assert_eq!(code, 0);
     assert!(out.lines().all(|line| line.starts_with('{')) && err.contains("invariants hold"), "{out}\n{err}");
     assert!(out.contains("\"value\":false,\"found\":\"1\""), "{out}");
+    assert!(out.contains("\"index\":3"), "the order of events with equal times is kept: {out}");
     let (code, out, _) = run_on(&["history", "-"], &out);
     assert_eq!(
         (code, out.as_str()),

@@ -49,16 +49,21 @@ pub fn history_of(presets: &[Preset], operations: Vec<Operation>) -> String {
 
     // A client sends its next request in the same event that delivers a response, so sort responses first.
     lines.sort_by_key(|(event, is_invocation, _)| (*event, *is_invocation));
-    lines.into_iter().map(|(.., line)| line + "\n").collect()
+    // The index says that this order also holds between events with the same time.
+    lines
+        .iter()
+        .enumerate()
+        .map(|(index, (.., fields))| format!("{{{fields},\"index\":{index}}}\n"))
+        .collect()
 }
 
-/// Formats one entry. The time is in nanoseconds, as in Jepsen.
+/// Formats the fields of one entry. The time is in nanoseconds, as in Jepsen.
 fn line(kind: &str, process: u32, at: Time, op: &Op, more: &str) -> String {
     let printed = op.to_string();
     let f = printed.split(' ').next().unwrap_or_default();
     let key = quoted(op.key());
     let time = at.0 * 1_000;
-    format!("{{\"type\":\"{kind}\",\"process\":{process},\"f\":\"{f}\",\"key\":{key}{more},\"time\":{time}}}")
+    format!("\"type\":\"{kind}\",\"process\":{process},\"f\":\"{f}\",\"key\":{key}{more},\"time\":{time}")
 }
 
 fn quoted(text: &str) -> String {
