@@ -11,7 +11,7 @@ use std::process::ExitCode;
 /// Check whether a client history is linearizable
 #[derive(clap::Args)]
 #[command(after_help = examples!(
-    ["Exits with 1 if it isn't linearizable. Exits with 3 if the result is unknown because the search gave up or part of the file wasn't understood."]
+    ["Exits with 1 if it isn't linearizable. Exits with 3 if the result is unknown because the search gave up, part of the file wasn't understood or the order of its entries is unclear."]
     "consensus history history.edn"
     "consensus history --initial 0 history.edn"
     "consensus run crash.scenario --history | consensus history -"

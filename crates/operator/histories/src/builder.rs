@@ -125,9 +125,9 @@ impl Builder {
     }
 
     /// Records an entry's line number, `index` and `time`, and returns the entry's own index.
-    fn position(&mut self, number: usize, entry: &Entry) -> u32 {
+    fn position(&mut self, number: usize, process: usize, entry: &Entry) -> u32 {
         let position = self.line_numbers.len();
-        self.stamps.add(number, entry);
+        self.stamps.add(number, u32::try_from(process).unwrap_or(u32::MAX), entry);
         self.line_numbers.push(u32::try_from(number).unwrap_or(u32::MAX));
         u32::try_from(position).unwrap_or(u32::MAX)
     }
@@ -187,7 +187,7 @@ impl Builder {
             .into());
         }
 
-        let at = self.position(number, entry);
+        let at = self.position(number, process, entry);
         self.keys[key].operations[position].end = match (response, entry.kind) {
             (Some(response), _) => End::Ok(at, response),
             (None, Kind::Fail) => End::Failed(at),
@@ -226,7 +226,7 @@ impl Builder {
             return Ok(());
         }
 
-        let from = self.position(number, entry);
+        let from = self.position(number, process, entry);
         let operations = &mut self.keys[key].operations;
         let position = operations.len();
         let process_number = u32::try_from(process).unwrap_or(u32::MAX);

@@ -11,11 +11,14 @@
 //!   the value type in `datum`.
 //! * `entry` interprets one entry as an invocation or a completion.
 //! * `builder` pairs invocations with completions and groups the resulting operations (`operation`) by key.
-//! * `order` works out when the entries happened, from the fields that `instant` parses.
+//! * `order` works out when the entries happened, from the fields that `instant` parses. `hidden_time` watches the
+//!   ignored fields for signs that the lines are out of order.
+//! * `calls` prepares the operations for the checker, and keeps each client's own order where times are tied.
 //!
 //! The [`History`] is then checked one key at a time (`linearize`). If every observed value was written only
-//! once, no search is needed; otherwise it uses the same search as simulated runs. `report` formats the
-//! verdict, `why` explains a bad response, and `picture` lays out a key's operations for the page.
+//! once, no search is needed; otherwise it uses the same search as simulated runs. Tied times need a second
+//! look, from `sorted` if the file is sorted by time and from `merge` if it isn't. `report` formats the verdict, `why`
+//! explains a bad response, and `spans` and `picture` lay out a key's operations for the page.
 //!
 //! A history is only called linearizable if all of it was understood. Otherwise the verdict is unknown, unless there is a
 //! violation that the missing parts can't explain. A history of another data type, such as a counter, is refused.
@@ -23,16 +26,21 @@
 //! [`history_of`] exports a run's history for this crate or another checker.
 
 mod builder;
+mod calls;
 mod datum;
 mod edn;
 mod entry;
+mod hidden_time;
 mod instant;
 mod linearize;
+mod merge;
 mod operation;
 mod order;
 mod picture;
 mod report;
+mod sorted;
 mod source;
+mod spans;
 mod table;
 mod why;
 mod writer;
@@ -42,19 +50,13 @@ pub use report::{HistoryReport, Judgement};
 pub use writer::history_of;
 
 use builder::Builder;
+use calls::Calls;
 use check::history::{Call, Response};
-use linearize::KeyVerdict;
-use order::{Order, Rival};
+use linearize::{Attempt, KeyVerdict};
+use order::{Order, Rival, Ties};
 use protocol::Op;
 use source::Source;
 use std::sync::Arc;
-
-/// The calls on a key that may have taken effect.
-struct Calls {
-    /// The index of each call among its key's operations.
-    indexes: Vec<usize>,
-    calls: Vec<Call>,
-}
 
 /// The maximum uncompressed file size in bytes. Parsing needs about five times that in memory, so the limit
 /// is lower in a browser.
@@ -184,12 +186,13 @@ impl HistoryParser {
         keys.sort_by(|one, other| one.name.cmp(&other.name));
 
         let mut history = History { keys, processes, line_numbers, facts, ..History::default() };
-        history.disorder = order
-            .and_then(|(order, rival)| {
+        match order {
+            Ok((order, rival)) => {
                 history.rival = rival;
-                history.sort(order)
-            })
-            .err();
+                history.sort(order);
+            }
+            Err(doubt) => history.disorder = Some(doubt),
+        }
         Ok(history)
     }
 }
@@ -251,6 +254,8 @@ pub struct History {
     disorder: Option<Doubt>,
     /// Set if the last check had a different result in the rival order.
     dispute: Option<Doubt>,
+    /// The tie that kept the last check from reaching a verdict, if any.
+    tie: Option<Doubt>,
     facts: Facts,
     /// True if each key may start with any value.
     is_in_use: bool,
@@ -276,26 +281,11 @@ impl History {
     }
 
     /// Puts each key's operations in the given order.
-    ///
-    /// # Errors
-    /// Fails, and keeps the current order, if an operation would end before it began.
-    fn sort(&mut self, order: Order) -> Result<(), Doubt> {
-        let ends = self
-            .keys
-            .iter()
-            .flat_map(|key| &key.operations)
-            .filter_map(|it| Some((it.last_entry()?, it.from)));
-        let backwards = ends.filter(|(end, from)| order.time_of(*end) < order.time_of(*from)).min();
-        if let Some(((end, from), field)) = backwards.zip(order.field) {
-            let why = format!("its {field} is before that of its invoke on line {}", self.line_of(from));
-            return Err(Doubt { line: self.line_of(end), why });
-        }
-
+    fn sort(&mut self, order: Order) {
         for key in &mut self.keys {
-            key.operations.sort_by_key(|request| order.time_of(request.from));
+            key.operations.sort_by_cached_key(|request| (order.time_of(request.from), request.from));
         }
         self.order = order;
-        Ok(())
     }
 
     fn check_all(&mut self, initial: Option<&Arc<str>>) {
@@ -321,8 +311,14 @@ impl History {
     /// verdict needs both.
     fn check_rival(&self, initial: Option<&Arc<str>>) -> Option<Doubt> {
         let Rival { order, line } = self.rival.clone()?;
+        // A clock that steps back during an operation can't be the better witness.
+        let mut requests = self.keys.iter().flat_map(|key| &key.operations);
+        if requests.any(|it| it.last_entry().is_some_and(|end| order.time_of(end) < order.time_of(it.from))) {
+            return None;
+        }
+
         let mut other = self.clone();
-        other.sort(order).ok()?;
+        other.sort(order);
         other.check_keys(initial);
 
         let why =
@@ -331,27 +327,51 @@ impl History {
     }
 
     fn check_keys(&mut self, initial: Option<&Arc<str>>) {
+        self.tie = None;
         for key in 0..self.keys.len() {
-            let Calls { calls, .. } = self.calls(key);
-            let mut verdict = self.check_key(initial, &calls);
+            self.initial_values[key] = initial.cloned();
+            self.check_key(key);
 
-            let other = verdict
+            let other = self.verdicts[key]
                 .bad_response()
                 .filter(|_| initial.is_none())
-                .and_then(|it| self.likely_initial_value(&calls, it));
+                .and_then(|it| self.likely_initial_value(&self.calls(key).calls, it));
             // Many stores don't distinguish an empty string from a missing value.
             if let Some(other) = other.filter(|other| self.is_in_use || other.is_empty()) {
-                verdict = self.check_key(Some(&other), &calls);
                 self.initial_values[key] = Some(other);
+                self.check_key(key);
             }
+        }
 
-            self.verdicts[key] = verdict;
+        let needs_merge = self.order.ties == Ties::Concurrent && self.keys.len() > 1;
+        if needs_merge && self.judgement_of_keys() == Judgement::Linearizable {
+            self.tie = self.merge_keys();
         }
     }
 
-    fn check_key(&self, initial: Option<&Arc<str>>, calls: &[Call]) -> KeyVerdict {
-        let steps = self.budget / self.keys.len().max(1) as u64 + STEPS_PER_OPERATION * calls.len() as u64;
-        linearize::check_calls(initial, calls, steps)
+    fn check_key(&mut self, key: usize) {
+        let initial = self.initial_values[key].as_ref();
+        let steps = self.steps_for(self.requests(key).count());
+
+        // The lines are one way to break the ties, so an order that follows them needs no second check.
+        let by_lines = (self.order.ties == Ties::Sorted).then(|| self.attempt_by_lines(key, u32::MAX, steps));
+        self.verdicts[key] = match by_lines {
+            None => linearize::check_calls(initial, &self.calls(key).calls, steps),
+            Some(Attempt::Linearizable(order)) => KeyVerdict::Linearizable(order),
+            Some(Attempt::Unknown) => KeyVerdict::Unknown,
+            Some(Attempt::Not(..)) => match linearize::check_calls(initial, &self.calls(key).calls, steps) {
+                KeyVerdict::Linearizable(order) => {
+                    self.tie = self.tie.take().or_else(|| self.deciding_tie(key, order, steps));
+                    KeyVerdict::Unknown
+                }
+                verdict => verdict,
+            },
+        };
+    }
+
+    /// Returns the search budget for a key with this many calls.
+    fn steps_for(&self, calls: usize) -> u64 {
+        self.budget / self.keys.len().max(1) as u64 + STEPS_PER_OPERATION * calls as u64
     }
 
     /// If a response returned a value that was never written, and using it as the initial value makes the
@@ -365,25 +385,8 @@ impl History {
             return None;
         }
         let value: Arc<str> = linearize::found(&calls[bad_response.call])??.into();
-        matches!(self.check_key(Some(&value), calls), KeyVerdict::Linearizable(_)).then_some(value)
-    }
-
-    /// Returns the calls to check for a key, which are all of its operations except the failed ones.
-    fn calls(&self, key: usize) -> Calls {
-        let operations = self.keys[key].operations.iter().enumerate();
-        let call = |(index, request): (usize, &Request)| {
-            let response = request.answer().map(|(entry, it)| (self.time_of(entry) * 2 + 1, it.clone()));
-            (index, Call::new(request.op.clone(), self.invoked_at(request), response))
-        };
-        let (indexes, calls) =
-            operations.filter(|(_, request)| !matches!(request.end, End::Failed(_))).map(call).unzip();
-        Calls { indexes, calls }
-    }
-
-    /// Returns an operation's invocation time. Invocations sort before responses with the same timestamp, so
-    /// such operations count as concurrent.
-    fn invoked_at(&self, request: &Request) -> u64 {
-        self.time_of(request.from) * 2
+        let verdict = linearize::check_calls(Some(&value), calls, self.steps_for(calls.len()));
+        matches!(verdict, KeyVerdict::Linearizable(_)).then_some(value)
     }
 
     fn time_of(&self, entry: u32) -> u64 {

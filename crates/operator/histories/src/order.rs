@@ -5,19 +5,32 @@
 
 use crate::Doubt;
 use crate::datum::Datum;
-use crate::entry::{Entry, Kind};
+use crate::entry::Entry;
+use crate::hidden_time::HiddenTimes;
 use crate::instant::{Instant, Notation};
-
-/// Other names for a time. They aren't sorted by, but can show that the lines aren't in order.
-const OTHER_TIMES: [&str; 6] = ["timestamp", "@timestamp", "ts", "at", "time_ms", "time_ns"];
 
 /// The order of the entries.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Order {
     /// The field that gives it, or `None` if only the lines do.
     pub(crate) field: Option<&'static str>,
-    /// Each entry's rank, if the lines are out of order. Entries with equal values have the same rank.
-    pub(crate) ranks: Option<Vec<u32>>,
+    /// True if the lines are out of order.
+    pub(crate) is_reordered: bool,
+    pub(crate) ties: Ties,
+    /// The number of entries that are earlier than each one, unless that is simply its position.
+    ranks: Option<Vec<u32>>,
+}
+
+/// What it means that entries have the same time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Ties {
+    /// No entries do.
+    #[default]
+    None,
+    /// Those of different clients are concurrent.
+    Concurrent,
+    /// The file is sorted, so they may be concurrent or in the order of their lines.
+    Sorted,
 }
 
 /// The order by `time`, where that contradicts the order by `index`.
@@ -106,24 +119,18 @@ impl Column {
 pub(crate) struct Stamps {
     indexes: Column,
     times: Column,
-    /// The latest invocation's time under another name, and the first line on which that went backwards.
-    other_time: Option<i128>,
-    other_time_falls: Option<Doubt>,
+    hidden_times: HiddenTimes,
+    /// The process of each entry.
+    processes: Vec<u32>,
 }
 
 impl Stamps {
-    pub(crate) fn add(&mut self, line: usize, entry: &Entry) {
+    pub(crate) fn add(&mut self, line: usize, process: u32, entry: &Entry) {
         self.indexes.add("index", line, entry.index.as_ref());
         self.times.add("time", line, entry.time.as_ref());
-
-        if entry.kind == Kind::Invoke
-            && let Some((name, value)) =
-                entry.others.iter().find(|(name, _)| OTHER_TIMES.contains(&name.as_str()))
-            && let Some(Instant { key, .. }) = Instant::of(value)
-            && self.other_time.replace(key) > Some(key)
-        {
-            let why = || format!("the lines aren't in order of {name}; rename it to time to sort them");
-            self.other_time_falls.get_or_insert_with(|| Doubt { line, why: why() });
+        self.processes.push(process);
+        if entry.time.is_none() {
+            self.hidden_times.add(line, process, entry);
         }
     }
 
@@ -133,10 +140,21 @@ impl Stamps {
     /// Fails if the order can't be known.
     pub(crate) fn order(self, lines: &[u32]) -> Result<(Order, Option<Rival>), Doubt> {
         let line = |entry: usize| lines[entry] as usize;
+        let is_undated = self.times.first_line(Notation::Clock).is_some();
+        let by_lines =
+            |field| self.hidden_times.doubt().map_or(Ok((Order { field, ..Order::default() }, None)), Err);
+        let by_time = |times: &[i128]| {
+            if is_undated {
+                check_undated(times, lines)?;
+            }
+            check_own_order("time", times, &self.processes, lines)?;
+            Ok((Order::by("time", times), None))
+        };
+
         let (indexes, times) = match (self.indexes.finish("index"), self.times.finish("time")?) {
             (Ok(Some(indexes)), times) => (indexes, times),
-            (_, Some(times)) => return Ok((Order::by("time", &times), None)),
-            (Ok(None), None) => return self.other_time_falls.map_or(Ok((Order::default(), None)), Err),
+            (_, Some(times)) => return by_time(&times),
+            (Ok(None), None) => return by_lines(None),
             (Err(doubt), None) => return Err(doubt),
         };
 
@@ -144,15 +162,17 @@ impl Stamps {
         let sorted = sorted_by(&indexes);
         let mut neighbours = sorted.array_windows();
         match (neighbours.clone().find(|[one, next]| indexes[*one] == indexes[*next]), times) {
-            (Some(_), Some(times)) => Ok((Order::by("time", &times), None)),
-            (Some([one, next]), None) if !indexes.is_sorted() => Err(Doubt {
+            (Some(_), Some(times)) => by_time(&times),
+            (Some(_), None) if indexes.is_sorted() => by_lines(Some("index")),
+            (Some([one, next]), None) => Err(Doubt {
                 line: line(*next),
                 why: format!(
                     "its index repeats that of line {}; give every entry a time or a unique index",
                     line(*one)
                 ),
             }),
-            (_, times) => {
+            (None, times) => {
+                check_own_order("index", &indexes, &self.processes, lines)?;
                 let rival = times.and_then(|times| {
                     let [_, next] = neighbours.find(|[one, next]| times[*one] > times[*next])?;
                     Some(Rival { order: Order::by("time", &times), line: line(*next) })
@@ -163,6 +183,33 @@ impl Stamps {
     }
 }
 
+/// Fails if a time without a full date goes backwards. The lines may be out of order, or a new day may have begun.
+fn check_undated(times: &[i128], lines: &[u32]) -> Result<(), Doubt> {
+    let Some(before) = times.array_windows().position(|[one, next]| one > next) else { return Ok(()) };
+    let why = format!(
+        "its time is before that of line {}, but could be on a later day; give every time a full date",
+        lines[before]
+    );
+    Err(Doubt { line: lines[before + 1] as usize, why })
+}
+
+/// Fails if a field goes backwards between two entries of one process, whose lines are always in order.
+fn check_own_order(field: &str, keys: &[i128], processes: &[u32], lines: &[u32]) -> Result<(), Doubt> {
+    let mut latest = vec![None; processes.iter().max().map_or(0, |last| *last as usize + 1)];
+    for (entry, process) in processes.iter().enumerate() {
+        if let Some(before) = latest[*process as usize].replace(entry)
+            && keys[before] > keys[entry]
+        {
+            let why = format!(
+                "its {field} is before that of the same client on line {}; a client's entries must be in order, and its {field} must never go backwards",
+                lines[before]
+            );
+            return Err(Doubt { line: lines[entry] as usize, why });
+        }
+    }
+    Ok(())
+}
+
 impl Order {
     /// Returns an entry's logical time, starting at 1. Time 0 is reserved for the initial value.
     pub(crate) fn time_of(&self, entry: u32) -> u64 {
@@ -170,7 +217,21 @@ impl Order {
     }
 
     fn by(field: &'static str, keys: &[i128]) -> Order {
-        Order { field: Some(field), ranks: (!keys.is_sorted()).then(|| ranks(keys)) }
+        if keys.is_sorted_by(|one, next| one < next) {
+            return Order { field: Some(field), ..Order::default() };
+        }
+
+        let is_reordered = !keys.is_sorted();
+        let mut ranks = vec![0; keys.len()];
+        let mut ties = Ties::None;
+        for ([before, entry], rank) in sorted_by(keys).array_windows().zip(1..) {
+            ranks[*entry] = rank;
+            if keys[*before] == keys[*entry] {
+                ranks[*entry] = ranks[*before];
+                ties = if is_reordered { Ties::Concurrent } else { Ties::Sorted };
+            }
+        }
+        Order { field: Some(field), is_reordered, ties, ranks: Some(ranks) }
     }
 }
 
@@ -179,12 +240,4 @@ fn sorted_by(keys: &[i128]) -> Vec<usize> {
     let mut sorted: Vec<usize> = (0..keys.len()).collect();
     sorted.sort_by_key(|position| keys[*position]);
     sorted
-}
-
-fn ranks(keys: &[i128]) -> Vec<u32> {
-    let mut ranks = vec![0; keys.len()];
-    for [before, position] in sorted_by(keys).array_windows() {
-        ranks[*position] = ranks[*before] + u32::from(keys[*before] != keys[*position]);
-    }
-    ranks
 }

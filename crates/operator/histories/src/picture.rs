@@ -4,13 +4,14 @@
 use crate::builder::named;
 use crate::linearize::{BadResponse, Conflict, KeyVerdict, apply};
 use crate::report::{clipped, format_response};
+use crate::spans::{Moment, Span};
 use crate::why::why;
 use crate::{Calls, End, History, Judgement, Request};
 use check::history::Response;
 use protocol::phrase::counted;
 use protocol::{Op, Reply};
 use serde::Serialize;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The maximum number of keys to list and, below, of operations to draw at once.
@@ -152,11 +153,6 @@ impl History {
         let verdict = self.verdicts.get(key)?;
         let calls = self.calls(key);
         let bad_response = verdict.bad_response();
-        let order = if let KeyVerdict::Linearizable(order) = verdict {
-            order
-        } else {
-            bad_response.map_or(&[][..], |it| &it.order)
-        };
 
         let operations = &key_history.operations;
         let last = operations.len().saturating_sub(MAX_BARS);
@@ -166,11 +162,11 @@ impl History {
             .min(last);
         let until = (from + MAX_BARS).min(operations.len());
 
-        let took_effect: BTreeSet<usize> = order.iter().map(|call| calls.indexes[*call]).collect();
-        let mut drawn = Drawn::new(self, operations, from..until, &took_effect);
+        let spans = self.spans(key);
+        let mut drawn = Drawn::new(&spans, from..until);
         let values = match verdict {
             KeyVerdict::Unknown => Vec::new(),
-            _ => drawn.effects(self.initial_values[key].as_deref(), &calls, order),
+            _ => drawn.effects(self.initial_values[key].as_deref(), &calls, verdict.order(), &spans),
         };
         drawn.bars.retain(|(index, bar)| *index >= from || bar.to.is_some() || bar.effect.is_some());
 
@@ -235,35 +231,29 @@ fn roles(indexes: &[usize], bad_response: &BadResponse) -> BTreeMap<usize, &'sta
 /// The operations in the window, and the sorted times of their invocations and responses.
 struct Drawn {
     bars: Vec<(usize, HistoryBar)>,
-    events: Vec<u64>,
+    events: Vec<Moment>,
 }
 
 impl Drawn {
     /// Selects the operations in `range`, plus earlier ones that were still in flight or may take effect
     /// later.
-    fn new(
-        history: &History,
-        operations: &[Request],
-        range: Range<usize>,
-        took_effect: &BTreeSet<usize>,
-    ) -> Drawn {
-        let begins = operations.get(range.start).map_or(0, |request| history.invoked_at(request));
-        let until = |request: &Request| request.last_entry().map(|entry| history.time_of(entry) * 2 + 1);
-        let lasts = |it: &usize| until(&operations[*it]).map_or(took_effect.contains(it), |at| at > begins);
-        let is_drawn = |index: &usize| range.contains(index) || lasts(index);
+    fn new(spans: &[Span], range: Range<usize>) -> Drawn {
+        let begins = spans[range.clone()].iter().map(|span| span.from).min().unwrap_or_default();
+        let lasts = |span: &Span| span.until.map_or(span.effect.is_some(), |at| at > begins);
+        let is_drawn = |index: &usize| range.contains(index) || lasts(&spans[*index]);
         let indexes: Vec<usize> = (0..range.end).filter(is_drawn).collect();
 
-        let mut events: Vec<u64> = Vec::new();
+        let mut events: Vec<Moment> = Vec::new();
         for index in &indexes {
-            events.extend(until(&operations[*index]));
-            events.extend(Some(history.invoked_at(&operations[*index])).filter(|at| *at >= begins));
+            events.extend(spans[*index].until);
+            events.extend(Some(spans[*index].from).filter(|at| *at >= begins));
         }
         events.sort_unstable();
 
-        let position_of = |at: u64| events.partition_point(|event| *event <= at);
+        let position_of = |at: Moment| events.partition_point(|event| *event <= at);
         let bar = |index: usize| HistoryBar {
-            from: position_of(history.invoked_at(&operations[index])),
-            to: until(&operations[index]).map(position_of),
+            from: position_of(spans[index].from),
+            to: spans[index].until.map(position_of),
             ..HistoryBar::default()
         };
         Drawn { bars: indexes.iter().map(|index| (*index, bar(*index))).collect(), events }
@@ -281,19 +271,18 @@ impl Drawn {
         first: Option<&str>,
         Calls { indexes, calls }: &Calls,
         order: &[usize],
+        spans: &[Span],
     ) -> Vec<HistoryValue> {
         let mut value = first.map(ToOwned::to_owned);
-        let mut now = 0;
         // Each effect is an operation, the gap between events where it happens, and the new value if it wrote
         // one.
         let mut effects: Vec<(usize, usize, Option<Option<String>>)> = Vec::new();
         let mut values = vec![HistoryValue { from: 0, value: value.as_deref().map(clipped) }];
 
         for call in order {
-            now = calls[*call].from.max(now);
             let changes = apply(&mut value, &calls[*call]);
             let shown = || value.as_deref().map(clipped);
-            let gap = self.events.partition_point(|event| *event <= now);
+            let gap = self.events.partition_point(|event| Some(*event) < spans[indexes[*call]].effect);
             if gap > 0 {
                 effects.push((indexes[*call], gap, changes.then(shown)));
             } else if changes {

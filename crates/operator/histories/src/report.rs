@@ -14,7 +14,7 @@ pub enum Judgement {
     Linearizable,
     /// There is no such order.
     NotLinearizable,
-    /// The search ran out of budget, or part of the file wasn't understood.
+    /// The search ran out of budget, part of the file wasn't understood, or the order of its entries is unclear.
     Unknown,
 }
 
@@ -148,7 +148,7 @@ impl History {
     /// Describes the first line that couldn't be used, if there is one.
     pub(crate) fn describe_doubt(&self) -> Option<String> {
         let unparsed = &self.facts.unparsed;
-        let doubts = [&unparsed.first, &self.disorder, &self.dispute];
+        let doubts = [&unparsed.first, &self.disorder, &self.dispute, &self.tie];
         let Doubt { line, why } = doubts.into_iter().flatten().min_by_key(|doubt| doubt.line)?;
 
         let mut text = format!("line {line} couldn't be checked: {why}");
@@ -163,7 +163,7 @@ impl History {
     pub(crate) fn notes(&self) -> Vec<String> {
         let facts = &self.facts;
         let mut notes = facts.notes.clone();
-        if let (Some(field), Some(_)) = (self.order.field, &self.order.ranks) {
+        if let Some(field) = self.order.field.filter(|_| self.order.is_reordered) {
             notes.push(format!("sorted by {field}, because the lines were out of order"));
         }
         if facts.ignored.others > 0 {
@@ -184,8 +184,9 @@ impl History {
         let keys = counted(self.keys.len(), "key");
         let mut text = format!("unknown: the search gave up on {} of {keys}", given_up.len());
 
-        for key in given_up.iter().take(MAX_NAMED).map(|key| &self.keys[*key]) {
-            let (peak, line) = self.overlap(&key.operations);
+        for key in given_up.iter().take(MAX_NAMED) {
+            let (peak, line) = self.overlap(*key);
+            let key = &self.keys[*key];
             let name = clipped(&key.name);
             let operations = counted(key.operations.len(), "operation");
             text += &format!("\n  {name}: {operations}, up to {peak} in flight at once (line {line})");
@@ -197,11 +198,12 @@ impl History {
     }
 
     /// Returns the peak number of concurrent operations, and the line where that peak was reached.
-    fn overlap(&self, operations: &[Request]) -> (usize, u32) {
-        let mut ends: Vec<(u64, bool, u32)> = Vec::new();
-        for request in operations.iter().filter(|request| !matches!(request.end, End::Failed(_))) {
-            ends.push((self.time_of(request.from), false, request.from));
-            ends.extend(request.answer().map(|(until, _)| (self.time_of(until), true, until)));
+    fn overlap(&self, key: usize) -> (usize, u32) {
+        let spans = self.spans(key);
+        let mut ends = Vec::new();
+        for (index, request) in self.requests(key) {
+            ends.push((spans[index].from, false, request.from));
+            ends.extend(spans[index].until.zip(request.last_entry()).map(|(at, entry)| (at, true, entry)));
         }
         ends.sort_unstable();
 

@@ -2,6 +2,7 @@
 //! uses [`check::history`]. If the operations aren't linearizable, it finds the first response that
 //! contradicts the earlier ones.
 
+mod precedence;
 #[cfg(test)]
 mod tests;
 mod unique;
@@ -10,6 +11,7 @@ pub(crate) use unique::{Conflict, found};
 
 use check::history::{Call, Partial, Response, Verdict, check_linearizable_within};
 use protocol::{Op, Reply};
+use std::borrow::Borrow;
 use std::sync::Arc;
 
 /// The verdict for one key.
@@ -24,6 +26,14 @@ pub(crate) enum KeyVerdict {
 }
 
 impl KeyVerdict {
+    /// Returns the order of all calls, or else that of the responses before the bad one.
+    pub(crate) fn order(&self) -> &[usize] {
+        match self {
+            KeyVerdict::Linearizable(order) | KeyVerdict::Not(BadResponse { order, .. }) => order,
+            KeyVerdict::Unknown => &[],
+        }
+    }
+
     /// Returns the first response that can't be linearized, if any.
     pub(crate) fn bad_response(&self) -> Option<&BadResponse> {
         if let KeyVerdict::Not(bad_response) = self { Some(bad_response) } else { None }
@@ -60,8 +70,13 @@ pub(crate) fn check_calls(first: Option<&Arc<str>>, calls: &[Call], steps: u64) 
     let mut good = 0;
     let mut order = Some(Vec::new());
     let mut bad = answers.len();
+    // A stale response is often the only bad one, in which case two attempts are enough to confirm that it's the first.
+    let suspect = answers
+        .iter()
+        .position(|(_, call)| matches!(conflict, Some(Conflict::Stale(late, _)) if late == *call));
     while bad - good > 1 {
-        let middle = good.midpoint(bad);
+        let guess = suspect.into_iter().flat_map(|it| [it, it + 1]).find(|it| (good + 1..bad).contains(it));
+        let middle = guess.unwrap_or(good.midpoint(bad));
         match attempt(first, &history_until(calls, answers[middle - 1]), &mut steps_left) {
             Attempt::Linearizable(found) => (good, order) = (middle, Some(found)),
             Attempt::Unknown => (good, order) = (middle, None),
@@ -78,20 +93,22 @@ pub(crate) fn check_calls(first: Option<&Arc<str>>, calls: &[Call], steps: u64) 
     let conflict = conflict.or_else(|| {
         unique::is_never_written(first.map(|first| &**first), calls, call).then_some(Conflict::NeverWritten)
     });
-    KeyVerdict::Not(BadResponse { call, value: value_after(first, calls, &order), order, conflict })
+    let value = value_after(first, order.iter().map(|call| &calls[*call]));
+    KeyVerdict::Not(BadResponse { call, order, value, conflict })
 }
 
-enum Attempt {
+/// A verdict that doesn't say which response is to blame, which takes many attempts to find out.
+pub(crate) enum Attempt {
     Linearizable(Vec<usize>),
     Unknown,
-    /// Not linearizable. Holds the cause if no search was needed, or else the search's best partial order.
+    /// Not linearizable. Holds the cause if it's a simple one, and the best partial order if there was a search.
     Not(Option<Conflict>, Option<Partial>),
 }
 
-fn attempt(first: Option<&Arc<str>>, calls: &[Call], steps_left: &mut u64) -> Attempt {
+pub(crate) fn attempt(first: Option<&Arc<str>>, calls: &[Call], steps_left: &mut u64) -> Attempt {
     match unique::order(first.map(|first| &**first), calls) {
         Some(Ok(order)) => Attempt::Linearizable(order),
-        Some(Err(conflict)) => Attempt::Not(Some(conflict), None),
+        Some(Err(conflict)) => Attempt::Not(conflict, None),
         None => match check_linearizable_within(first.cloned(), calls, steps_left) {
             Verdict::Linearizable(order) => Attempt::Linearizable(order),
             Verdict::Unknown => Attempt::Unknown,
@@ -114,7 +131,14 @@ fn history_until(calls: &[Call], (end, last): (u64, usize)) -> Vec<Call> {
         };
         Call::new(op, call.from, response)
     };
-    begun.map(known).collect()
+    let mut known: Vec<Call> = begun.map(known).collect();
+
+    // A pending read has no place in the order, so its successors wait for its predecessors instead.
+    for call in 0..known.len() {
+        let is_pending_read = |other: usize| known[other].response.is_none() && !known[other].op.writes();
+        known[call].after = precedence::predecessors(calls, call, is_pending_read);
+    }
+    known
 }
 
 fn is_refused(call: &Call) -> bool {
@@ -126,10 +150,13 @@ fn is_refused(call: &Call) -> bool {
 }
 
 /// Returns the key's value after applying the calls in the given order.
-fn value_after(first: Option<&Arc<str>>, calls: &[Call], order: &[usize]) -> Option<Arc<str>> {
+pub(crate) fn value_after(
+    first: Option<&Arc<str>>,
+    order: impl Iterator<Item: Borrow<Call>>,
+) -> Option<Arc<str>> {
     let mut value = first.map(|first| first.to_string());
     for call in order {
-        apply(&mut value, &calls[*call]);
+        apply(&mut value, call.borrow());
     }
     value.map(Into::into)
 }

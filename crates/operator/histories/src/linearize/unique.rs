@@ -7,8 +7,9 @@
 //! Shared Memories*, 1997). The check costs about as much as a sort.
 //!
 //! An operation with no response took effect, at some point after its invocation, if another operation
-//! observed its value. Otherwise it need not have taken effect and is left out.
+//! observed its value or had to wait for it. Otherwise it need not have taken effect and is left out.
 
+use super::precedence;
 use check::history::{Call, Response};
 use protocol::{Op, Reply};
 use std::collections::BTreeMap;
@@ -35,9 +36,11 @@ struct Part<'a> {
     wrote: Option<&'a str>,
 }
 
-/// Returns a linearization of all completed calls, or the reason there is none. Returns `None` if a search is
-/// needed.
-pub(crate) fn order(first: Value, calls: &[Call]) -> Option<Result<Vec<usize>, Conflict>> {
+/// A linearization, or else the reason that there is none, if that reason is a simple one.
+pub(super) type Outcome = Result<Vec<usize>, Option<Conflict>>;
+
+/// Linearizes all completed calls. Returns `None` if a search is needed.
+pub(crate) fn order(first: Value, calls: &[Call]) -> Option<Outcome> {
     let parts = parts(first, calls)?;
     let mut blocks =
         Blocks { calls, first: calls.len(), reads: Vec::new(), next: vec![None; calls.len() + 1] };
@@ -48,7 +51,14 @@ pub(crate) fn order(first: Value, calls: &[Call]) -> Option<Result<Vec<usize>, C
 
     let begins =
         |call: &usize| took_effect[*call] && parts[*call].wrote.is_some() && parts[*call].found.is_none();
-    Some(blocks.in_order((0..calls.len()).filter(begins)).map(|order| with_idle(order, calls, &parts)))
+    let blocks = blocks.in_order((0..calls.len()).filter(begins)).map_err(Some);
+    Some(blocks.and_then(|blocks| {
+        if calls.iter().all(|call| call.after.is_empty()) {
+            return Ok(with_idle(blocks.into_iter().flat_map(|block| block.calls).collect(), calls, &parts));
+        }
+        let order = precedence::join_blocks(calls, &blocks, |call| parts[call].wrote.is_some())?;
+        precedence::settle(calls, with_idle(order, calls, &parts)).ok_or(None)
+    }))
 }
 
 /// Returns what each call observed and wrote, or `None` if some call, such as an append, doesn't fit that
@@ -149,12 +159,20 @@ impl Blocks<'_> {
         &mut self,
         parts: &[Part],
         writers: &BTreeMap<Value, Option<usize>>,
-    ) -> Option<Result<Vec<bool>, Conflict>> {
+    ) -> Option<Result<Vec<bool>, Option<Conflict>>> {
         let mut took_effect: Vec<bool> = self.calls.iter().map(|call| call.response.is_some()).collect();
         let mut pending: Vec<usize> = (0..self.calls.len()).filter(|call| took_effect[*call]).collect();
         let mut conflict = None;
+        let mut is_any_awaited = false;
 
         while let Some(call) = pending.pop() {
+            for earlier in &self.calls[call].after {
+                if !std::mem::replace(&mut took_effect[*earlier], true) {
+                    is_any_awaited = true;
+                    pending.push(*earlier);
+                }
+            }
+
             let Some(value) = parts[call].found else { continue };
             let Some(writer) = writers.get(&value) else {
                 conflict = Some(Conflict::NeverWritten);
@@ -175,15 +193,16 @@ impl Blocks<'_> {
         }
 
         self.reads.sort_unstable();
-        Some(conflict.map_or(Ok(took_effect), Err))
+        // The conflict may be that of an awaited call, in which case it doesn't describe any response.
+        Some(conflict.map_or(Ok(took_effect), |conflict| Err((!is_any_awaited).then_some(conflict))))
     }
 
     fn until(&self, call: usize) -> u64 {
         self.calls[call].response.as_ref().map_or(u64::MAX, |(until, _)| *until)
     }
 
-    /// Orders all the blocks. Each one starts with an unconditional write or the initial value.
-    fn in_order(&self, begins: impl Iterator<Item = usize>) -> Result<Vec<usize>, Conflict> {
+    /// Orders all the blocks by their times. Each one starts with an unconditional write or the initial value.
+    fn in_order(&self, begins: impl Iterator<Item = usize>) -> Result<Vec<Block>, Conflict> {
         let mut blocks: Vec<Block> = Vec::new();
         for begin in std::iter::once(self.first).chain(begins) {
             blocks.push(self.block(begin)?);
@@ -206,11 +225,11 @@ impl Blocks<'_> {
             }
         }
 
-        let order: Vec<usize> = blocks.into_iter().flat_map(|block| block.calls).collect();
         // Any calls left over form a cycle, in which each observed a value written by another.
         let all = self.next.iter().flatten().count() + self.reads.len();
-        let done = order.iter().filter(|call| !matches!(self.calls[**call].op, Op::Set { .. })).count();
-        if done < all { Err(Conflict::NeverWritten) } else { Ok(order) }
+        let placed = blocks.iter().flat_map(|block| &block.calls);
+        let done = placed.filter(|call| !matches!(self.calls[**call].op, Op::Set { .. })).count();
+        if done < all { Err(Conflict::NeverWritten) } else { Ok(blocks) }
     }
 
     /// Builds the block that starts with the write `begin`.
@@ -273,19 +292,19 @@ impl Blocks<'_> {
 
 /// A sequence of calls that must be contiguous in the linearization.
 #[derive(Debug)]
-struct Block {
-    calls: Vec<usize>,
+pub(super) struct Block {
+    pub(super) calls: Vec<usize>,
     /// The earliest response.
-    ended: Mark,
+    pub(super) ended: Mark,
     /// The latest invocation.
-    began: Mark,
+    pub(super) began: Mark,
 }
 
 /// The time of a call's invocation or response. Marks are ordered by time, then by call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Mark {
-    time: u64,
-    call: usize,
+pub(super) struct Mark {
+    pub(super) time: u64,
+    pub(super) call: usize,
 }
 
 /// Inserts completed calls that neither read nor write, such as `sync`, as early as possible in the order.
@@ -301,7 +320,7 @@ fn with_idle(order: Vec<usize>, calls: &[Call], parts: &[Part]) -> Vec<usize> {
     let mut all = Vec::with_capacity(order.len() + idle.len());
     for call in order {
         now = calls[call].from.max(now);
-        while let Some(next) = idle.next_if(|next| calls[*next].from < now) {
+        while let Some(next) = idle.next_if(|next| calls[*next].from <= now) {
             all.push(next);
         }
         all.push(call);

@@ -97,10 +97,18 @@ fn the_order_of_the_lines_is_no_substitute_for_unusable_times() {
             "expected time in the same format as on line 1",
         ),
         (field("time", "1.76723E+18 1.76723E+18 1.76723E+18 1.76723E+18"), 2, "the time 1.76723e"),
-        (field("time", "30 4 10 2"), 2, "its time is before that of its invoke on line 1"),
+        (field("time", "30 4 10 2"), 2, "its time is before that of the same client on line 1"),
+        (field("index", "3 2 0 1"), 2, "its index is before that of the same client on line 1"),
+        (
+            field("time", r#""23:59:58" "23:59:59" "00:00:01" "00:00:02""#),
+            3,
+            "its time is before that of line 2, but could be on a later day",
+        ),
         (field("index", "0 1 0 1"), 3, "its index repeats that of line 1"),
         (field("index", "2 3 _ _"), 3, "expected index, as on line 1"),
         (field("timestamp", "3 4 1 2"), 3, "the lines aren't in order of timestamp"),
+        (field("began", "3 3 1 2"), 3, "the lines aren't in order of began"),
+        (field("time_us", "1 4 2 3"), 3, "the lines aren't in order of time_us"),
         (both("0 1 2 3", "3 4 1 2"), 3, "its index and its time give different orders"),
     ] {
         for read in ["null", "1"] {
@@ -109,5 +117,28 @@ fn the_order_of_the_lines_is_no_substitute_for_unusable_times() {
             assert!(report.text.starts_with(&wanted), "{}", report.text);
             assert_eq!((report.judgement, report.was_given_up), (Judgement::Unknown, false));
         }
+    }
+}
+
+#[test]
+fn a_clock_that_steps_back_between_operations_makes_the_order_unknown() {
+    let rows = "type,process,f,value,time\ninvoke,1,set,a,7\nok,1,set,a,8\ninvoke,1,get,,3\nok,1,get,,4";
+    let report = check_history(rows, BUDGET).expect("it has operations").text;
+    assert!(report.starts_with("unknown: line 4 couldn't be checked: its time is before"), "{report}");
+}
+
+#[test]
+fn an_ignored_field_that_does_not_behave_like_a_misplaced_time_is_harmless() {
+    let rows = ["invoke,1,set,a", "invoke,2,get,", "ok,2,get,a", "ok,1,set,a", "invoke,1,get,", "ok,1,get,a"];
+    for (name, values) in [
+        ("timestamp", ["1", "2", "2", "3", "4", "5"]),
+        ("server", ["2", "1", "1", "2", "2", "2"]),
+        ("latency", ["", "", "3", "9", "", "2"]),
+        ("request", ["1", "2", "2", "1", "3", "3"]),
+    ] {
+        let rows = String::from_iter(rows.iter().zip(values).map(|(row, value)| format!("{row},{value}\n")));
+        let report = check_history(&format!("type,process,f,value,{name}\n{rows}"), BUDGET)
+            .expect("it has operations");
+        assert_eq!(report.judgement, Judgement::Linearizable, "{}", report.text);
     }
 }
