@@ -3,7 +3,7 @@
 
 use histories::{BUDGET, History, HistoryParser, HistoryPicture};
 
-fn checked(text: &str) -> History {
+pub(crate) fn checked(text: &str) -> History {
     let mut reading = HistoryParser::default();
     reading.push(text.as_bytes()).expect("the input is valid");
     let mut history = reading.end().expect("it has operations");
@@ -58,7 +58,7 @@ fn busy(clients: u64, operations: u64) -> String {
     text
 }
 
-fn agrees(picture: &HistoryPicture) {
+pub(crate) fn agrees(picture: &HistoryPicture) {
     for bar in &picture.bars {
         let Some(effect) = bar.effect else {
             assert!(!bar.role.is_empty() || bar.from == 0, "{bar:?}");
