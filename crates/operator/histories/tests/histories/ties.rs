@@ -1,5 +1,6 @@
 //! Tests for what the report says about tied times, and for ties that brute force can't cover.
 
+use crate::picture::{agrees, checked};
 use crate::simulated::{Workload, file, joined, simulate};
 use crate::verdicts::random;
 use histories::{BUDGET, Judgement, check_history};
@@ -64,8 +65,12 @@ fn long_joined_files_from_a_correct_store_pass() {
     for (clients, keys, tick) in [(3, 2, 10), (10, 3, 10), (5, 4, 30)] {
         let operations =
             simulate(&Workload { clients, operations: 3_000, keys, values: None, tick }, &mut below);
-        let report = check_history(&file(&operations, &joined(&operations), false), BUDGET)
-            .expect("it has operations");
-        assert_eq!(report.judgement, Judgement::Linearizable, "{}", report.text);
+        let history = checked(&file(&operations, &joined(&operations), false));
+        assert_eq!(history.report().judgement, Judgement::Linearizable, "{}", history.report().text);
+
+        // Merging the keys reorders them, and the new orders must be valid too.
+        for from in (0..operations.len() / keys).step_by(50) {
+            agrees(&history.picture(0, Some(from)).expect("there is a key"));
+        }
     }
 }
