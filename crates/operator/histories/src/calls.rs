@@ -3,6 +3,7 @@
 //! Operations with equal times are concurrent, except that a client's own operations keep their order. No choice of
 //! times can express both, so a call also lists the calls that it comes after.
 
+use crate::order::Ties;
 use crate::{End, History, Request};
 use check::history::Call;
 use std::collections::BTreeMap;
@@ -17,8 +18,15 @@ pub(crate) struct Calls {
 impl History {
     /// Returns the calls to check for a key.
     pub(crate) fn calls(&self, key: usize) -> Calls {
+        let time_of = |entry| self.time_of(entry);
+        if self.order.ties == Ties::None {
+            let (indexes, calls) =
+                self.requests(key).map(|(index, it)| (index, call_of(it, time_of))).unzip();
+            return Calls { indexes, calls };
+        }
+
         let (indexes, requests): (_, Vec<_>) = self.requests(key).unzip();
-        Calls { indexes, calls: calls_of(&requests, |entry| self.time_of(entry)) }
+        Calls { indexes, calls: calls_of(&requests, time_of) }
     }
 
     /// Returns the operation for each of a key's calls, and its index. A failed operation has no call.

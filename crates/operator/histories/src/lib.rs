@@ -282,8 +282,9 @@ impl History {
 
     /// Puts each key's operations in the given order.
     fn sort(&mut self, order: Order) {
-        for key in &mut self.keys {
-            key.operations.sort_by_cached_key(|request| (order.time_of(request.from), request.from));
+        let invoked_at = |request: &Request| (order.time_of(request.from), request.from);
+        for key in self.keys.iter_mut().filter(|key| !key.operations.is_sorted_by_key(invoked_at)) {
+            key.operations.sort_by_cached_key(invoked_at);
         }
         self.order = order;
     }

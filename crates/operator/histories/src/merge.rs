@@ -90,7 +90,7 @@ impl<'a> Merge<'a> {
             }
         }
 
-        placed.sort_by_key(|(invoked_at, ..)| *invoked_at);
+        placed.sort_unstable_by_key(|(invoked_at, ..)| *invoked_at);
         for (number, (_, position, operation)) in placed.iter().enumerate() {
             orders[operation.key][*position] = number;
         }
@@ -98,9 +98,14 @@ impl<'a> Merge<'a> {
         let operations: Vec<Operation> = placed.into_iter().map(|(.., operation)| operation).collect();
         let requests: Vec<&Request> = operations.iter().map(|operation| operation.request).collect();
         let ties = own_ties(&requests, |entry| history.time_of(entry));
+        let mut first_ties = vec![ties.len(); operations.len()];
+        for (position, (later, _)) in ties.iter().enumerate().rev() {
+            first_ties[*later] = position;
+        }
+
         Merge {
             history,
-            first_ties: Vec::from_fn(operations.len(), |it| ties.partition_point(|(later, _)| *later < it)),
+            first_ties,
             ties,
             heads: vec![0; orders.len()],
             orders,
