@@ -23,7 +23,7 @@ const MARGINS: [usize; 3] = [8, 64, 512];
 /// another.
 const STEPS_PER_MOVE: u64 = 500;
 
-/// How many repairs may undo earlier ones, which could otherwise go on for ever.
+/// How many repairs may undo earlier ones, which could otherwise go on forever.
 const MAX_UNDOS: usize = 1_000;
 
 /// An operation that took effect. Operations are numbered in order of invocation.

@@ -27,7 +27,7 @@ pub(crate) enum Ties {
     /// No entries do.
     #[default]
     None,
-    /// Those of different clients are concurrent.
+    /// Different clients' tied entries are concurrent.
     Concurrent,
     /// The file is sorted, so they may be concurrent or in the order of their lines.
     Sorted,
