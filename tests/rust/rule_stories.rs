@@ -202,6 +202,64 @@ fn acting_in_either_half_starts_a_run_without_an_ending_and_keeps_the_story() {
     }
 }
 
+/// Returns a story whose invitation, on line 7, ends with `change`.
+fn story_with_option(change: &str) -> String {
+    format!(
+        "consensus 1\nprotocol raft\noption reads local\nwithout send-heartbeats\nrun 100ms\ncaption \"One.\"\n\
+         invite \"Again\" replay with {change}\nreplay\ncaption \"Two.\"\nstop\n"
+    )
+}
+
+#[test]
+fn an_ending_with_an_option_differs_in_nothing_else() {
+    let text = story_with_option("option reads read-index");
+    let mut run = open(&text);
+    let reads = |run: &dyn Run| {
+        playground::options(run).into_iter().find(|option| option.key == "reads").expect("an option").value
+    };
+
+    let struck = info(run.as_ref(), None).struck.expect("a second ending");
+    assert_eq!(struck.settings, Some(("reads local".to_owned(), "reads read-index".to_owned())));
+    assert!(struck.lines.is_empty());
+
+    // The first run can be played past its invitation.
+    let end = run.ahead_to_script_end();
+    run.seek(end);
+    assert_eq!((reads(run.as_ref()).as_str(), run.frame().in_ending), ("local", false));
+
+    run.seek_line(struck.pairs[0].1);
+    assert_eq!((reads(run.as_ref()).as_str(), run.frame().in_ending), ("read-index", true));
+    assert_eq!(run.frame().off.len(), 1);
+
+    let link = run.link(true).expect("a link");
+    let reopened = PROTOCOLS.open_link(&link).expect("a valid link").run;
+    assert_eq!(reopened.scenario().lines, run.scenario().lines);
+    assert!(reopened.frame().in_ending);
+}
+
+#[test]
+fn a_wrong_option_in_an_ending_is_one_error_on_its_own_line() {
+    for (change, said) in [
+        ("reads read-index", "`option`"),
+        ("option read read-index", "unknown option"),
+        ("option reads index", "isn't a valid value"),
+        ("option reads local", "already has `reads local`"),
+        ("option reads lease option pre-vote on", "only change one option"),
+        ("option election-timeout-max 1ms", "must be less than"),
+    ] {
+        let remarks = PROTOCOLS.verify(&story_with_option(change)).remarks;
+        let errors: Vec<_> = remarks.iter().filter(|remark| remark.kind == "error").collect();
+        assert!(
+            matches!(errors[..], [error] if error.line == 7 && format!("{error:?}").contains(said)),
+            "{change}: {remarks:?}"
+        );
+    }
+
+    let paxos = "consensus 1\nprotocol paxos\ninvite \"Again\" replay with option phase-1-quorum 4\n";
+    let remarks = PROTOCOLS.verify(paxos).remarks;
+    assert!(remarks[0].line == 3 && format!("{remarks:?}").contains("only has 3 servers"), "{remarks:?}");
+}
+
 #[test]
 fn verify_reports_mistakes_in_an_ending_on_their_own_lines() {
     let start = "consensus 1\nprotocol raft\nwithout send-heartbeats\nrun 1s\ncaption \"One.\"\n";
@@ -211,7 +269,7 @@ fn verify_reports_mistakes_in_an_ending_on_their_own_lines() {
         ("replay\n".to_owned(), 6, "outside a restored ending"),
         (format!("{invitation}replay to step 2\n"), 7, "no step 2"),
         (format!("{invitation}replay\nreplay to step 1\n"), 8, "already been replayed"),
-        (format!("{invitation}{invitation}"), 7, "only restore its rules once"),
+        (format!("{invitation}{invitation}"), 7, "only have two endings"),
         (format!("{invitation}replay\nexpect leaders == 2\nstop\n"), 8, "leaders == 2"),
     ] {
         let remarks = PROTOCOLS.verify(&format!("{start}{rest}")).remarks;

@@ -124,7 +124,15 @@ impl Scenario {
 
     /// Returns the line whose invitation leads to the story's restored ending, if it has one.
     pub fn restores_at(&self) -> Option<usize> {
-        self.lines.iter().position(|line| matches!(line, Line::Invite { what: Invitation::Restore, .. }))
+        self.lines.iter().position(|line| matches!(line, Line::Invite { what: Invitation::Restore(_), .. }))
+    }
+
+    /// Returns the option that the story's restored ending changes, if it changes one.
+    pub fn ending_option(&self) -> Option<OptionValue> {
+        match self.lines[self.restores_at()?] {
+            Line::Invite { what: Invitation::Restore(option), .. } => option,
+            _ => None,
+        }
     }
 
     /// Returns true if the story covers several protocols, which is the case if any line names one.
@@ -142,8 +150,18 @@ pub enum Invitation {
     Back,
     /// Replays the same schedule without a rule, as a separate run.
     Without(RuleId),
-    /// Starts the run again with every rule at its default. The remaining lines are that run's script.
-    Restore,
+    /// Starts the run again, either with one option changed or else with every rule at its default. The remaining
+    /// lines are that run's script.
+    Restore(Option<OptionValue>),
+}
+
+/// A value for one of a protocol's options.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OptionValue {
+    /// The option's index in the protocol's list.
+    pub index: usize,
+    /// The value, encoded as in [`Config::options`].
+    pub value: i64,
 }
 
 /// One of the answers to a question.

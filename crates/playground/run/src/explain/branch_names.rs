@@ -141,7 +141,7 @@ fn settings(config: &Config, spec: &ProtocolSpec) -> Vec<Setting> {
         Setting { label: format!("Rule {state}: {requirement}"), is_default }
     });
     let options = spec.options.iter().zip(&config.options).map(|(option, value)| Setting {
-        label: format!("{} {}", option.key, option.kind.say(*value)),
+        label: option.setting(*value),
         is_default: *value == option.default,
     });
     rules.chain(options).collect()

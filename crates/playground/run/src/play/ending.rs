@@ -1,4 +1,4 @@
-//! Stories with a restored ending: a run without a rule, followed by the same schedule with the rule on.
+//! Stories with a restored ending: a run, followed by the same schedule with its rules restored or an option changed.
 //!
 //! The two halves are separate runs, and a session plays one of them at a time. Callers only see the line numbers of
 //! the whole story, so they move between its steps as in any other.
@@ -7,7 +7,7 @@ use crate::play::schedule::{action_of, keep_times, times};
 use crate::play::script::{ScriptRunner, waits};
 use crate::play::session::RunSession;
 use protocol::{RuleSet, Time};
-use scenario::{Invitation, Line, Moment, Scenario};
+use scenario::{Invitation, Line, Moment, OptionValue, Scenario};
 use std::rc::Rc;
 
 /// A story with a restored ending, and the half of it that a session is playing.
@@ -49,7 +49,11 @@ impl Runs {
 
         // The schedule keeps its timing as a whole, before the ending's own lines are put between its parts.
         let mut restored = Scenario { open_at: None, passed: 0, lines: Vec::new(), ..whole.clone() };
-        (restored.config.off, restored.config.extra) = (RuleSet::default(), RuleSet::default());
+        match whole.ending_option() {
+            Some(OptionValue { index, value }) => restored.config.options[index] = value,
+            None => (restored.config.off, restored.config.extra) = (RuleSet::default(), RuleSet::default()),
+        }
+
         let sources: Vec<usize> =
             (0..invitation).filter(|line| action_of(&whole.lines[*line]).is_some()).collect();
         restored.lines.extend(broken.lines.iter().filter_map(action_of));
@@ -77,7 +81,7 @@ impl Runs {
 /// Returns a line for a run that has left its story, and so has no ending to restore.
 pub(crate) fn without_ending(line: &Line) -> Line {
     match line {
-        Line::Invite { what: Invitation::Restore, .. } => Line::Stop,
+        Line::Invite { what: Invitation::Restore(_), .. } => Line::Stop,
         other => other.clone(),
     }
 }
@@ -113,6 +117,10 @@ impl RunSession {
 
     fn restored(&self) -> Option<&Runs> {
         self.two_runs.as_ref().filter(|story| story.is_restored).map(|story| &*story.runs)
+    }
+
+    pub(crate) fn is_in_ending(&self) -> bool {
+        self.restored().is_some()
     }
 
     /// Converts a line of the run that is playing to a line of the whole story.

@@ -15,7 +15,7 @@ impl RunSession {
         match line.map(|line| &self.scenario.lines[line]) {
             Some(Line::Invite { what: Invitation::Back, .. }) => self.rewind_to_turning_point(),
             Some(Line::Invite { what: Invitation::Without(rule), .. }) => self.replay_without_rule(*rule),
-            Some(Line::Invite { what: Invitation::Restore, .. }) if self.two_runs.is_some() => {
+            Some(Line::Invite { what: Invitation::Restore(_), .. }) if self.two_runs.is_some() => {
                 self.seek_in_ending();
             }
             _ => self.pass_to(self.cursor.line + 1),

@@ -316,8 +316,12 @@ impl Coder<'_> {
                 self.choice(INVITATION, 64, 2);
                 self.number(RULE, u64::from(rule.0));
             }
-            Invitation::Restore => {
+            Invitation::Restore(None) => {
                 self.choice(INVITATION, 64, 3);
+            }
+            Invitation::Restore(Some(option)) => {
+                self.choice(INVITATION, 64, 4);
+                self.put_option(*option);
             }
         }
     }
@@ -327,7 +331,8 @@ impl Coder<'_> {
             0 => Invitation::Act(self.take_action()?),
             1 => Invitation::Back,
             2 => Invitation::Without(self.take_rule(spec)?),
-            3 => Invitation::Restore,
+            3 => Invitation::Restore(None),
+            4 => Invitation::Restore(Some(self.take_option(spec)?)),
             _ => return Err(Invalid("unknown invitation")),
         })
     }

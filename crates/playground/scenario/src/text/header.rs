@@ -559,7 +559,7 @@ impl Parser<'_> {
     }
 
     /// Parses an option, and returns its index and value.
-    fn option(&mut self) -> ParseResult<(usize, i64)> {
+    pub(super) fn option(&mut self) -> ParseResult<(usize, i64)> {
         let at = self.cursor.here();
         self.cursor.offer(self.scope.spec.options.iter().map(|option| (option.key, option.words)));
         let Some(word) = self.cursor.word() else {

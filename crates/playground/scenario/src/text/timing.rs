@@ -12,6 +12,12 @@ struct Pair {
     is_usable: fn(Span, Span) -> bool,
 }
 
+impl Pair {
+    fn out_of_order(&self, short: Span, long: Span) -> String {
+        format!("`{}` ({short}) must be less than `{}` ({long})", self.shorter, self.longer)
+    }
+}
+
 /// Returns the pairs among a protocol's heartbeat interval and timeouts.
 fn pairs(spec: &ProtocolSpec) -> impl Iterator<Item = Pair> {
     let of = |pace: Pace| spec.paces.iter().find(|(other, _)| *other == pace).map(|(_, key)| *key);
@@ -34,6 +40,15 @@ pub(super) fn is_out_of_order(spec: &ProtocolSpec, values: &[i64], key: &str) ->
     })
 }
 
+/// Says why no run can work with an option's value, if that is so.
+pub(super) fn contradiction(spec: &ProtocolSpec, values: &[i64], key: &str) -> Option<String> {
+    let span = |key: &str| Some(Span(values.get(spec.option_named(key)?)?.unsigned_abs()));
+    pairs(spec).filter(|pair| [pair.shorter, pair.longer].contains(&key)).find_map(|pair| {
+        let (short, long) = (span(pair.shorter)?, span(pair.longer)?);
+        (short >= long && !(pair.is_usable)(short, long)).then(|| pair.out_of_order(short, long))
+    })
+}
+
 impl Header<'_> {
     /// Checks that the heartbeat interval and the election timeouts are in a sensible order.
     pub(super) fn check_timing(&self) {
@@ -43,7 +58,8 @@ impl Header<'_> {
     /// Warns unless the option `shorter` is less than the option `longer`. An author who sets both may be
     /// studying the mismatch on purpose, so there's no warning in that case if `is_usable` accepts the
     /// values.
-    fn check_pair(&self, &Pair { shorter, longer, is_usable }: &Pair) {
+    fn check_pair(&self, pair: &Pair) {
+        let Pair { shorter, longer, is_usable } = *pair;
         let (short, short_at) = self.option_set(shorter);
         let (long, long_at) = self.option_set(longer);
         let are_both_set = short_at.is_some() && long_at.is_some();
@@ -53,7 +69,7 @@ impl Header<'_> {
 
         let Some(mut line) = long_at.or(short_at) else { return };
         let at = line.here();
-        let message = format!("`{shorter}` ({short}) must be less than `{longer}` ({long})");
+        let message = pair.out_of_order(short, long);
         line.warn(at, message, if are_both_set { "" } else { "both options to be set" });
     }
 
