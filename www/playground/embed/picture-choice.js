@@ -24,18 +24,26 @@ const USUAL_WRITE = 5;
 export function chooseViews(figure, parts, info) {
   const { survey } = figure;
   const isAutomatic = parts.has("stage"); // this part lets the figure choose its picture
-  // The course's lessons were written for the entries next to the servers, and a single value always fits there.
-  const wantsLogs = survey
-    ? survey.needsLogs ||
-      survey.hasReads ||
-      (!isPlain(figure, info) && namesEntries(survey) && !decidesOneValue(info))
-    : true;
+  const wantsLogs = !survey || survey.needsLogs || gainsFromLogs(figure, survey, info);
 
   return {
     servers: parts.has("servers") || parts.has("messages") || (isAutomatic && (survey?.needsRing ?? true)),
     logs: parts.has("logs") || (isAutomatic && wantsLogs),
     messages: parts.has("messages"),
   };
+}
+
+/**
+ * True if a story that could do without the log grid is clearer with it.
+ * @param {Figure} figure
+ * @param {import("../../views/log-grid/survey.js").Survey} survey
+ * @param {Info} info
+ */
+function gainsFromLogs(figure, survey, info) {
+  if (survey.hasReads) return !survey.showsValuesOnRing;
+
+  // The course's lessons were written for the entries next to the servers, and a single value always fits there.
+  return !isPlain(figure, info) && namesEntries(survey) && !decidesOneValue(info);
 }
 
 /**
