@@ -11,7 +11,7 @@ export const MODES = {
     load: async () => (await track(import("./rules/mode.js"))).RulesMode,
     section: "rules",
     link: /^rules(\/[a-z-]+){0,2}(\/\d+|\/answer)?$/,
-    suits: ({ struck }, memory) => Boolean(struck?.lines.length || memory.isOnRulesPage),
+    suits: ({ struck }, memory) => Boolean(struck || memory.isOnRulesPage),
   },
   counterexample: {
     load: async () => (await track(import("./counterexample/mode.js"))).Counterexample,

@@ -37,7 +37,7 @@ export function renderAnswers(mode, answers) {
   const isAdded = page.player.info?.struck?.isAdded ?? false;
   const canSearch = keys.some((key) => sheet?.lighting.rules.get(key)?.kind === "safety");
   const searches = canSearch && SEARCHES.map((link) => renderLink(page, link));
-  const next = questionOf(protocol, nextRule(mode) ?? "");
+  const next = mode.offersNextRule && questionOf(protocol, nextRule(mode) ?? "");
 
   return html`
     <section class="rule-answer" aria-label="Answer" tabindex="0">

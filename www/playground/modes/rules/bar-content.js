@@ -4,9 +4,8 @@ import { FIRST } from "../../../content/protocols.js";
 import { RULE_CARDS, seenCards } from "../../../content/rule-cards.js";
 import { recordedStory } from "../../../content/rule-stories.js";
 import { html } from "../../../ui/element.js";
-import { capitalise } from "../../../ui/format.js";
 import { windowSize } from "../../../ui/media-queries.js";
-import { isRestored, struckState } from "../../../views/player/story/struck.js";
+import { endingColour, endingName } from "../../../views/player/story/struck.js";
 
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 /** @import { RulesMode } from "./mode.js" */
@@ -62,21 +61,27 @@ export function storyContent(mode, content) {
   if (!info?.struck || !frame || screen().name !== "rule story") return content;
 
   const { showsAnswer, answers } = mode.storyPage;
-  const { label } = struckState(info, frame) ?? {};
-  const isEnding = isRestored(info, frame);
-  const badge =
-    label && html`<strong part=${isEnding ? "restored" : "changed"}>${capitalise(label)}</strong> · `;
+  const name = endingName(info, frame);
+  const badge = name && html`<strong part="ending-${endingColour(info, frame)}">${name}</strong> · `;
   const words = { ...content, badge, links: linksOf(mode, content) };
 
   if (showsAnswer) {
     const text = answers.map((answer) => answer.words).join(" ");
-    return { ...words, text, answers: [], offer: { ...NEXT_RULE, lit: true } };
+    return {
+      ...words,
+      text,
+      answers: [],
+      offer: mode.offersNextRule ? { ...NEXT_RULE, lit: true } : words.offer,
+    };
   }
   // On the way to the ending's first step, the last caption is still the other run's failure.
-  if (isEnding && content.isPast && story.step.line < info.struck.restoresAt) return { ...words, text: "" };
+  if (frame.inEnding && content.isPast && story.step.line < info.struck.restoresAt)
+    return { ...words, text: "" };
 
   const isAtEnd = story.onStory && story.isOver && !player.isTicking;
-  return isAtEnd ? { ...words, offer: { ...ANSWER, words: "See the answer", lit: true } } : words;
+  return isAtEnd && mode.keys.length > 0
+    ? { ...words, offer: { ...ANSWER, words: "See the answer", lit: true } }
+    : words;
 }
 
 /**
@@ -88,6 +93,8 @@ function linksOf(mode, { links }) {
   const { story, screen } = mode.page;
   // The analysis of a failure needs the whole width, which the sandbox has.
   if (!story.onStory) return links.filter(({ kind }) => kind !== "late");
+
+  if (mode.keys.length === 0) return links;
 
   const solution = links.filter(({ kind }) => kind === "proceed");
   if (windowSize() === "portrait") return [...solution, ANSWER, backLink(mode)];

@@ -1,5 +1,5 @@
 // The Rules page: a protocol's sheet beside a short run with every rule on. Switching off a rule replaces both with
-// its story. The rule is read from the run itself, so a shared story opens here too.
+// its story. The rule is read from the run itself, so any story with two endings opens here too, even one without a rule.
 
 import "../../app/lesson-views.js"; // loaded now, so that the first story opens as quickly as the others
 import { FIRST, PROTOCOLS } from "../../../content/protocols.js";
@@ -86,6 +86,11 @@ export class RulesMode {
   /** The keys of the rules that the story on screen switches. */
   get keys() {
     return this.page.player.info?.struck?.lines.flatMap(({ rule }) => rule ?? []) ?? [];
+  }
+
+  /** False for somebody's own story, which the next rule on the sheet has nothing to do with. */
+  get offersNextRule() {
+    return Boolean(this.page.run.memory.isOnRulesPage);
   }
 
   /** @returns {Sheet | null} */

@@ -4,7 +4,8 @@ import { html, nothing } from "../../../ui/element.js";
 import { windowSize } from "../../../ui/media-queries.js";
 import { templateWithNames } from "../../../ui/names.js";
 import { toStep } from "../../../views/player/controls.js";
-import { isRestored, lineText, renderStruckLines } from "../../../views/player/story/struck.js";
+import { isCrowded } from "../../../views/player/story/pair.js";
+import { lineText, renderStruckLines } from "../../../views/player/story/struck.js";
 import { fetchAnswers, renderAnswers } from "./answer.js";
 import { ANSWER, backLink, boxesOf, NEXT_RULE, renderLink } from "./bar-content.js";
 import { forkOf, renderEarlier } from "./fork.js";
@@ -81,7 +82,7 @@ export class StoryPage {
     return player.move((cursor) => {
       if (this.cover?.kind === "earlier") return this.coverWith(null);
 
-      const isOff = !isRestored(cursor.info, cursor.frame) && !this.showsAnswer;
+      const isOff = !cursor.frame.inEnding && !this.showsAnswer;
       const ending = isOff ? cursor.info.struck?.pairs[0]?.[1] : undefined;
       return this.toStep(cursor, ending ?? story.steps[0].line);
     });
@@ -104,7 +105,6 @@ export class StoryPage {
     const forkView = windowSize() === "roomy" ? "fork" : "flip";
     const view = showsAnswer ? "answer" : fork ? forkView : "run";
     const isFlipped = view === "flip" && this.cover?.kind === "earlier";
-    const isCrowded = (fork?.frame.nodes.length ?? 0) > 3;
 
     /** @type {(kind: "earlier" | null, label?: string) => unknown} */
     const radio = (kind, label) =>
@@ -118,10 +118,9 @@ export class StoryPage {
       html`
       <label class="pane earlier" ?data-failure=${fork.frame.isHarmed}>${radio("earlier", fork.label)}</label>`;
 
-    // The page draws the run on its first stage, so the earlier step has to come after it.
     return html`
-      <div class="rule-story" data-view=${view} ?data-flipped=${isFlipped} ?data-crowded=${isCrowded}
-        @click=${view === "flip" ? this.onClick : nothing}>
+      <div class="rule-story" data-view=${view} ?data-flipped=${isFlipped}
+        ?data-crowded=${isCrowded(fork?.frame.nodes.length ?? 0)} @click=${view === "flip" ? this.onClick : nothing}>
         <section class="question" aria-label="Question">${this.renderQuestion(isFlipped)}</section>
         <section class="panes" aria-label=${view === "flip" ? "Picture to show" : nothing}>
           ${earlierPane}
@@ -140,7 +139,10 @@ export class StoryPage {
     return html`
       <h2 dir="auto" ?hidden=${!info?.title}>${templateWithNames(info?.title, info)}</h2>
       <ul>${info?.struck?.lines.map((line) => this.renderRule(line, isFlipped))}</ul>
-      <div class="ways">${renderLink(page, backLink(mode), "previous")}${renderLink(page, NEXT_RULE, "next")}</div>`;
+      <div class="ways">
+        ${mode.keys.length > 0 ? renderLink(page, backLink(mode), "previous") : nothing}
+        ${mode.offersNextRule ? renderLink(page, NEXT_RULE, "next") : nothing}
+      </div>`;
   }
 
   /**
@@ -163,7 +165,7 @@ export class StoryPage {
       </li>`;
   }
 
-  /** Renders the story's steps, which end with its answer. */
+  /** Renders the story's steps, which end with the answer if it's about a rule. */
   renderSteps() {
     const { page, showsAnswer } = this;
     const { steps, now } = page.story;
@@ -178,6 +180,6 @@ export class StoryPage {
     return html`
       <playground-steps .steps=${steps} .now=${showsAnswer ? steps.length : now} .parts=${parts}
         @step=${choose}></playground-steps>
-      ${renderLink(page, ANSWER, "plain to-answer")}`;
+      ${this.mode.keys.length > 0 ? renderLink(page, ANSWER, "plain to-answer") : nothing}`;
   }
 }
