@@ -88,6 +88,10 @@ test("two branches can be compared and are named after their actions", async ({ 
   await expect(page.getByRole("dialog")).toContainText(
     /only hold one of the two runs on screen\.\s+B: n\d paused/,
   );
+  await expect(page.getByRole("link", { name: "a story with two endings" })).toHaveAttribute(
+    "href",
+    /article\.html#before-and-after$/,
+  );
   await page.keyboard.press("Escape");
   await both.getByRole("button", { name: "Continue with this branch" }).click();
   await expect(both).toBeHidden();

@@ -49,6 +49,7 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {((title: string, sentence: string, names: string[]) => Promise<SharedRun>) | null} reword null if
  *   the run can't have the user's words
  * @property {string} [onlyBranch] the name of the branch that the link holds, if there are two on screen
+ * @property {Record<string, string>} [attributes] those that suit the run, until the author chooses others
  * @property {number} servers
  * @property {{ typed: string, names: string[] }} naming the servers' names
  * @property {import("./story/shared-story.js").StorySource | null} story
@@ -96,7 +97,7 @@ export class Sharing {
     this.moment = shareable.moment;
     this.words = shareable.words;
     this.edits = shareable.edits;
-    this.options = this.edits.options ?? optionsFrom(this.edits.pasted ?? {});
+    this.options = this.edits.options ?? optionsFrom(this.edits.pasted ?? shareable.attributes ?? {});
     this.story = shareable.story && new SharedStory(shareable.story);
     if (this.story) this.story.names = this.names;
     /** @type {Scope} */
