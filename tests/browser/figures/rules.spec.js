@@ -7,7 +7,10 @@ import { expect, figureWith, read, storyButton, test, three } from "./article.js
 
 const LINE = "Vote for only one candidate per term";
 
-test("a figure of a rule's story shows its line struck out, and then restored", async ({ page, show }) => {
+test("a figure of a rule's story shows its line struck out, and then beside the restored one", async ({
+  page,
+  show,
+}) => {
   await show(figureWith(read("www/content/rules/raft/one-vote-per-term.scenario")));
   await stepToOffer(page, "Switch the rule on");
   await expect(page.getByRole("deletion")).toHaveText(LINE);
@@ -15,7 +18,7 @@ test("a figure of a rule's story shows its line struck out, and then restored", 
   await storyButton(page).click();
   await playToStop(page);
   await expect(page.getByRole("insertion")).toHaveText(LINE);
-  await expect(page.getByRole("deletion")).toHaveCount(0);
+  await expect(page.getByRole("deletion")).toHaveText(LINE);
 });
 
 test("a line can be struck out in a figure's sandbox, which has no links to the Rules page", async ({

@@ -26,6 +26,17 @@ export function currentOp(client) {
 }
 
 /**
+ * Returns a client's latest operation. A false reply is marked even while the page isn't highlighting the violation.
+ * @param {ClientFrame} client
+ * @param {Pick<Frame, "harm">} frame
+ */
+export function shownOp(client, { harm }) {
+  const op = currentOp(client);
+  const isFalse = harm?.falseAnswers.some((one) => one.client === client.name && one.seq === op?.seq);
+  return op && isFalse ? { ...op, isWrong: true } : op;
+}
+
+/**
  * Formats an operation and its outcome, such as `set x=1: saved` or `get x → 1: OK`. A refusal speaks for itself.
  * @param {OpView} op
  */

@@ -1,0 +1,78 @@
+// Tests the pictures of stories with two endings.
+
+import { expect, test } from "vitest";
+import { DirectEngine } from "../../www/engine/direct.js";
+import { pictureOf } from "../../www/package/cli/picture.js";
+import { pairPicture } from "../../www/views/pictures/comparison.js";
+import { pictureFile } from "../../www/views/pictures/markup.js";
+import { storyMoments } from "../../www/views/pictures/story-moments.js";
+import { pairAt, pairedSteps } from "../../www/views/player/story/pair.js";
+import { Run, scenarios } from "./engines.js";
+
+const story = (invitation) => `consensus 1
+protocol raft
+run 1s
+caption "One."
+stop
+crash leader
+run 1s
+caption "Two."
+invite "Again" ${invitation}
+replay to step 1
+caption "One again."
+stop
+replay
+caption "Two again."
+stop
+`;
+const WITH_OPTION = story("replay with option pre-vote on");
+
+const stepsIn = (text) => storyMoments(new DirectEngine(Run, Run.fromText(text)));
+const nameOf = (svg) => /<title>([^<]*)</.exec(svg)[1];
+
+test.each(["raft", "paxos", "multi-paxos", "zab"])(
+  "in the rule stories of %s, each step of the second ending has a partner in the first, and no other step does",
+  async (protocol) => {
+    const stories = scenarios(`www/content/rules/${protocol}`).filter(({ text }) => /" replay$/m.test(text));
+    expect(stories.length).toBeGreaterThan(15);
+
+    for (const { path, text } of stories) {
+      const moments = (await stepsIn(text)).map(({ moment }) => moment);
+      const { info } = moments[0];
+      const pairs = moments.map(({ frame }) => pairAt(info, frame, moments));
+
+      const partners = pairs.flatMap((pair, n) => (pair ? [[pair.step, n]] : []));
+      expect(partners, path).toEqual(pairedSteps(info));
+      expect(pairs.at(-1), path).not.toBeNull();
+      for (const pair of pairs.filter(Boolean)) {
+        expect(pair.frame.inEnding, path).toBeUndefined();
+        expect([pair.label, pair.liveLabel].sort().join(), path).toMatch(
+          /^With the rules?,Without the rules?$/,
+        );
+      }
+    }
+  },
+);
+
+test.each([
+  [WITH_OPTION, "pre-vote off: Two. pre-vote on: Two again."],
+  [story("replay"), "First ending: Two. Second ending: Two again."],
+])("a pair names what its endings differ in, and isn't red without a failure", async (text, name) => {
+  const svg = pictureFile(pairPicture(await stepsIn(text), 3, { colours: "auto" }));
+  expect(nameOf(svg)).toBe(name);
+
+  const headings = svg.match(/<text[^>]*>(?:<tspan[^>]*>)?(pre-vote off|First ending)/)[0];
+  expect(headings).not.toContain("red");
+});
+
+test("the picture command draws the pair at which a run opens or ends, unless the picture is narrow", async () => {
+  const drawn = async (run, where, appearance = {}) => nameOf(await pictureOf(Run, run, where, appearance));
+  const opened = () => Run.fromText(WITH_OPTION);
+  expect(await drawn(opened())).toBe("pre-vote off: Two. pre-vote on: Two again.");
+  expect(await drawn(opened(), "2")).toBe("Two.");
+  expect(await drawn(opened(), "4", { width: 400 })).toBe("Two again.");
+
+  const run = opened();
+  run.seekLine(run.info().struck.pairs[0][1] + 1);
+  expect(await drawn(Run.fromLink(run.toLink(true)))).toBe("pre-vote off: One. pre-vote on: One again.");
+});
