@@ -15,6 +15,7 @@ const MAX_REPORTED: usize = 20;
 pub(super) struct Diagnostics {
     offers: RefCell<Vec<Offer>>,
     errors: RefCell<Vec<TextError>>,
+    contradictions: RefCell<Vec<TextError>>,
     warnings: RefCell<Vec<TextError>>,
 }
 
@@ -42,6 +43,12 @@ impl Diagnostics {
         Ok(())
     }
 
+    /// Records an error in several lines taken together. It's only reported if every line has been read, because
+    /// one that hasn't may be what resolves it.
+    pub(super) fn contradiction(&self, error: TextError) {
+        self.contradictions.borrow_mut().push(error);
+    }
+
     /// Records a warning about something that parses but is almost certainly a mistake.
     pub(super) fn warn(&self, warning: TextError) {
         let mut warnings = self.warnings.borrow_mut();
@@ -54,6 +61,9 @@ impl Diagnostics {
     pub(super) fn finish<T>(self, read: ParseResult<T>) -> (Result<T, TextError>, Vec<TextError>) {
         let mut mistakes = self.errors.into_inner();
         let read = read.map_err(|error| mistakes.push(*error)).ok();
+        if mistakes.is_empty() {
+            mistakes = self.contradictions.into_inner();
+        }
 
         let first = mistakes.iter().min_by_key(|error| (error.line, error.column)).cloned();
         let mut all: Vec<_> = mistakes.into_iter().chain(self.warnings.into_inner()).enumerate().collect();

@@ -85,13 +85,13 @@ pub(super) fn read(
     header.settings(lines, &key, specs, given)?;
     header.check_timing();
     if let Err(error) = header.check_quorums() {
-        lines.diagnostics.error(error)?;
+        lines.diagnostics.contradiction(*error);
     }
 
     let Header { mut config, title, compared, names, open_at, passed, presets, .. } = header;
     match presets.validated(config.servers, config.members, spec) {
         Ok(validated) => config.presets = validated,
-        Err(error) => lines.diagnostics.error(error)?,
+        Err(error) => lines.diagnostics.contradiction(*error),
     }
 
     let scenario = Scenario {
