@@ -102,3 +102,18 @@ for (const [name, text] of [
     await callFigure(page, "seekLine", LINES.lastRun);
     expect(await at()).toBe(start + 2_000_000);
   });
+
+test("it shows a story that names no protocol", async ({ page, show }) => {
+  await show(
+    figureWith(
+      'compare zab\nuntil leader within 3s\ncaption "Led."\nstop\ncrash leader\nrun 2s\ncaption "Again."',
+    ),
+  );
+  await expect(caption(page)).toContainText("Led.");
+  const sides = await callFigure(page, "frame");
+  expect(sides.flatMap(({ nodes }) => nodes.filter(({ up }) => !up))).toEqual([]);
+  await expect(page.locator("playground-lanes")).not.toContainText("no majority");
+
+  await callFigure(page, "goToStep", 2);
+  await expect(caption(page)).toContainText("Again.");
+});

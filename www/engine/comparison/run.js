@@ -118,7 +118,7 @@ export class ComparisonRun {
     // A spotlight fades everything else, so it goes out when the runs move on.
     const spotlights = step && (pause || step.at === at) ? step.spotlights : [];
     const sides = this.infos.map((_, side) => ({
-      ...this.source.frame(side, at),
+      ...this.source.frame(side, at, pause?.line),
       ...spotlights[side],
       // The messages of a run in which the step looks at nothing would draw the eye away from the others.
       ...(spotlights[side]?.looks.length === 0 && { messages: [] }),
@@ -127,7 +127,9 @@ export class ComparisonRun {
     const changes = sides.flatMap(({ nextAt }) => nextAt ?? []);
     const isOver = line === story.lines;
     const right = asked?.decided && (asked.decided.line < line || isOver) ? asked.decided.right : null;
-    const text = caption?.text ?? (story.steps.length ? "" : difference?.text || sentence);
+    // A story gives its own result, but a lone caption isn't a story.
+    const isStory = story.steps.some(({ kind }, n) => n > 0 || kind !== "caption");
+    const text = caption?.text ?? (isStory ? "" : difference?.text || sentence);
 
     return /** @type {Frame} */ ({
       ...sides[0],

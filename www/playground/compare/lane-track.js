@@ -6,9 +6,10 @@ import { css, define, html, nothing, svg } from "../../ui/element.js";
 import { formatPosition, formatTime } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { textWidth } from "../../views/draw/labels.js";
+import { sideOf } from "../../views/log-grid/survey.js";
 import { FONT, LABELS, renderLeader, renderTicks, Strip } from "../../views/timeline/strip.js";
 import { leadershipsOf } from "../../views/timeline/track-model.js";
-import { groupedFaults } from "./times.js";
+import { groupedFaults, isToCome } from "./times.js";
 
 /** @import { Comparison, Info } from "../../engine/types" */
 /** @import { Geometry } from "../../views/timeline/strip.js" */
@@ -57,7 +58,7 @@ export class LaneTrack extends Strip {
       clock: formatPosition(scale, scale === "time" ? Math.round(playhead / 1000) * 1000 : playhead),
       history: (geometry) => [
         sides.map((_, side) => renderSide(geometry, info, comparison, side)),
-        renderFaults(geometry, comparison),
+        renderFaults(geometry, comparison, frame),
       ],
     });
 
@@ -102,11 +103,14 @@ function renderSide(geometry, info, { sides, until }, row) {
  * Renders the faults that all the runs share, and labels the failures.
  * @param {Geometry} geometry
  * @param {Comparison} comparison
+ * @param {import("../../engine/types").Frame | null} frame
  */
-function renderFaults(geometry, { faults }) {
+function renderFaults(geometry, { faults }, frame) {
   const { end, height, x } = geometry;
-  const ticks = groupedFaults(faults.filter(({ at }) => at <= end)).map(({ at, isFailure, text }) =>
-    isFailure ? { x: x(at), label: text, className: "fault" } : { x: x(at), label: "", className: "" },
+  const isHeldBack = end === frame?.at && isToCome(end, sideOf(frame, 0));
+  const ticks = groupedFaults(faults.filter(({ at }) => at < end || (at === end && !isHeldBack))).map(
+    ({ at, isFailure, text }) =>
+      isFailure ? { x: x(at), label: text, className: "fault" } : { x: x(at), label: "", className: "" },
   );
   return renderTicks(geometry, ticks, height);
 }

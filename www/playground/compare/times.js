@@ -5,6 +5,15 @@ import { listed } from "../../ui/format.js";
 /** @import { Comparison } from "../../engine/types" */
 
 /**
+ * True if a run hasn't reached a fault yet. A story may be paused at the fault's own time, just before it.
+ * @param {number} at
+ * @param {Pick<import("../../engine/types").Frame, "at" | "nextAt" | "pause">} frame one run's, with the story's pause
+ */
+export function isToCome(at, frame) {
+  return at > frame.at || (at === frame.at && frame.pause !== null && frame.nextAt === at);
+}
+
+/**
  * Formats an action for display. It names roles, because the affected server differs between protocols.
  * @param {string} text
  */

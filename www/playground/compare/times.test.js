@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { comparison } from "../../engine/testing/fake-comparison.js";
-import { groupedFaults } from "./times.js";
+import { groupedFaults, isToCome } from "./times.js";
 
 test("summarises simultaneous actions with one label, preferring a failure", () => {
   expect(groupedFaults(comparison.faults)).toEqual([
@@ -18,4 +18,10 @@ test("a label names every failure at its instant", () => {
   expect(groupedFaults(faults)).toEqual([
     { at: 1, isFailure: true, text: "crash a follower and the leader" },
   ]);
+});
+
+test("a fault at the time of a story's pause is still to come if the run is about to act", () => {
+  const paused = { at: 5, nextAt: 5, pause: {} };
+  expect([4, 5, 6].map((at) => isToCome(at, paused))).toEqual([false, true, true]);
+  expect(isToCome(5, { ...paused, nextAt: 9 })).toBe(false);
 });

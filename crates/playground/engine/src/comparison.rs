@@ -40,9 +40,8 @@ impl Beside {
         rows(&*run, from, to, &timeline)
     }
 
-    pub fn frame(&mut self, side: u32, at: f64) -> Fallible<JsValue> {
-        let run = self.session.run(side as usize).map_err(js_error)?;
-        run.seek_time(micros(at));
+    pub fn frame(&mut self, side: u32, at: f64, pause: Option<usize>) -> Fallible<JsValue> {
+        let run = self.session.run_at(side as usize, micros(at), pause).map_err(js_error)?;
         frame_to_js(&run.frame_in(FrameLimits::PAGE))
     }
 

@@ -103,6 +103,11 @@ pub enum Line {
 }
 
 impl Line {
+    /// Returns true for a line that has words for the user: a caption, a question, a goal or a button.
+    pub fn is_in_story(&self) -> bool {
+        matches!(self, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. } | Line::Invite { .. })
+    }
+
     /// Returns true for a question or expectation that names a protocol, and so needs a comparison to check.
     pub fn names_a_protocol(&self) -> bool {
         match self {

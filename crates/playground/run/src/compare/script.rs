@@ -1,7 +1,7 @@
 //! Builds a script for each protocol that performs the same actions at the same times.
 //!
 //! Protocols reach a condition such as `until leader` at different times, so every run waits for the slowest one
-//! before it continues. If the story covers all the protocols, its steps are collected along the way.
+//! before it continues. The story's steps are collected along the way.
 
 use super::evaluate::{Side, conditions_for};
 use super::inequality::Omission;
@@ -99,7 +99,7 @@ impl Writer {
 
 /// Returns the story's conditions for one protocol. The run has to monitor them from the start.
 fn conditions(scenario: &Scenario, vocabulary: Vocabulary) -> Vec<Expr> {
-    if !scenario.compares() {
+    if !story::is_shown(scenario) {
         return Vec::new();
     }
 
@@ -152,7 +152,9 @@ pub(super) fn write<'a>(
     // `at` lines refer to the timeline of the original run, which never waits for the others.
     let mut alone = Play::new(protocols, scenario)?;
     let mut story = Story::new(scenario, specs[0]);
-    let is_shown = scenario.compares();
+    let is_shown = story::is_shown(scenario);
+    // Only a story that names a protocol delays the action after a pause. Links to the others were stored without that.
+    let delays = scenario.compares();
 
     let mut waited = false;
     for (i, line) in scenario.lines.iter().enumerate() {
@@ -161,12 +163,11 @@ pub(super) fn write<'a>(
         if is_shown {
             story.process_line(i, now(&writers), &sides(&writers));
             if story::waits(line) {
-                waited = true;
+                waited = delays;
                 writers.iter_mut().for_each(|writer| writer.play.pass_stop());
             }
         }
 
-        // While the story is paused, its next action must not be visible yet.
         if waited && matches!(line, Line::Act { .. } | Line::Invite { .. } | Line::DeliverAll) {
             advance(&mut writers, Span(1));
         }
