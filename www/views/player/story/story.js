@@ -22,14 +22,21 @@ import { answerAt, openAnswers } from "./picture-answers.js";
  */
 
 /**
- * Returns the steps that have text. Pauses and invitations belong to the step before them. A lone caption
- * doesn't count as a story: playback doesn't stop for it, and the user controls the run.
+ * Returns a run's caption if that is all it has. It doesn't count as a story, so the user controls the run.
+ * @param {Pick<Info, "story">} info
+ */
+export function loneCaptionOf({ story }) {
+  return story.length === 1 && story[0].kind === "caption" ? story[0] : null;
+}
+
+/**
+ * Returns the steps that have text. Pauses and invitations belong to the step before them.
  * @param {Pick<Info, "story">} info
  */
 export function stepsOf({ story }) {
   /** @type {Step[]} */
   const steps = [];
-  if (story.length === 1 && story[0].kind === "caption") return steps;
+  if (loneCaptionOf({ story })) return steps;
 
   for (const { line, kind, text } of story) {
     const last = steps.at(-1);
