@@ -11,6 +11,8 @@ const SETTINGS = [
   ...["protocol", "servers", "clients", "seed", "names", "members", "option", "with", "without", "preset"],
   ...["network", "disk", "client-timeout", "client-retries", "auto-retry", "compare", "engine", "twin"],
 ];
+/** Other words for `servers`. The first is also close to `names`. */
+const SERVERS = ["nodes", "replicas"];
 /** @type {Record<string, string[]>} */
 const CHOICES = { theme: ["light", "dark", "auto"], labels: ["protocol", "plain"] };
 /** The values with which people switch on `autoplay` or `sandbox`, besides its own name. */
@@ -78,7 +80,8 @@ function nameWarning(name) {
 
   const typos = name.length > 4 ? 2 : 1;
   const isNear = (/** @type {string} */ known) => editDistance(keyword(name), known) <= typos;
-  const [attribute, setting] = [ATTRIBUTES.find(isNear), SETTINGS.find(isNear)];
+  const attribute = ATTRIBUTES.find(isNear);
+  const setting = SERVERS.includes(keyword(name)) ? "servers" : SETTINGS.find(isNear);
   if (attribute) return `unknown attribute. Did you mean \`${attribute}\`?`;
   return setting ? `unknown attribute. Did you mean the line \`${setting}\` in the scenario?` : "";
 }

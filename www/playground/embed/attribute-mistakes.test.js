@@ -21,6 +21,7 @@ test.each([
   ["width=-5", "width: “-5” isn't a number of pixels"],
   ["autoplay=false", "autoplay: any value switches it on, even “false”"],
   ["heigth=600", "Did you mean `height`?"],
+  ["nodes=5", "Did you mean the line `servers`"],
   ["protocl=zab", "Did you mean the line `protocol`"],
 ])("%s gets a warning", (query, warning) => {
   expect(mistakesIn(query)).toEqual({ errors: [], warnings: [expect.stringContaining(warning)] });

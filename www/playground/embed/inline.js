@@ -17,7 +17,7 @@ const ASIDE = ["BUTTON", "NOSCRIPT", "STYLE"];
 /** Elements that start a new line. */
 const LINES = ["DIV", "LI", "P", "PRE", "TR"];
 /** Matches the start of a scenario, after any comments. */
-const BEGINNING = /^(?:\s*#.*\n)*\s*consensus\s+\d/;
+const BEGINNING = /^(?:\s*(?:#|\/\/).*\n)*\s*consensus\s+\d/;
 
 /**
  * Tags that Markdown and highlighters insert inside a <script>, where the browser treats them as plain text.
@@ -41,12 +41,25 @@ const TYPOGRAPHIC = { "“": "”", "„": "“", "«": "»" };
  * @returns {Source | null}
  */
 export function inlineSource(element) {
-  const held = [...element.querySelectorAll(HOLDERS)].map(textOf);
+  const held = [...element.querySelectorAll(HOLDERS)].find((one) => BEGINNING.test(textOf(one)));
   const hidden = element.querySelector("script[type='text/plain'], pre[hidden]");
-  const text = plainText(held.find((one) => BEGINNING.test(one)) ?? textOf(hidden ?? element));
+  const text = plainText(linesIn(held ?? hidden ?? element));
   const link = BEGINNING.test(text) ? undefined : linkIn(element, text, hidden);
   if (link) return { link: fragmentOf(link) };
   return text ? { text } : null;
+}
+
+/**
+ * Returns an element's text with the blank lines that its author left at the top, because an error's line number counts
+ * them. The first line is the opening tag's.
+ * @param {Element} holder
+ */
+function linesIn(holder) {
+  const text = textOf(holder);
+  // The HTML parser drops the line break after these tags.
+  if (["PRE", "TEXTAREA"].includes(holder.nodeName)) return `\n${text}`;
+  // Blank lines around markup aren't the scenario's.
+  return holder.childNodes.length > 1 ? text.replace(/^\s*\n/, "") : text;
 }
 
 /**
@@ -127,11 +140,11 @@ function plainQuotes(line) {
 }
 
 /**
- * Removes the indentation that all lines share.
+ * Removes the indentation that all lines share, and the line break after the opening tag or quote.
  * @param {string} text
  */
 export function dedent(text) {
-  const lines = text.replace(/^(\s*\n)+|\s+$/g, "").split(/\r?\n/);
+  const lines = text.replace(/^[^\S\n]*\n|\s+$/g, "").split(/\r?\n/);
   const depths = lines.filter((line) => line.trim()).map((line) => line.length - line.trimStart().length);
   const depth = Math.min(...depths);
   return lines.map((line) => line.slice(depth)).join("\n");

@@ -97,6 +97,20 @@ test("a highlighted code block is read as a scenario regardless of its surroundi
   }
 });
 
+test("blank lines at the top are kept, so that an error names the author's line", () => {
+  const textIn = (...children) => inlineSource(element("CONSENSUS-PLAYGROUND", children)).text;
+  expect(textIn("\n\n\nservers 5")).toBe("\n\nservers 5");
+  expect(textIn("\n", { ...element("PRE", ["\n\nservers 5"]), hidden: true })).toBe("\n\nservers 5");
+  expect(textIn("\n\n", element("PRE", ["servers 5"]))).toBe("servers 5");
+});
+
+test.each(["#", "//"])("a code block is found although it starts with a %s comment", (mark) => {
+  const text = `${mark} Mine\n${scenario}`;
+  expect(inlineSource(element("CONSENSUS-PLAYGROUND", ["Loading…", element("PRE", [text])]))).toEqual({
+    text,
+  });
+});
+
 test("a link inside a figure is its scenario; an empty figure has none", () => {
   const link = element("A", ["A split vote"], "https://playground.example/#1abc");
   expect(inlineSource(element("CONSENSUS-PLAYGROUND", ["\n", link]))).toEqual({ link: "1abc" });
