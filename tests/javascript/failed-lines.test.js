@@ -6,6 +6,8 @@ import { at } from "../../scripts/tools.mjs";
 import { Run } from "./engines.js";
 
 const scenario = (lines) => `consensus 1\nprotocol raft\n${lines.replaceAll(" / ", "\n")}\n`;
+const WHO = 'ask "Who?" / answer "n1" if leader == n1 / answer "n3" if leader == n3';
+const LED = 'until leader within 2s / caption "Led"';
 const reported = (text) => Run.failedLines(text).map(({ line, text }) => `${line - 2}: ${text}`);
 
 test.each([
@@ -18,6 +20,20 @@ test.each([
   ["names A B C D E", "1: there are more names than servers"],
   ["servers 5 / names A B C", "2: this only names 3 of the 5 servers"],
   ["compare zab / run 1s / expect zab(not leader)", "3: "],
+  [`${WHO} / run 1s / caption "n2" / stop`, "1: this question has 0 correct answers"],
+  [`${WHO} / run 1s / caption "n2" / leave / crash n1`, "1: this question has 0 correct answers"],
+  [`${WHO} / run 1s`, "1: this question has 0 correct answers"],
+  [`${LED} / look entry 9 / stop`, "3: this highlights nothing"],
+  [`${LED} / look n1 / look message InstallSnapshot n1->n3 / stop`, "4: this matches nothing"],
+  [`${LED} / look last-crashed`, "3: this matches nothing"],
+  [
+    `${LED} / invite "Again" replay / replay / caption "Again" / look last-crashed / stop`,
+    "6: this matches nothing",
+  ],
+  [`compare zab / ${LED} / look entry 9 / stop`, "4: this highlights nothing"],
+  [`compare zab / ${LED} / look last-crashed / stop`, "4: this matches nothing"],
+  [`compare zab / ${LED} / goal "Go" until leaders == 0 within 1 move`, "4: a comparison can't show"],
+  [`compare zab / ${LED} / invite "Again" replay / replay`, "4: a comparison can't play"],
 ])("%j has one mistake", (lines, mistake) => {
   expect(reported(scenario(lines)).map((one) => one.slice(0, mistake.length))).toEqual([mistake]);
 });
@@ -25,9 +41,23 @@ test.each([
 test.each([
   ["a refused `try`", "try crash leader"],
   ["another hint", 'run 1s / caption "n1 leads" / stop'],
-  ["an interrupted question", 'ask "Who?" / answer "n1" if leader == n1 / answer "n2" if leader == n2'],
+  ["an interrupted question", `${WHO} / leave / at 100ms / crash n1 / caption "Mine"`],
+  ["a question that the final `run` settles", `${WHO} / crash n2 / run 2s`],
+  ["an interrupted highlight", 'caption "Soon" / look leader / leave / crash n1'],
+  ["a highlight of what the step leads to", 'caption "Soon" / look leader / run 1s / stop'],
+  ["a highlight of a message that has arrived", `${LED} / look message RequestVote *->* / stop`],
+  ["a highlight of an entry that comes later", `${LED} / look entry 2 / stop / submit x=1 / run 1s / stop`],
+  [
+    "a highlight that only one protocol matches",
+    `compare zab / ${LED} / look message RequestVote *->* / stop`,
+  ],
 ])("%s isn't reported", (_, lines) => {
   expect(reported(scenario(lines))).toEqual([]);
+});
+
+test("only the names that no server gets are an error", () => {
+  const kinds = ["names A B C D", "names A B"].map((names) => Run.failedLines(scenario(names))[0].kind);
+  expect(kinds).toEqual(["error", "hint"]);
 });
 
 test("a story's restored ending is checked, but its violation needs no `expect`", () => {

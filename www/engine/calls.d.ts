@@ -1,6 +1,6 @@
 // Types for calling a method by its name, so that a misspelt name or a wrong argument fails the type checker.
 
-import type { NamedBranch, Remark, Run } from "./types";
+import type { Mangling, NamedBranch, Remark, Run } from "./types";
 
 /** The methods that `RemoteRun.do` accepts. A host with further methods adds them to this interface. */
 export interface Calls extends Run {}
@@ -13,6 +13,7 @@ interface HostMethods {
   fromBranches(branches: NamedBranch[], seen: { time: number; steps: number }): null;
   repairLink(link: string): string;
   failedLines(text: string): Remark[];
+  mangling(text: string): Mangling;
 }
 
 /** A method's arguments. `Parameters` would only see the last of `submit`'s three overloads. */

@@ -44,3 +44,22 @@ test("a refused call names the server as the author does", async ({ page, show }
   await callFigure(page, "crash", "Tokyo");
   await expect(callFigure(page, "crash", "Tokyo")).rejects.toThrow("Tokyo is down; restart Tokyo first");
 });
+
+test("a figure reports the text around it that points at nothing", async ({ page, show }) => {
+  const mention = (id, target) => `<span data-figure="${id}" data-highlight="${target}">it</span>`;
+  await show(
+    figureWith("servers 3", 'id="f"') + mention("f", "leader") + mention("f", "n9") + mention("g", "n1"),
+  );
+  await expect(notice(page)).toContainText(/^\s*data-highlight="n9": .*\sdata-figure="g": /s);
+});
+
+test("too many names are an error in the page's own text, but not in a link", async ({ page, show }) => {
+  const link = `#text8=${encodeURIComponent("consensus 1\nprotocol raft\nnames A B C D")}`;
+  await show(
+    `${figureWith("names A B C D", 'height="300"')}<consensus-playground link="${link}"></consensus-playground>`,
+  );
+  await expect(notice(page)).toContainText([
+    /more names than servers(?!.*localhost)/s,
+    /more names.*localhost/s,
+  ]);
+});

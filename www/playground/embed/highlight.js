@@ -22,6 +22,28 @@ export async function withServerNames(targets, serverOf, labels = []) {
 }
 
 /**
+ * Throws if a target can't be highlighted at any moment of a figure's run.
+ * @param {string} targets
+ * @param {import("./figure.js").Figure} figure
+ */
+export async function checkHighlight(targets, { player: { frame, info }, survey, live }) {
+  if (!frame || !info) return;
+  if (frame.sides) throw new Error("A side-by-side comparison can't be highlighted.");
+
+  // Any server may come to have a role.
+  const { labels = [] } = info;
+  const serverOf = async (/** @type {string} */ name) => ({ name: `n${labels.indexOf(name) + 1 || 1}` });
+  const named = await withServerNames(targets, serverOf, labels);
+  // A partition gives a live figure a second client.
+  const gainsClient = !survey && live.isPossible && frame.clients.length === 1;
+  const clients = gainsClient ? [...frame.clients, { ...frame.clients[0], name: "c2" }] : frame.clients;
+
+  for (const look of looksOf(named, { nodes: frame.nodes, clients }) ?? [])
+    if (survey && frame.onStory && look.kind === "entry" && look.index > survey.longest)
+      throw new Error(`No log reaches index ${look.index} at any step.`);
+}
+
+/**
  * @param {unknown} targets one or more targets, separated by spaces or commas
  * @param {Pick<Frame, "nodes" | "clients">} frame
  * @returns {Look[] | null} null if there is nothing to highlight

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { looksOf, withServerNames } from "./highlight.js";
+import { checkHighlight, looksOf, withServerNames } from "./highlight.js";
 
 const FRAME = { nodes: [{ name: "n1" }, { name: "n2" }], clients: [{ name: "c1" }] };
 
@@ -37,4 +37,16 @@ test.each([
 test("a given name stands for its server", async () => {
   const serverOf = async (name) => ({ name: name.replace("s", "n") });
   expect(await withServerNames("s1, s2.log[1] s10", serverOf, ["s1", "s2"])).toBe("n1, n2.log[1] s10");
+});
+
+test("a target only fails its check if no moment of the run could have it", async () => {
+  const player = { frame: { ...FRAME, onStory: true }, info: { labels: ["Lima", "Oslo"] } };
+  const live = { player, survey: null, live: { isPossible: true } };
+  const story = { ...live, survey: { longest: 2 } };
+
+  for (const targets of ["Oslo", "leader.log[2]", "follower.1, last-crashed"])
+    await checkHighlight(targets, story);
+  await checkHighlight("c2 log[9]", live);
+  for (const target of ["n3", "Tokyo", "c2", "log[3]"])
+    await expect(checkHighlight(target, story), target).rejects.toThrow();
 });

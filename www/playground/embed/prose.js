@@ -2,9 +2,38 @@
 // id) and `data-highlight` highlights its target while it is under the pointer or has the focus, which a tap
 // also gives it.
 
+import { checkHighlight } from "./highlight.js";
+
 /** @import { ConsensusPlayground } from "./element.js" */
+/** @import { Figure } from "./figure.js" */
 
 const MENTION = "[data-figure][data-highlight]";
+
+/**
+ * Describes the mentions that can't highlight anything in a figure's open run. The page's first figure also reports
+ * those that don't name any figure.
+ * @param {Figure} figure
+ * @returns {Promise<string[]>}
+ */
+export async function proseMistakes(figure) {
+  const { host } = figure;
+  const root = /** @type {Document | ShadowRoot} */ (host.getRootNode());
+  const figures = [...root.querySelectorAll(host.localName)];
+  const ids = figures.map(({ id }) => id).filter(Boolean);
+  const valid = ids.length > 0 ? `Valid ids: ${ids.join(", ")}.` : "Give the figure an `id`.";
+
+  const mistakes = new Set();
+  for (const mention of root.querySelectorAll(MENTION)) {
+    const [id, targets] = ["figure", "highlight"].map((name) => mention.getAttribute(`data-${name}`) ?? "");
+    if (!ids.includes(id)) {
+      if (figures[0] === host) mistakes.add(`data-figure="${id}": no figure has this id. ${valid}`);
+    } else if (id === host.id)
+      await checkHighlight(targets, figure).catch(({ message }) =>
+        mistakes.add(`data-highlight="${targets}": ${message}`),
+      );
+  }
+  return [...mistakes];
+}
 
 /**
  * Starts following the text that points at a figure.

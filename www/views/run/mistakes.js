@@ -17,8 +17,8 @@ const FIRST_PICTURE_FRAMES = 3;
 export class MistakeReporter {
   /** @type {Mistakes} */
   #inMarkup = { errors: [], warnings: [] };
-  /** @type {string[]} */
-  #failedLines = [];
+  /** @type {Mistakes} */
+  #inScenario = { errors: [], warnings: [] };
   /** @type {Set<string>} */
   #logged = new Set();
   #notice = "";
@@ -51,7 +51,7 @@ export class MistakeReporter {
     if (run.signal.aborted) return;
 
     const lines = text.split(/\r\n?|\n/);
-    this.#failedLines = remarks.flatMap(({ line, text: message }) => {
+    const describe = (/** @type {Remark} */ { line, text: message }) => {
       const written = lines[line - 1].trim();
       const mistake = `\`${written}\`: ${withNames(message, run.info).replace(/[^.?]$/, "$&.")}`;
       if ("text" in source) return `Line ${source.lineNumbers?.[line - 1] ?? line}, ${mistake}`;
@@ -59,14 +59,21 @@ export class MistakeReporter {
       // A link's text is printed afresh, so its line numbers differ. It also lacks any option that was set to its
       // default, which is how an author confirms that two options are meant to conflict.
       return written.startsWith("option ") ? [] : mistake;
-    });
+    };
+
+    // Links and files have been stored with such errors, and nobody may be able to correct them any more.
+    const isError = (/** @type {Remark} */ { kind }) => kind === "error" && source.written !== undefined;
+    this.#inScenario = {
+      errors: remarks.filter(isError).flatMap(describe),
+      warnings: remarks.filter((remark) => !isError(remark)).flatMap(describe),
+    };
     this.#report();
   }
 
   #report() {
     const { element } = this;
-    const { errors } = this.#inMarkup;
-    const warnings = [...this.#inMarkup.warnings, ...this.#failedLines];
+    const errors = [...this.#inMarkup.errors, ...this.#inScenario.errors];
+    const warnings = [...this.#inMarkup.warnings, ...this.#inScenario.warnings];
     for (const message of [...errors, ...warnings]) {
       if (!this.#logged.has(message)) console.warn(`Consensus Playground: ${message}`);
       this.#logged.add(message);

@@ -59,9 +59,9 @@ pub use monitor::Monitor;
 pub use report::report;
 pub use scenario::{Answer, Invitation, Line, LookAt, Moment, OptionValue, Panel, Scenario};
 pub use text::{
-    Offer, ProtocolSpecs, Reading, ScriptSize, Source, TextError, TextPlace, did_you_mean, is_in_word,
-    is_refused, offers, parse, parse_action, parse_caption, parse_condition, parse_endpoint, parse_source,
-    parse_without_comments, print, print_action, print_condition, print_operation, print_unpinned, read,
-    with_line_feeds,
+    Mangling, Offer, ProtocolSpecs, Reading, ScriptSize, Source, TextError, TextPlace, did_you_mean,
+    is_in_word, is_refused, mangling, offers, parse, parse_action, parse_caption, parse_condition,
+    parse_endpoint, parse_source, parse_without_comments, print, print_action, print_condition,
+    print_operation, print_unpinned, read, with_line_feeds,
 };
 pub use value::{NO_MEMBER, Value};

@@ -23,8 +23,8 @@ pub struct Remark {
     pub line: u32,
     /// The column in characters, starting at 1.
     pub column: u32,
-    /// `error` if the text can't be parsed, `failure` if something it states is false, `unknown` if something
-    /// couldn't be checked, `hint` for a likely mistake.
+    /// `error` if the text can't be parsed or loses words, `failure` if something it states is false, `unknown` if
+    /// something couldn't be checked, `hint` for a likely mistake.
     #[cfg_attr(feature = "types", ts(type = "\"error\" | \"failure\" | \"unknown\" | \"hint\""))]
     pub kind: &'static str,
     /// The message.

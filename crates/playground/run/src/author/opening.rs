@@ -1,24 +1,37 @@
 //! The check that a figure or a story page makes when it opens a scenario.
 //!
-//! It reports less than `verify` does. A story may well show a violation without expecting it, and a link from a user who
-//! interrupted a question has no correct answer, so neither is the author's mistake.
+//! It reports what would keep an author's words or highlights from being shown as written. A story may well show a
+//! violation without expecting it, and a user who leaves a story may leave its step unfinished, so neither is the
+//! author's mistake.
 
 use crate::author::{Remark, hints, verify};
 use crate::compare::ComparisonSession;
+use crate::display::looks::Spotlight;
+use crate::display::messages::MessageContext;
 use crate::open::Protocols;
-use scenario::{Line, Reading, Scenario, Source};
+use crate::play::script::waits;
+use crate::play::session::RunSession;
+use crate::run::{Playback, Run};
+use scenario::{Invitation, Line, LookAt, Mangling, Reading, Scenario, Source};
+
+/// A mistake, with the index of its script line.
+type Mistake = (usize, String);
 
 impl Protocols {
-    /// Returns the first mistake on each line: a parser's warning, a wrong number of names, or a failure when the
-    /// line is played. Returns nothing for text that can't be parsed, because opening it reports that.
+    /// Returns the first mistake on each line: a parser's warning, a wrong number of names, a failure when the line is
+    /// played, or something that is never shown. Returns nothing for text that can't be parsed, because opening it
+    /// reports that.
     pub fn failed_lines(&self, text: &str) -> Vec<Remark> {
         let Reading { source: Ok(source), mistakes } = self.read_text(text) else { return Vec::new() };
         let mut remarks = Remark::all(&mistakes, true);
-        remarks.extend(hints::names_hint(text, &source.scenario));
+
+        let Scenario { names, config, .. } = &source.scenario;
+        let kind = if names.len() > usize::from(config.servers) { "error" } else { "hint" };
+        remarks.extend(hints::names_hint(text, &source.scenario).map(|hint| Remark { kind, ..hint }));
 
         for Source { scenario, places, .. } in source.rival().into_iter().chain([source]) {
             for (line, message) in self.script_failures(&scenario) {
-                if !matches!(scenario.lines.get(line), Some(Line::Ask { .. })) {
+                if !is_interrupted(&scenario, line) {
                     remarks.push(Remark::at(places.get(line), "failure", message));
                 }
             }
@@ -29,27 +42,112 @@ impl Protocols {
         remarks
     }
 
-    /// Plays a script, with its restored ending and its comparison. Returns each failure with the index of its line.
-    fn script_failures(&self, whole: &Scenario) -> Vec<(usize, String)> {
+    /// Names what a page's tools have done to a scenario that was written inside it, or returns an empty string.
+    pub fn mangling(&self, text: &str) -> &'static str {
+        match scenario::mangling(text, self) {
+            Some(Mangling::Joined) => "joined",
+            Some(Mangling::MaybeJoined) => "maybe-joined",
+            Some(Mangling::Numbered) => "numbered",
+            Some(Mangling::Prose) => "prose",
+            None => "",
+        }
+    }
+
+    /// Plays a script, with its restored ending and its comparison.
+    fn script_failures(&self, whole: &Scenario) -> Vec<Mistake> {
         let mut scenario = Scenario { open_at: None, left: None, rival: None, ..whole.clone() };
-        // A final `run` may take long to simulate, and no line depends on it.
-        while scenario.lines.pop_if(|line| matches!(line, Line::Run(_) | Line::Stop)).is_some() {}
-        let Ok(mut opened) = self.open(scenario) else { return Vec::new() };
-        let run = opened.run.as_mut();
+        // A final `run` may take long to simulate, and only a question or a highlight in the last step depends on it.
+        let mut last_step = whole.lines.iter().rev().take_while(|line| !matches!(line, Line::Caption(_)));
+        if !last_step.any(|line| matches!(line, Line::Ask { .. } | Line::Look(_))) {
+            while scenario.lines.pop_if(|line| matches!(line, Line::Run(_) | Line::Stop)).is_some() {}
+        }
+
+        let Ok(cluster) = self.boot(&scenario) else { return Vec::new() };
+        let mut run = RunSession::new(cluster, scenario.clone());
+        run.split_off_ending();
 
         let mut failed = Vec::new();
-        if verify::play_ending(run).is_some() {
-            failed = verify::failures(run);
-            run.seek_line(0);
+        if verify::play_ending(&mut run).is_some() {
+            failed = verify::failures(&run);
+            Run::seek_line(&mut run, 0);
         }
-        run.ahead_to_script_end();
-        failed.extend(verify::failures(run));
+        Run::ahead_to_script_end(&mut run);
+        failed.extend(verify::failures(&run));
 
-        if whole.compares()
-            && let Ok(comparison) = ComparisonSession::of(self, whole.clone())
-        {
+        let has_story = whole.lines.iter().any(Line::is_in_story) || whole.compares();
+        let (mut empty_looks, mut longest) = visit_steps(&mut run, &scenario);
+        if has_story && let Ok(mut comparison) = ComparisonSession::of(self, whole.clone()) {
             failed.extend_from_slice(comparison.failures());
+            failed.extend(left_out_of_comparison(whole));
+            empty_looks = comparison.empty_looks().to_vec();
+            longest = longest.max(comparison.longest_log());
         }
+
+        failed.extend(unmatched_looks(whole, &empty_looks, longest));
         failed
     }
+}
+
+/// Returns true if the user left the story before this question was settled, or before this highlight was shown.
+fn is_interrupted(Scenario { lines, left, .. }: &Scenario, line: usize) -> bool {
+    let Some(left) = left else { return false };
+    let mut rest = lines.iter().take(*left).skip(line + 1);
+    match lines.get(line) {
+        Some(Line::Ask { .. }) => {
+            !rest.any(|line| matches!(line, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. }))
+        }
+        Some(Line::Look(_)) => !rest.any(waits),
+        _ => false,
+    }
+}
+
+/// Goes to each line at which a story with highlights rests. Returns the `look` lines that find nothing there, and the
+/// highest index in any log.
+fn visit_steps(run: &mut RunSession, Scenario { lines, .. }: &Scenario) -> (Vec<usize>, u64) {
+    let (mut empty_looks, mut longest) = (Vec::new(), 0);
+    if !lines.iter().any(|line| matches!(line, Line::Look(_))) {
+        return (empty_looks, longest);
+    }
+
+    let mut previous = 0;
+    for rest in (0..lines.len()).filter(|line| waits(&lines[*line]) || line + 1 == lines.len()) {
+        Run::seek_line(run, rest);
+        longest = longest.max(run.frame().log.last);
+
+        let context = MessageContext { runner: &run.cursor, trace: None, nodes: &[] };
+        for line in run.cursor.looks.iter().map(|line| run.story_line(*line)).filter(|line| *line >= previous)
+        {
+            let Some(Line::Look(at)) = lines.get(line) else { continue };
+            let mut spotlight = Spotlight::default();
+            spotlight.add(at, context, true);
+            empty_looks.extend(spotlight.looks.is_empty().then_some(line));
+        }
+        previous = rest;
+    }
+    (empty_looks, longest)
+}
+
+/// Describes the highlights that match nothing. An entry only has to exist at some step, because a step may point at
+/// where it was or where it will be.
+fn unmatched_looks(scenario: &Scenario, empty_looks: &[usize], longest: u64) -> Vec<Mistake> {
+    let mistake = |(n, line): (usize, &Line)| match line {
+        Line::Look(LookAt::Entry { index, .. }) if *index > longest => {
+            Some((n, format!("this highlights nothing, because no log reaches index {index} at any step")))
+        }
+        _ => empty_looks.contains(&n).then(|| (n, "this matches nothing at its step".to_owned())),
+    };
+    scenario.lines.iter().enumerate().filter_map(mistake).collect()
+}
+
+/// Describes the lines of a story that a comparison doesn't show.
+fn left_out_of_comparison(scenario: &Scenario) -> Vec<Mistake> {
+    let mistake = |(n, line): (usize, &Line)| match line {
+        Line::Invite { what: Invitation::Act(_), .. } => None,
+        Line::Invite { what: Invitation::Restore, .. } if !scenario.compares() => {
+            Some((n, "a comparison can't play a restored ending, so it doesn't show this story".to_owned()))
+        }
+        Line::Invite { .. } | Line::Goal { .. } => Some((n, "a comparison can't show this line".to_owned())),
+        _ => None,
+    };
+    scenario.lines.iter().enumerate().filter_map(mistake).collect()
 }

@@ -118,6 +118,12 @@ impl<'a> Cursor<'a> {
         }
     }
 
+    /// Returns true at the start of a line that is empty or a comment. A line can't start with an ordinal, so `#1` is a
+    /// comment here.
+    pub(super) fn is_blank(&mut self) -> bool {
+        self.at_end() || self.is_next("#")
+    }
+
     /// Reads a word: a letter followed by letters, digits, underscores and inner hyphens.
     pub(crate) fn word(&mut self) -> Option<&'a str> {
         self.here();
