@@ -56,7 +56,7 @@ export function frameSnippet(embedding) {
     title,
     width,
     height: frameHeight(embedding),
-    style: "max-width: 100%",
+    style: "max-width: 100%; border-radius: 12px", // or its corners may be opaque: see embed/page.css
     sandbox: PERMISSIONS,
   });
   return `<iframe ${inside} frameborder="0"></iframe>`;
