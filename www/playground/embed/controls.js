@@ -25,7 +25,7 @@ export function figureContent(figure) {
   // While the next headline is on its way, the last one stays.
   const feed = showsHeadline(figure) ? FeedSource.of(player).feed : null;
   const { ending } = lessonAfter(title);
-  return figure.presenter.content({
+  const content = figure.presenter.content({
     away: figure.opener.cameFrom ? "Back to the story" : "",
     ending,
     title,
@@ -33,6 +33,19 @@ export function figureContent(figure) {
     headline: feed?.headline,
     keyEvent: feed?.events[0],
   });
+  return content && withAddedCaption(figure, content);
+}
+
+/**
+ * Shows a caption that its author added after leaving a story. It isn't a step, so it's only shown at its own moment.
+ * @param {Figure} figure
+ * @param {Content} content
+ * @returns {Content}
+ */
+function withAddedCaption({ player: { frame }, run, steps }, content) {
+  if (!frame?.caption?.authored || frame.onStory || run.text !== steps.opened) return content;
+  if (frame.caption.position !== frame.position) return content;
+  return { ...content, text: frame.caption.text, headline: "", detail: "", sentences: undefined, tone: "" };
 }
 
 /**
@@ -60,7 +73,7 @@ export function showsHeadline({ player, story, steps, live, opener }) {
  */
 export function bandContent(figure, content) {
   const { steps, story, player, live } = figure;
-  if (live.isOn) return liveContent(figure, content);
+  if (live.isOn) return withAddedCaption(figure, liveContent(figure, content));
   if (live.isPossible && steps.isAtEnd && !player.isPlaying)
     return { ...content, offer: { kind: "try", words: TRY, lit: true } };
 
