@@ -74,6 +74,39 @@ test("figures follow the host page into dark mode, however it is set", async ({ 
   }
 });
 
+test("a figure follows a switch on a wrapper, in a stylesheet or in a checkbox", async ({ page, show }) => {
+  const head = `<link id="sheet" rel="stylesheet" href="data:text/css,">
+    <style>.night, :checked ~ #app { background: #111 }</style>`;
+  await show(`<input id="box" type="checkbox"><div id="app">${figureWith(three)}</div>`, head);
+  const figure = page.locator("consensus-playground");
+  await expect(next(figure)).toBeVisible();
+
+  const switches = {
+    app: (app) => app.classList.toggle("night"),
+    sheet: (sheet) =>
+      (sheet.href = `data:text/css,${sheet.href.endsWith(",") ? "body{background:black}" : ""}`),
+    box: (box) => box.click(),
+  };
+  for (const [id, toggle] of Object.entries(switches))
+    for (const theme of ["dark", "light"]) {
+      await page.locator(`#${id}`).evaluate(toggle);
+      await expect.poll(() => colours(figure), id).toBe(theme);
+    }
+});
+
+test("an iframe's page has its figure's colour scheme, so that its corners aren't white", async ({
+  page,
+}) => {
+  for (const [query, scheme] of Object.entries({
+    "": "light dark",
+    "?theme=dark": "dark",
+    "?theme=light": "light",
+  })) {
+    await page.goto(`./embed.html${query}`);
+    await expect(page.locator("html")).toHaveCSS("color-scheme", scheme);
+  }
+});
+
 test("an iframe shows a message if its scripts don't load", async ({ page, site, watch }) => {
   watch.expectError(/CORS|ERR_FAILED|404/);
   const frame = site.put("/embed.html", read("www/dist/embed.html")); // the files it refers to are missing

@@ -113,24 +113,30 @@ export function stylesFor(theme) {
 }
 
 /**
- * Calls `listener` whenever the page's colours may have changed.
+ * Calls `listener` whenever the page's colours may have changed behind an element.
+ * @param {Element} element
  * @param {() => void} listener
  * @returns {() => void} a function that unsubscribes
  */
-export function onPageColours(listener) {
+export function onPageColours(element, listener) {
   const onTransitionEnd = (/** @type {TransitionEvent} */ { propertyName }) =>
     propertyName.endsWith("color") && listener();
 
   const changes = new MutationObserver(listener);
-  // Sites usually record their theme in an attribute on one of these.
-  for (const element of [document.documentElement, document.body])
-    changes.observe(element, { attributes: true });
-  for (const query of [prefersDark, forcedColours]) query?.addEventListener("change", listener);
-  document.addEventListener("transitionend", onTransitionEnd);
+  // A site switches its theme with an attribute on an ancestor, with another stylesheet, or with a checkbox and CSS.
+  for (let box = /** @type {Element | null} */ (element); box; box = parentOf(box))
+    changes.observe(box, { attributes: true });
+  changes.observe(document.head, { attributes: true, childList: true, subtree: true });
+
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  for (const target of [prefersDark, forcedColours, document])
+    target?.addEventListener("change", listener, options);
+  document.addEventListener("load", ({ target }) => target instanceof HTMLLinkElement && listener(), options);
+  document.addEventListener("transitionend", onTransitionEnd, options);
 
   return () => {
     changes.disconnect();
-    for (const query of [prefersDark, forcedColours]) query?.removeEventListener("change", listener);
-    document.removeEventListener("transitionend", onTransitionEnd);
+    listening.abort();
   };
 }
