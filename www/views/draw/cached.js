@@ -21,3 +21,14 @@ export function cached(compute) {
     return result;
   };
 }
+
+/**
+ * Like `cached`, for a function of some sets of strings. It gets each set as a sorted list.
+ * @template T
+ * @param {(...lists: string[][]) => T} compute
+ * @returns {(...lists: string[][]) => T}
+ */
+export function cachedLists(compute) {
+  const fromJson = cached((json) => compute(...JSON.parse(json)));
+  return (...lists) => fromJson(JSON.stringify(lists.map((list) => [...new Set(list)].sort())));
+}

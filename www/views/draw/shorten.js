@@ -1,39 +1,52 @@
 // Shortens a label to a box in which it can't wrap, so that it still differs from the labels around it.
+//
+// A label has one list of ever shorter forms, and takes the first that fits: the whole command, then its key's short
+// form, and then just the value if the run has only one key. Letters are only cut if even that is too wide.
 
+import { cachedLists } from "./cached.js";
 import { lettersOf, textWidth } from "./labels.js";
-import { wordCutter } from "./words-to-keep.js";
+import {
+  couldStandFor,
+  fieldsOf,
+  GAP,
+  gapFor,
+  joined,
+  keysOf,
+  narrower,
+  PAIRS,
+  shortKey,
+  wordsOf,
+} from "./words-to-keep.js";
 
-/**
- * What is left of a label: `front` starts at the letter `from`, and `back` is its end.
- * @typedef {{ from: number, front: string, back: string }} Cut
- */
+/** @import { Fields } from "./words-to-keep.js" */
 
 /** The most room that a label may claim in order to differ from the others, in ems. Three of these fit on a phone. */
 const MAX_CLAIM = 6;
-/** The least room in which it's worth trying to keep whole words, in ems. */
-const ROOM_FOR_WORDS = 7;
-/** How many letters a cut may give up to start at the word that differs. Its second ellipsis already costs two. */
-const WORTH_OF_WORD_START = 4;
+/** How many letters a value keeps while its key still has any to lose, and the most that a cut label has. */
+const LETTERS = { value: 12, label: 60 };
 
 /**
- * Returns a label that fits a width. A command loses whole words if that is enough, as it does in a sentence. Otherwise
- * a label loses its middle, because names and commands mostly differ at their ends. If the rest could also stand for
- * another label, it keeps a part that differs instead: `…42=alice`, or even `…2…e`.
+ * Returns a label that fits a width. It couldn't stand for any of the others, unless no such label fits.
  * @param {string} text
  * @param {number} room in pixels
  * @param {number} size the font size
- * @param {string[]} [others] the labels that it mustn't be mistaken for, which may include itself
+ * @param {string[]} [others] the run's commands, or other labels that it mustn't be mistaken for
  */
 export function shortened(text, room, size, others = []) {
-  if (textWidth(text, size) <= room || text.length <= 3) return text;
+  /** @param {string} label */
+  const fits = (label) => textWidth(label, size) <= room;
+  if (fits(text) || text.length <= 3) return text;
 
-  const words = room >= ROOM_FOR_WORDS * size ? wordCutter([text, ...others], room / size)(text) : text;
-  if (textWidth(words, size) <= room) return words;
-
-  const cut =
-    ownCut(text, room, size, others) ?? ownCut(text, room, size, []) ?? cutsOf(lettersOf(text), 1, [-1])[0];
-  return cut ? labelOf(cut) : text;
+  const { all } = formsOf([text], others);
+  return all.find(fits) ?? all.reduce(narrower);
 }
+
+/**
+ * Returns a command with its key's short form, followed by any shorter form that doesn't cut a word either.
+ * @param {string} text
+ * @param {string[]} others the run's commands
+ */
+export const wordForms = (text, others) => inWords(text, keysOf([text, ...others])).map(textOf);
 
 /**
  * Returns the least width, from `room` up, in which a shortened label can't be mistaken for any of the others. It is
@@ -45,101 +58,105 @@ export function shortened(text, room, size, others = []) {
  */
 export function roomToDiffer(text, room, size, others) {
   const whole = textWidth(text, size);
-  const most = Math.max(room, MAX_CLAIM * size);
-  if (whole > most && !ownCut(text, most, size, others)) return room;
+  if (whole <= room) return whole;
 
-  let needed = room;
-  while (needed < Math.min(whole, most) && !ownCut(text, needed, size, others)) needed += size / 2;
-  return Math.min(needed, whole, most);
+  const needed = textWidth(formsOf([text], others).narrowest, size);
+  return needed > MAX_CLAIM * size ? room : Math.max(room, needed);
+}
+
+/** @type {(text: string, keys: string[]) => [keyed: Fields, shortest: Fields]} */
+function inWords(text, keys) {
+  const fields = fieldsOf(text, keys);
+  const key = shortKey(fields.key, keys);
+  const isImplied = keys.length === 1 && fields.key !== text;
+  return [
+    { ...fields, key },
+    { ...fields, key: isImplied ? narrower(key, GAP) : key },
+  ];
+}
+
+/** @param {Fields} fields */
+const textOf = ({ verb, key, sign, value }) => verb + key + sign + value;
+
+/** Returns a label's forms. Only those that come after `narrowest` could stand for one of the others. */
+const formsOf = cachedLists(([text], others) => {
+  const keys = keysOf([text, ...others]);
+  const rivals = (keys.includes(text) ? keys : others).filter((other) => other !== text);
+  /** @param {string} label */
+  const isClear = (label) => !rivals.some((rival) => couldStandFor(label, rival));
+
+  const [keyed, shortest] = inWords(text, keys);
+  const cuts = [...withoutWords(shortest, isClear), ...withoutLetters(shortest, isClear)];
+  const clear = [textOf(keyed), textOf(shortest), ...cuts];
+  const narrowest = clear.reduce(narrower);
+  const unclear = withoutLetters({ verb: "", key: "", sign: "", value: narrowest }, () => true);
+  return { narrowest, all: [...clear, ...unclear] };
+});
+
+/**
+ * Leaves out the words between a value's first and last. The first may go too if it's an old value or a pair.
+ * @param {Fields} fields
+ * @param {(label: string) => boolean} isClear
+ */
+function withoutWords({ verb, key, sign, value }, isClear) {
+  const pieces = [verb + key + sign, ...wordsOf(value)];
+  const order = middleFirst([...pieces.keys()].slice(1));
+  const kept = verb === "cas " || PAIRS.test(value) ? 1 : 2;
+  return leaveOut(pieces, order.slice(0, -kept), gapFor, isClear);
 }
 
 /**
- * Returns the longest cut that fits a width and couldn't stand for another label, if there is one.
- * @param {string} text
- * @param {number} room
- * @param {number} size
- * @param {string[]} others
+ * Leaves out letters: first from the end of the key, and then from the middle of the value. Keys mostly differ in their
+ * digits, and values and names at their ends, so those go last.
+ * @param {Fields} fields
+ * @param {(label: string) => boolean} isClear
  */
-function ownCut(text, room, size, others) {
-  const letters = lettersOf(text);
-  const fits = (/** @type {Cut} */ cut) => textWidth(labelOf(cut), size) <= room;
-  let most = 0;
-  while (most < letters.length - 1 && fits(cutOf(letters, most + 1, backsOf(letters, most + 1)[0])))
-    most += 1;
+function withoutLetters({ verb, key, sign, value }, isClear) {
+  /** @type {string[]} */
+  const letters = [];
+  const [inVerb, inKey, inSign, inValue] = [verb, key, sign, value].map((field) =>
+    lettersOf(field).map((letter) => letters.push(letter) - 1),
+  );
 
-  const rivals = [...new Set(others)].filter((other) => other !== text);
-  /** @param {Cut} cut */
-  const isOwn = (cut) => !rivals.some((rival) => couldStandFor(cut, rival)) && fits(cut);
-  /** @param {string[]} rival */
-  const differenceFrom = (rival) => letters.findIndex((letter, n) => letter !== rival[n]);
-  const differences = [...new Set(rivals.map(lettersOf).map(differenceFrom))];
+  const ofValue = middleFirst(inValue);
+  const isDigit = (/** @type {number} */ index) => Number(/\d/.test(letters[index]));
+  const digitsLast = inKey.toReversed().sort((a, b) => isDigit(a) - isDigit(b));
+  // A key such as `x` is no wider than the ellipsis that would replace it.
+  const ofKey = inKey.length > 1 || key === GAP ? [...digitsLast, ...inSign] : [];
+  const order = [ofValue.slice(0, -LETTERS.value), ofKey, ofValue.slice(0, -1), inVerb, inKey, inSign];
 
-  /** @type {(kept: number, startOf: (end: number) => number) => Cut | undefined} */
-  const ownOf = (kept, startOf) =>
-    cutsOf(letters, kept, [-1]).find(isOwn) ?? cutsOf(letters, kept, differences, startOf).find(isOwn);
-  const wordStart = (/** @type {number} */ end) => letters.slice(0, end + 1).findLastIndex(isPunctuation) + 1;
+  // Cutting from the front needs fewer gaps. A list must be cut that way, as `x=…=2` would give x another key's value.
+  const orders = [...(PAIRS.test(value) ? [] : [new Set(order.flat())]), letters.keys()];
+  const labels = orders.flatMap((one) => leaveOut(letters, [...one], () => GAP, isClear));
+  return labels.filter((label) => label !== GAP && [...label].length <= LETTERS.label);
+}
 
-  for (let kept = most; kept > 0 && kept >= most - WORTH_OF_WORD_START; kept -= 1) {
-    const own = ownOf(kept, wordStart);
-    if (own) return own;
+/**
+ * Leaves out one piece after another, except for those that a label needs, and returns the label after each.
+ * @param {string[]} pieces
+ * @param {number[]} order the indexes of the pieces that may go
+ * @param {(piece: string) => string} gapOf
+ * @param {(label: string) => boolean} isClear
+ */
+function leaveOut(pieces, order, gapOf, isClear) {
+  const labels = [];
+  let kept = pieces;
+  for (const index of order) {
+    const fewer = kept.with(index, gapOf(pieces[index]));
+    const label = joined(fewer);
+    if (!isClear(label)) continue;
+
+    kept = fewer;
+    labels.push(label);
   }
-  for (let kept = most; kept > 0; kept -= 1) {
-    const own = ownOf(kept, () => 0);
-    if (own) return own;
-  }
-  return undefined;
+  return labels;
 }
 
 /**
- * Returns the ways to keep some of a label's letters, the easiest to read first.
- * @param {string[]} letters
- * @param {number} kept
- * @param {number[]} ends the letters that the front must reach, even if it then can't start with the label. −1 for none
- * @param {(end: number) => number} [startOf] returns the earliest letter at which such a front starts
+ * Orders consecutive indexes from the middle outwards, ending with the last one.
+ * @param {number[]} indexes
  */
-function cutsOf(letters, kept, ends, startOf = () => 0) {
-  const backs = backsOf(letters, kept);
-  const cuts = ends.flatMap((end) => backs.map((back) => cutOf(letters, kept, back, end, startOf(end))));
-  return cuts.filter(({ from }) => from + kept < letters.length);
+function middleFirst(indexes) {
+  const middle = indexes[0] + (indexes.length - 1) / 2;
+  return indexes.toSorted((a, b) => Math.abs(a - middle) - Math.abs(b - middle));
 }
-
-/**
- * Returns how many of the kept letters may come from a label's end, the easiest to read first.
- * @param {string[]} letters
- * @param {number} kept
- */
-function backsOf(letters, kept) {
-  // A list of pairs keeps a single piece, because `x=…=2` would seem to give x another key's value. Its start only
-  // comes first if that includes a whole value.
-  const equals = letters.lastIndexOf("=");
-  if (letters.indexOf("=") < equals) return kept < letters.indexOf(" ") ? [kept, 0] : [0, kept];
-
-  const half = Math.ceil(kept / 2);
-  const value = letters.length - 1 - equals;
-  return [value > half && value <= kept ? value : half, kept, 0, half];
-}
-
-/**
- * @param {string[]} letters
- * @param {number} kept
- * @param {number} back how many of those come from the end
- * @param {number} [end] see `cutsOf`
- * @param {number} [start] the earliest letter at which the front starts, if it can't start with the label
- * @returns {Cut}
- */
-function cutOf(letters, kept, back, end = -1, start = 0) {
-  const length = kept - back;
-  const from = length > 0 && end >= length ? Math.max(start, end + 1 - length) : 0;
-  const [front, rest] = [letters.slice(from, from + length), letters.slice(letters.length - back)];
-  return { from, front: front.join(""), back: rest.join("") };
-}
-
-/** @param {string} letter */
-const isPunctuation = (letter) => "/:. ".includes(letter);
-
-/** @param {Cut} cut */
-const labelOf = ({ from, front, back }) => `${from > 0 ? "…" : ""}${front}…${back}`;
-
-/** @type {(cut: Cut, text: string) => boolean} */
-const couldStandFor = ({ from, front, back }, text) =>
-  (from > 0 ? text.includes(front) : text.startsWith(front)) && text.endsWith(back);

@@ -19,14 +19,34 @@ test.each([
   }
 });
 
-test("a command keeps its value, and as much of its key as sets it apart", () => {
-  expect(all(["balance=100", "balance=250"], 44)).toEqual(["b…100", "b…250"]);
-  expect(all(["user:42=alice", "user:42=bob"], 70)).toEqual(["use…alice", "use…=bob"]);
+/** Returns the labels that a text gets as its room shrinks to some pixels. */
+function formsOf(text, others, least) {
+  const rooms = Array.from({ length: 400 - least }, (_, n) => 400 - n);
+  return [...new Set(rooms.map((room) => shortened(text, room, SIZE, others)))];
+}
+
+test.each([
+  ["flags/checkout/new-cart=on", "flags/checkout/new-cart=off", ["…/new-cart=on", "…=on"], 44],
+  ["get flags/checkout/new-cart", "flags/checkout/new-cart=on", ["get …/new-cart", "get …"], 44],
+  ["flags/checkout/new-cart", "flags/checkout/new-cart=on", ["…/new-cart"], 78],
+  ["flags/checkout/new-cart→on", "get flags/checkout/new-cart", ["…/new-cart→on", "…→on"], 44],
+  ["flags/checkout/new-cart=on", "x=1", ["…/new-cart=on"], 100],
+  ["accounts/alice/balance=15", "accounts/bob/balance=25", ["…/alice/…=15"], 95],
+  ["app.prod.leader=a", "app.leader=b", ["…prod…=a"], 85],
+  ["featureFlagsCheckoutNewCart=on", "featureFlagsCheckoutOldCart=off", ["…New…=on"], 80],
+  ["заказы/север/склад=1", "заказы/запад/склад=2", ["…/север/…=1"], 100],
+  ["cas a/lock worker-1 worker-2", "get a/lock", ["cas … worker-1 worker-2", "cas … worker-2"], 105],
+])("%s next to %s only loses whole words, and has one short form of its key", (text, other, forms, least) => {
+  expect(formsOf(text, [text, other], least)).toEqual([text, ...forms]);
+});
+
+test("letters are only cut from a word that still doesn't fit, and from the key before the value", () => {
+  expect(all(["accounts/balance=100", "name=Bo"], 85)).toEqual(["…/bal…=100", "name=Bo"]);
   expect(all(["user:42=alice", "user:43=alice"], 70)).toEqual(["…42=alice", "…43=alice"]);
 });
 
 test("a list of pairs never joins one key to another's value", () => {
-  expect(shortened("x=1 y=green z=3", 50, SIZE)).toBe("x=1 y…");
+  expect(shortened("x=1 y=green z=3", 50, SIZE)).toBe("… z=3");
 });
 
 test("a list keeps its end if its first value doesn't fit", () => {

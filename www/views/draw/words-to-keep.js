@@ -1,182 +1,131 @@
-// Shortens a command by leaving out whole words. It keeps the value, and whatever tells it from the other commands.
+// Gives each key one short form, which is made of whole words: those that tell it from the run's other keys, or else
+// its last word. The form doesn't depend on the room, so every view spells a key alike.
 
-import { cached } from "./cached.js";
-import { lettersOf, textWidth } from "./labels.js";
+import { cached, cachedLists } from "./cached.js";
+import { textWidth } from "./labels.js";
 
 /**
- * A command's words, each with the punctuation that follows it. A text without a key is all value.
- * @typedef {{ text: string, verb: string, key: string[], value: string[] }} Words
+ * The parts of a label. One without a key is all `value`.
+ * @typedef {{ verb: string, key: string, sign: string, value: string }} Fields
  */
 
-/** @typedef {"key" | "value"} Field */
-/** @typedef {[field: Field, index: number]} Position a word's position, which means the same in similar commands */
+export const GAP = "…";
 
-/** Matches `get key`, `cas key old new` and so on, or else `key=value`. */
-const COMMAND =
-  /^(?:(?<verb>(?:get|append|cas|incr|sync) )(?<read>\S*)|(?<written>[^=]*)(?==))?(?<value>.*)$/su;
+/** Each matches the start of a command, up to its value: `get key`, `cas key old new` or `key=value`. */
+const COMMANDS = [
+  /^(?<verb>(?:get|incr|sync) )(?<key>.+?)(?<sign> ?→ ?|$)/su,
+  /^(?<verb>(?:append|cas) )(?<key>\S+)(?<sign> )/u,
+  /^(?<verb>(?:set )?)(?<key>[^=]+)(?<sign>=)/u,
+];
+/** Matches a list of pairs, such as a state machine's contents. */
+export const PAIRS = /=.* \S+=/su;
+
 const PUNCTUATION = String.raw`\s/\\:.,;|"()[\]{}`;
 const WORD_START = new RegExp(`(?<=[^${PUNCTUATION}][${PUNCTUATION}]+)(?![${PUNCTUATION}])`, "u");
 const WORD_END = new RegExp(`[${PUNCTUATION}_-]*$`, "u");
+const ADJACENT_GAP = new RegExp(`${GAP}[${PUNCTUATION}_-]*(?=${GAP})`, "gu");
 
-/** The widest value that is always kept whole, in ems. A UUID fits. */
-const MAX_VALUE = 24;
-/** A wider word is split at its hyphens, and any part that is still wider into pieces of `PIECE` letters. In ems. */
+/** A wider word counts as several if it has hyphens, underscores or camel case. In ems. */
 const MAX_WORD = 10;
-const PIECE = 8;
-/** How many differing words are tried beyond the essential ones. Each try measures every similar command. */
-const MAX_DIFFERENCES = 6;
+const PART_START = /(?<=[_-])(?![_-])|(?<=\p{Ll})(?=\p{Lu})/u;
 
-/** @type {Field[]} */
-const FIELDS = ["key", "value"];
+/** Splits a string into words, each with the punctuation that follows it. */
+export const wordsOf = cached((text) =>
+  text.split(WORD_START).flatMap((word) => (textWidth(word, 1) > MAX_WORD ? word.split(PART_START) : word)),
+);
 
-/** @type {(text: string) => Words} */
-const wordsOf = cached((text) => {
-  const { verb = "", read, written = "", value = "" } = COMMAND.exec(text)?.groups ?? {};
-  const isLong = textWidth(value, 1) > MAX_VALUE;
-  return { text, verb, key: split(read ?? written), value: isLong ? split(value) : [value] };
+/**
+ * Returns what is left of a word that is left out.
+ * @param {string} word
+ */
+export const gapFor = (word) => GAP + WORD_END.exec(word)?.[0];
+
+/**
+ * Joins the pieces of a label, with one ellipsis for each run of gaps. A dot next to it would look like a fourth.
+ * @param {string[]} pieces
+ */
+export const joined = (pieces) =>
+  pieces
+    .join("")
+    .replace(ADJACENT_GAP, "")
+    .replace(/\.?…\.?/g, GAP);
+
+/**
+ * Whether a label could be a string in full, or with something in place of each ellipsis.
+ * @param {string} label
+ * @param {string} text
+ */
+export function couldStandFor(label, text) {
+  const [start, ...pieces] = label.split(GAP);
+  const end = pieces.pop();
+  if (end === undefined) return label === text;
+  if (!text.startsWith(start) || !text.endsWith(end)) return false;
+
+  let reached = start.length;
+  for (const piece of pieces) {
+    const found = text.indexOf(piece, reached + 1);
+    if (found < 0) return false;
+    reached = found + piece.length;
+  }
+  return reached < text.length - end.length;
+}
+
+/** Returns a command's fields, or null for any other text. */
+const parse = cached((text) => {
+  const match = PAIRS.test(text) ? null : COMMANDS.map((pattern) => pattern.exec(text)).find(Boolean);
+  return match ? /** @type {Fields} */ ({ ...match.groups, value: text.slice(match[0].length) }) : null;
 });
 
-/** @param {string} text */
-function split(text) {
-  const isLong = (/** @type {string} */ word) => textWidth(word, 1) > MAX_WORD;
+/**
+ * Returns the keys that some commands name.
+ * @param {string[]} commands
+ */
+export const keysOf = (commands) => [...new Set(commands.flatMap((command) => parse(command)?.key ?? []))];
 
-  return text
-    .split(WORD_START)
-    .flatMap((word) => (isLong(word) ? word.split(/(?<=[_-])(?![_-])/) : word))
-    .flatMap((word) => (isLong(word) ? piecesOf(lettersOf(word)) : word));
-}
-
-/** @param {string[]} letters */
-function piecesOf(letters) {
-  const length = Math.ceil(letters.length / PIECE);
-  return Array.from({ length }, (_, n) => letters.slice(n * PIECE, (n + 1) * PIECE).join(""));
+/**
+ * Splits a command, or a label that starts with one of the run's keys, as `key→value` does.
+ * @param {string} text
+ * @param {string[]} keys
+ * @returns {Fields}
+ */
+export function fieldsOf(text, keys) {
+  const [key, sign = "", ...rest] = text.split(/(→)/);
+  if (keys.includes(key)) return { verb: "", key, sign, value: rest.join("") };
+  return parse(text) ?? { verb: "", key: "", sign: "", value: text };
 }
 
 /**
- * Returns a function that leaves out the words of a command that don't fit a width. Similar commands lose the same
- * words. A result is wider than that if its value and the words that tell it apart need more.
- * @param {string[]} together the commands that appear together
- * @param {number} room in ems
- * @param {string[]} [elsewhere] other commands, from which those are also told apart if there is room
- * @returns {(text: string) => string} takes one of `together`
+ * Returns a key's short form. Keys that line up word for word lose the same words, so that they can be compared.
+ * @param {string} key
+ * @param {string[]} keys the run's keys
  */
-export function wordCutter(together, room, elsewhere = []) {
-  const [all, others] = [together, elsewhere].map((texts) => [...new Set(texts)].sort().map(wordsOf));
-  /** @type {Map<string, string>} */
-  const labels = new Map();
-
-  return (text) => {
-    if (!labels.has(text)) {
-      const own = wordsOf(text);
-      const family = all.filter((one) => one.text === text || (isSimilar(own, one) && !labels.has(one.text)));
-      const relatives = others.filter((one) => isSimilar(own, one));
-      const fits = family.every((one) => textWidth(one.text, 1) <= room);
-      const kept = fits ? null : wordsToKeep(family, room, all, relatives);
-      for (const one of family) labels.set(one.text, kept ? labelOf(one, kept) : one.text);
-    }
-    return labels.get(text) ?? text;
-  };
+export function shortKey(key, keys) {
+  const own = wordsOf(key);
+  /** @param {string[]} words */
+  const linesUp = (words) => words.length === own.length && words.some((word, n) => word === own[n]);
+  const family = keys.filter((other) => linesUp(wordsOf(other)));
+  return family.length > 0 ? narrower(key, formOf(key, wordsToKeep(family, keys))) : key;
 }
 
-/**
- * @param {Words[]} family similar commands
- * @param {number} room
- * @param {Words[]} all the commands that they must differ from
- * @param {Words[]} relatives the similar commands elsewhere
- */
-function wordsToKeep(family, room, all, relatives) {
-  const last = family[0].key.length - 1;
-  const telling = [...family, ...relatives].flatMap((other) => differences(family[0], other));
-  const wanted = distinct([...distinct(telling).slice(0, MAX_DIFFERENCES), ["key", last], ["key", 0]]);
+/** Returns the indexes of the words that a family keeps. It loses them from the front, unless that makes one unclear. */
+const wordsToKeep = cachedLists((family, keys) => {
+  /** @type {(key: string, form: string) => boolean} */
+  const isClear = (key, form) => keys.every((other) => other === key || !couldStandFor(form, other));
 
-  const kept = essentials(family, all);
-  if (!kept.some(isInKey)) kept.push(...wanted.filter(isInKey).slice(0, 1));
-
-  /** @param {Position[]} positions */
-  const widthWith = (positions) => Math.max(...family.map((one) => textWidth(labelOf(one, positions), 1)));
-  const limit = Math.max(room, widthWith(kept));
-  /** @param {Position} position */
-  const keepIfItFits = (position) => {
-    if (kept.some((one) => one.join() === position.join())) return true;
-
-    const fits = widthWith([...kept, position]) <= limit;
-    if (fits) kept.push(position);
-    return fits;
-  };
-  wanted.forEach(keepIfItFits);
-
-  // The rest only fills the room. It stops at the first word that doesn't fit, because each gap is harder to read.
-  const longestValue = Math.max(...family.map(({ value }) => value.length));
-  for (let index = last; index > 0; index -= 1) if (!keepIfItFits(["key", index])) break;
-  for (let index = 1; index < longestValue; index += 1) if (!keepIfItFits(["value", index])) break;
+  let kept = [...wordsOf(family[0]).keys()];
+  for (const index of kept) {
+    const fewer = kept.filter((n) => n !== index);
+    if (fewer.length > 0 && family.every((key) => isClear(key, formOf(key, fewer)))) kept = fewer;
+  }
   return kept;
-}
+});
+
+/** @type {(key: string, kept: number[]) => string} */
+const formOf = (key, kept) => joined(wordsOf(key).map((word, n) => (kept.includes(n) ? word : gapFor(word))));
 
 /**
- * Whether two commands' keys line up word for word.
- * @param {Words} one
- * @param {Words} other
+ * Returns a string's shortened form, unless its ellipses take more room than they save.
+ * @param {string} text
+ * @param {string} form
  */
-function isSimilar({ key }, other) {
-  return key.length === other.key.length && key.some((word, n) => word === other.key[n]);
-}
-
-/**
- * Returns the words that a family of commands never loses: the start of the value, and the first word of the key and
- * of the value in which each differs from each related command.
- * @param {Words[]} family
- * @param {Words[]} all
- * @returns {Position[]}
- */
-function essentials(family, all) {
-  // A command whose key has no word in common with these can't be mistaken for them.
-  const words = new Set(family.flatMap(({ key }) => key));
-  const related = all.filter(({ key }) => key.some((word) => words.has(word)));
-
-  const firsts = FIELDS.flatMap((field) => {
-    const indexes = new Set();
-    for (const one of family)
-      for (const other of related) indexes.add(one[field].findIndex((word, n) => word !== other[field][n]));
-    return [...indexes]
-      .filter((index) => index >= 0)
-      .map((index) => /** @type {Position} */ ([field, index]));
-  });
-  return [["value", 0], ...firsts];
-}
-
-/**
- * Returns the positions of a command's words that another doesn't have there, in order.
- * @param {Words} one
- * @param {Words} other
- * @returns {Position[]}
- */
-function differences(one, other) {
-  /** @type {Position[]} */
-  const found = [];
-  for (const field of FIELDS)
-    for (const [n, word] of one[field].entries()) if (word !== other[field][n]) found.push([field, n]);
-  return found;
-}
-
-/** @param {Position} position */
-const isInKey = ([field]) => field === "key";
-
-/** @param {Position[]} positions */
-const distinct = (positions) => [...new Map(positions.map((one) => [one.join(), one])).values()];
-
-/**
- * Returns a command with an ellipsis for each run of words that isn't kept.
- * @param {Words} words
- * @param {Position[]} kept
- */
-function labelOf(words, kept) {
-  const fields = FIELDS.map((field) => {
-    const indexes = new Set(kept.filter(([own]) => own === field).map(([, index]) => index));
-    return words[field].map((word, n, { length }) => {
-      if (indexes.has(n)) return word;
-      if (n === length - 1) return "…";
-      return indexes.has(n + 1) ? `…${WORD_END.exec(word)?.[0]}` : "";
-    });
-  });
-  return words.verb + fields.flat().join("");
-}
+export const narrower = (text, form) => (textWidth(form, 1) < textWidth(text, 1) ? form : text);

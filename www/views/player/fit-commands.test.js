@@ -78,10 +78,23 @@ test("commands are whole if they fit, and are otherwise cut alike, keeping what 
 
 const balanceOf = (tenant, name) => `accounts/tenant-${tenant}/customers/${name}/balance=100`;
 
-test("a difference from a command elsewhere in the run only gets the room that is left", () => {
+test("a key has the same short form whatever the room, and whichever of the run's keys the sentence has", () => {
   const [alice, bobby, third] = [balanceOf(1, "alice"), balanceOf(1, "bobby"), balanceOf(2, "alice")];
-  expect(labelsOf([alice, bobby], 9, [third])).toEqual(["…/alice/…=100", "…/bobby/…=100"]);
+  expect(labelsOf([alice, bobby], 9, [third])).toEqual([
+    "…/tenant-1/…/alice/…=100",
+    "…/tenant-1/…/bobby/…=100",
+  ]);
   expect(labelsOf([alice], 21, [bobby, third])).toEqual(["…/tenant-1/…/alice/…=100"]);
+});
+
+test("a command is whole if its sentence has enough lines, even if it's wider than one of them", () => {
+  const parts = [
+    { kind: "entry", text: "flags/checkout/new-cart=on", state: null },
+    { kind: "plain", text: " is committed." },
+  ];
+  const labelIn = (width, lines) => fitCommands(parts, { width, lines })[0].text;
+  expect([labelIn(15, 1), labelIn(10, 2)]).toEqual(["…/new-cart=on", "…/new-cart=on"]);
+  expect([labelIn(15, 2), labelIn(10, 3)]).toEqual([parts[0].text, parts[0].text]);
 });
 
 test("other operations keep their verb and their values", () => {
