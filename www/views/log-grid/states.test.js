@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Run, toScriptEnd } from "../../../tests/javascript/engines.js";
+import { NO_MENTIONS } from "./mentions.js";
 import { gridOf, haveSameLogs } from "./model.js";
 import { reserveFor } from "./reserve.js";
 import { rowsOf } from "./rows.js";
@@ -73,4 +74,22 @@ test("after the key that was touched last come those that the servers disagree o
   const moment = played(["set a=0", "set balance=100", "set y=0"].map(submit));
   moment.frame.nodes[0].store = { a: "1", balance: "100", y: "0" };
   expect(statesOf(rowsOf(moment.frame, [], ""), moment.frame).keys).toEqual(["y", "a", "balance"]);
+});
+
+test.each([
+  ["services/payments/settlement/locks/nightly/holder", "worker-17"],
+  ["x", "abcdefghij".repeat(6)],
+])("one long command leaves room for the other entries and the state: %s", (key, value) => {
+  const moment = played(["set x=1", "set x=2", `set ${key}=${value}`].map(submit));
+  const mentions = { ...NO_MENTIONS, commands: [`${key}=${value}`] };
+
+  for (let width = 420; width < 1000; width += 20) {
+    const { rows, values } = gridOf({ ...moment, mentions, width });
+    expect(
+      rows[0].cells.map(({ text }) => text),
+      `at ${width}`,
+    ).toEqual(expect.arrayContaining(["x=1", "x=2"]));
+    expect(values, `at ${width}`).toHaveLength(1);
+    expect(rows[0].values[0].text, `at ${width}`).toContain(value.slice(0, 3));
+  }
 });
