@@ -5,6 +5,7 @@ import {
   clock,
   expectRefusal,
   menuItem,
+  open,
   openSandbox,
   playbackButton,
   server,
@@ -15,6 +16,7 @@ import {
   submitCommand,
   useTool,
 } from "../support/cluster.js";
+import { playUntil, runElement } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 test("dragging along the track moves the playhead", async ({ page }) => {
@@ -150,4 +152,18 @@ test("a focused message keeps its focus ring wherever the mouse is", async ({ pa
   await message.focus();
   await server(page, "n3").hover();
   await expect(message.locator(".ring")).toHaveCSS("stroke-width", "2.5px");
+});
+
+test("a headline with room shows a long command in full", async ({ page }) => {
+  const command = "flags/checkout/new-cart=on";
+  await page.setViewportSize({ width: 1920, height: 960 });
+  await open(page);
+  await runElement(page).evaluate(
+    ({ player }, line) => player.move((cursor) => cursor.act(["act", [line]])),
+    `submit c1 set ${command}`,
+  );
+
+  const chip = page.locator("playground-story [part=title] .chip", { hasText: "=on" });
+  await playUntil(page, () => chip.isVisible());
+  await expect(chip).toHaveText(command);
 });
