@@ -116,11 +116,19 @@ fn menu_line(run: &dyn playground::Run, client: &str, label: &str) -> String {
 }
 
 #[test]
-fn the_next_write_has_the_last_key_and_a_new_value() {
+fn the_next_write_has_the_last_key_and_another_value() {
     for (script, write, increment) in [
         ("", "set x=1", "incr n"),
         ("submit c1 x=4\nsubmit c2 x=2\nsubmit c1 get y", "set x=5", "incr x"),
-        ("preset n1 term 1 vote n1 log 1[set x=7]\npreset n2 term 1 vote n1", "set x=8", "incr n"),
+        ("preset n1 term 1 vote n1 log 1[set x=7]\npreset n2 term 1 vote n1", "set x=8", "incr x"),
+        (
+            "preset n1 term 1 vote n1 log 1[set f=off] 1[set f=on]\npreset n2 term 1 vote n1",
+            "set f=off",
+            "incr n",
+        ),
+        ("submit c1 f=off\nsubmit c1 g=up\nsubmit c1 f=on\nsubmit c1 f=on", "set f=off", "incr n"),
+        ("submit c1 f=red\nsubmit c1 f=amber\nsubmit c1 f=green\nsubmit c1 f=red", "set f=amber", "incr n"),
+        ("submit c1 x=3\nsubmit c1 x=A", "set x=4", "incr n"),
         ("submit c1 x=A", "set x=1", "incr n"),
         ("submit c1 x=9\nsubmit c2 cas a/lock worker-1 worker-2", "set a/lock=worker-3", "incr n"),
         ("submit c1 \"my key\"=v009", "set \"my key\"=v010", "incr n"),
