@@ -22,7 +22,7 @@ const AGAIN = svg`<path d="M2.5 2.5v4h4M2.8 6.3A5.6 5.6 0 1 1 2.9 10"></path>`;
 export function liveContent(figure, content) {
   return {
     ...content,
-    ...(content.tone ? violationOf(figure, content) : detailOf(figure)),
+    ...(content.tone ? violationOf(figure, content) : detailOf(figure, content)),
     verdict: null,
     answers: [],
     lastAction: "",
@@ -50,9 +50,11 @@ function violationOf({ player }, { tone, text, stateOfCommand }) {
 /**
  * Returns what goes below the headline's title.
  * @param {Figure} figure
+ * @param {Content} content
  * @returns {Partial<Content>}
  */
-function detailOf({ live, player, shown }) {
+function detailOf(figure, content) {
+  const { live, player, shown } = figure;
   const { frame, state } = player;
   const { card } = live.stepper;
   const sentences = FeedSource.of(player).feed?.headline.sentences;
@@ -60,8 +62,20 @@ function detailOf({ live, player, shown }) {
 
   if (state === "started" || live.results.isResting) return { detail: "", sentences };
   if (live.isAtStart) return { detail: hasPicture(shown.parts) ? `${INVITATION} ${CRASH}` : INVITATION };
-  if (!card) return {};
+  if (!card) return inSentences(figure, content);
   return { detail: !card.earlier && frame.told?.position === card.position ? frame.told.text : card.title };
+}
+
+/**
+ * Splits a headline's details, and the event that may follow them, into sentences that a small band can leave out.
+ * @param {Figure} figure
+ * @param {Content} content
+ * @returns {Partial<Content>}
+ */
+export function inSentences({ player }, { detail }) {
+  const headline = FeedSource.of(player).feed?.headline;
+  if (!headline || typeof detail === "string") return {};
+  return { detail: "", sentences: [...headline.sentences, detail.slice(headline.body.length)] };
 }
 
 /**

@@ -56,6 +56,7 @@ export const METHODS = {
 export const OWN_METHODS = [
   "play",
   "halt",
+  "playToResult",
   "fromText",
   "fromLink",
   "next",

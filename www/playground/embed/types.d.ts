@@ -20,6 +20,8 @@ export type Asked = {
   /** Starts and stops playback. */
   play(): Promise<void>;
   halt(): Promise<void>;
+  /** Plays to the result of the actions so far, as the figure's buttons do. Resolves to false if it's interrupted. */
+  playToResult(): Promise<boolean>;
   /** Plays to the next step and resolves there. Resolves to false if there is none. */
   next(): Promise<boolean>;
   /** Jumps to the previous step. Resolves to false if there is none. */
