@@ -11,6 +11,8 @@ import { menuItem } from "../../ui/menu-item.js";
 import { nameOf, templateWithNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { textWidth } from "../../views/draw/labels.js";
+import { wordForms } from "../../views/draw/shorten.js";
+import { commandsIn } from "../../views/player/commands.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
 import { clientFor, isMinoritysTurn, leaderMinority, reachableServer, sidesToWriteTo } from "./partitions.js";
@@ -194,7 +196,8 @@ export class Toolbar extends BaseElement {
         </button>`;
     });
     const label = `Submit ${this.shortCommand}`;
-    const [key, value] = this.shortCommand.split(/(=.*)/);
+    const [short] = wordForms(this.shortCommand, this.frame ? commandsIn(this.frame) : []);
+    const [key, value] = short.split(/(=.*)/);
     const isLong = this.shortCommand.length > MAX_INLINE_COMMAND;
     const twoLines = html`<span>Submit</span> <small class="pair"><span>${key}</span><span>${value}</span></small>`;
     const whole = html`

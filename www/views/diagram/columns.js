@@ -78,7 +78,7 @@ export function boxOf(label, diagram, leftOf) {
   const aside = shortened(label.aside ?? "", (room - chipsWidth) / 2, SIZE);
   const asideWidth = aside ? textWidth(` ${aside}`, SMALL) : 0;
   const whole = withNames(label.text, info);
-  const short = shortened(whole, (room - chipsWidth - asideWidth) / BOLD, SIZE);
+  const short = shortened(whole, (room - chipsWidth - asideWidth) / BOLD, SIZE, commands);
   const text = short === whole ? whole : (label.brief ?? short);
 
   // The indexes in the text matter more than a second chip.

@@ -151,7 +151,7 @@ export function renderTicks({ width }, ticks, bottom = LABELS + 1) {
   const placed = placeLabels(ticks, width, ({ label, room = width }) =>
     Math.min(room, textWidth(label, FONT)),
   );
-  const labels = placed.flatMap(({ label, left }) => (left === null ? [] : label));
+  const labels = ticks.map(({ label }) => label);
 
   return placed.map(
     ({ x, label, className, left, room = width }) => svg`
