@@ -6,7 +6,7 @@ import { FREE } from "../../content/titles.js";
 import { html, nothing, svg } from "../../ui/element.js";
 import { FeedSource } from "../../views/player/feed-source.js";
 import { hasHeadline } from "../../views/player/headline.js";
-import { liveContent } from "./live-band.js";
+import { inSentences, liveContent } from "./live-band.js";
 
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { Figure } from "./figure.js" */
@@ -81,7 +81,8 @@ export function bandContent(figure, content) {
   const links = content.links.map((link) =>
     isLeft && link.kind === "return" ? { ...link, words: `Back to step ${story.now + 1}` } : link,
   );
-  return { ...content, links, offer: steps.followsEvents ? offerOfEvents(figure) : content.offer };
+  const offer = steps.followsEvents ? offerOfEvents(figure) : content.offer;
+  return { ...content, ...(steps.hasLeftSteps && inSentences(figure, content)), links, offer };
 }
 
 /**
