@@ -3,7 +3,7 @@
 //! The checker never reads a protocol's own fields. Instead, nodes report what they do in a shared
 //! vocabulary, so one implementation of each invariant serves every protocol.
 
-use crate::{ClientId, Index, Members, NodeId, Term};
+use crate::{ClientId, Command, Index, Members, NodeId, NodeSet, Term};
 
 /// A state change that a node reports as it happens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -116,6 +116,37 @@ pub enum Fact {
         /// The hash of the log up to that index. With slots, the hash of the state machine.
         hash: u64,
     },
+    /// The node checked that it may answer a read or a sync that bypasses the log. This is only for display.
+    Read {
+        /// The client that sent the request.
+        client: ClientId,
+        /// The client's sequence number for the request.
+        seq: u32,
+        /// How far the check has got.
+        check: ReadCheck,
+    },
+}
+
+/// A step towards answering a read that bypasses the log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReadCheck {
+    /// The messages that the leader sends in this step ask whether it still leads. These servers have said so already.
+    Asking(NodeSet),
+    /// The leader answers, because these servers have confirmed that it still leads.
+    Confirmed(NodeSet),
+    /// The leader doesn't ask, because it holds a lease.
+    Leased,
+    /// The node asks this leader for everything that has been committed.
+    Syncing(NodeId),
+    /// The node answers, because it has caught up with this leader, which may be itself.
+    Synced(NodeId),
+}
+
+impl Fact {
+    /// Returns the fact that a request has got as far as `check`.
+    pub fn read(request: &Command, check: ReadCheck) -> Fact {
+        Fact::Read { client: request.client(), seq: request.seq(), check }
+    }
 }
 
 /// The state that must be on the sender's disk before a message may be sent.

@@ -56,6 +56,7 @@ impl Raft {
         narrate::heartbeat_due(fx);
         self.restart_heartbeat_timer(fx);
         self.ask_for_lease(now);
+        self.report_unconfirmed_read(fx);
         self.send_heartbeats(fx);
     }
 

@@ -9,7 +9,7 @@ use crate::options::lease::Lease;
 use crate::rules::{CommitBeforeReads, ConfirmLeadershipBeforeReads, HeartbeatsAfterTheRead, ReadUnderLease};
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Answer, Command, Index, NodeId, NodeSet, Time, majority, reached_by};
+use protocol::{Answer, Command, Fact, Index, NodeId, NodeSet, ReadCheck, Time, majority, reached_by};
 use std::collections::VecDeque;
 
 /// The `reads` option: how a leader answers reads.
@@ -80,7 +80,24 @@ impl Raft {
         if let Role::Leader(leader) = &mut self.role {
             leader.reads.waiting.push_back(Read { command: command.clone(), read_index, round });
         }
+        if round > 0 {
+            self.report_unconfirmed_read(fx);
+        }
         self.answer_reads(fx);
+    }
+
+    /// Reports that the heartbeats of this step are for a read, if one is waiting for confirmation.
+    pub(crate) fn report_unconfirmed_read(&self, fx: &mut Fx) {
+        let Role::Leader(leader) = &self.role else { return };
+        if let Some(read) = leader.reads.waiting.back().filter(|read| read.round > self.confirmed_round()) {
+            fx.fact(|| Fact::read(&read.command, ReadCheck::Asking(self.confirmers(read.round))));
+        }
+    }
+
+    /// Returns the servers that have acknowledged a heartbeat round or a later one, including the leader.
+    fn confirmers(&self, round: u32) -> NodeSet {
+        let Role::Leader(leader) = &self.role else { return NodeSet::default() };
+        NodeSet::of(self.others().filter(|node| leader.reads.answered[node.slot()] >= round)).with(self.id)
     }
 
     /// Steps 1 and 2: returns the index that must be applied before the read is answered, normally the commit
@@ -107,6 +124,7 @@ impl Raft {
         let client = command.client();
         if self.has_lease(now) {
             fx.note(ReadUnderLease { client });
+            fx.fact(|| Fact::read(command, ReadCheck::Leased));
             return 0;
         }
         if !fx.obeys(ConfirmLeadershipBeforeReads { client }) {
@@ -173,6 +191,9 @@ impl Raft {
         while let Role::Leader(leader) = &mut self.role
             && let Some(read) = leader.reads.waiting.pop_front_if(is_ready)
         {
+            if read.round > 0 {
+                fx.fact(|| Fact::read(&read.command, ReadCheck::Confirmed(self.confirmers(read.round))));
+            }
             self.answer_read(&read.command, fx);
         }
     }

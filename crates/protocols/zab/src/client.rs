@@ -10,7 +10,7 @@ use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::rules::{RefuseClientsAhead, ServeAfterUptodate, SyncAsksTheLeader, SyncBeforeRead};
 use crate::without;
-use protocol::{Answer, ClientId, Command, Content, NodeId, Op};
+use protocol::{Answer, ClientId, Command, Content, Fact, NodeId, Op, ReadCheck};
 
 /// A client waiting for its write to be delivered on this server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -131,6 +131,7 @@ impl Zab {
             Role::Following(following) => {
                 let leader = following.leader;
                 if let Some(epoch) = following.epoch {
+                    fx.fact(|| Fact::read(&command, ReadCheck::Syncing(leader)));
                     following.unsynced.push_back(command);
                     fx.send(leader, self.message_to(leader, Packet::Sync { epoch }));
                 }
@@ -147,6 +148,12 @@ impl Zab {
     fn answer_locally(&self, command: &Command, fx: &mut Fx) {
         let (reply, _) = command.op().run(self.state_machine.value(command.op().key()));
         self.reply(command.client(), command.seq(), Answer::Done(reply), fx);
+    }
+
+    /// Answers a read or sync that has waited for a leader.
+    fn answer_synced(&self, command: &Command, leader: NodeId, fx: &mut Fx) {
+        fx.fact(|| Fact::read(command, ReadCheck::Synced(leader)));
+        self.answer_locally(command, fx);
     }
 
     /// Handles SYNC on the leader. The reply is sent once all current proposals have been committed.
@@ -167,7 +174,7 @@ impl Zab {
         {
             match request {
                 SyncRequest::Learner(node) => fx.send(node, self.message_to(node, Packet::Sync { epoch })),
-                SyncRequest::Client(command) => self.answer_locally(&command, fx),
+                SyncRequest::Client(command) => self.answer_synced(&command, self.id, fx),
             }
         }
     }
@@ -178,7 +185,8 @@ impl Zab {
         if let Role::Following(following) = &mut self.role
             && let Some(command) = following.unsynced.pop_front()
         {
-            self.answer_locally(&command, fx);
+            let leader = following.leader;
+            self.answer_synced(&command, leader, fx);
         }
     }
 

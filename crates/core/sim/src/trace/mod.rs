@@ -12,6 +12,6 @@ mod series;
 mod window;
 
 pub use recorder::Trace;
-pub use rows::{LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
+pub use rows::{ForRead, LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
 pub use series::Series;
 pub use window::{Scale, Window};

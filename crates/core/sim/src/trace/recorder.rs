@@ -4,12 +4,12 @@
 //! that playback can skip routine traffic, and updates the run's fingerprint.
 
 use super::colours::TermColours;
-use super::rows::{LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
+use super::rows::{ForRead, LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
 use super::series::Series;
 use crate::{Addr, Body, Event, Fate, Flight, Loss, Sim, Watch, What};
 use protocol::{
     Answer, Digest, Durable, Fact, Firing, Grade, Index, Message, NodeId, Observer, Protocol, ProtocolSpec,
-    RoleKind, Status, Term, Time, Verdict,
+    ReadCheck, RoleKind, Status, Term, Time, Verdict,
 };
 use std::ops::Range;
 
@@ -51,6 +51,9 @@ pub struct Trace {
     sent_any: bool,
     /// Whether the current event delivers routine keep-alive traffic.
     is_heartbeat: bool,
+    /// The message that the current event delivers, and the last check for a read that it has reported.
+    cause: Option<MessageRow>,
+    read_check: Option<ReadCheck>,
     position: u32,
     at: Time,
     lane_states: Vec<LaneState>,
@@ -85,6 +88,8 @@ impl Trace {
             grade: Grade::Routine,
             sent_any: false,
             is_heartbeat: false,
+            cause: None,
+            read_check: None,
             position: 0,
             at: Time(0),
             lane_states: (0..servers).map(|_| LaneState::default()).collect(),
@@ -196,6 +201,17 @@ impl Trace {
         let same = |row: &&MessageRow| (row.from, row.to, row.kind) == (from, to, kind);
         message.is_routine()
             && self.messages.iter().rev().take(LOOK_BACK).find(same).is_some_and(|row| row.term == term)
+    }
+
+    /// Returns what a message that is sent in the current event does for a read.
+    fn part_in_read<M>(&self, body: &Body<M>) -> Option<ForRead> {
+        let is_asked = self.cause.is_some_and(|cause| cause.for_read == Some(ForRead::Question));
+        match (body, self.read_check) {
+            (Body::Protocol(_), Some(ReadCheck::Asking(_))) => Some(ForRead::Question),
+            (Body::Protocol(_), _) if is_asked => Some(ForRead::Reply),
+            (Body::Reply { .. }, Some(ReadCheck::Leased)) => Some(ForRead::Lease),
+            _ => None,
+        }
     }
 
     fn mark(&mut self, lane: u8, kind: MarkKind, value: u64) {
@@ -327,6 +343,7 @@ impl Observer for Trace {
                 let lane = node.0 - 1;
                 self.quorums.push(Quorum { position, lane, index, servers, members: None });
             }
+            Fact::Read { check, .. } => self.read_check = Some(check),
             Fact::TermAdopted { term } => self.colour_term(term),
             Fact::Appended { term, .. } => {
                 self.colour_term(term);
@@ -349,6 +366,8 @@ impl<P: Protocol> Watch<P> for Trace {
         self.grade = Grade::Routine;
         self.sent_any = false;
         self.is_heartbeat = false;
+        self.cause = None;
+        self.read_check = None;
 
         self.records.push(Record {
             at: event.at,
@@ -394,6 +413,10 @@ impl<P: Protocol> Watch<P> for Trace {
             Body::Reply { .. } => (MessageRow::REPLY, true, false, Term::default()),
         };
 
+        // The round that a read starts is news, but the heartbeats that repeat its question aren't.
+        let for_read = self.part_in_read(&flight.body);
+        let routine = routine && (for_read.is_none() || self.cause.is_none_or(|cause| cause.routine));
+
         self.colour_term(term);
         self.sent_any = true;
         if let Body::Reply { seq, answer, .. } = &flight.body {
@@ -407,6 +430,7 @@ impl<P: Protocol> Watch<P> for Trace {
             reply,
             routine,
             refusal,
+            for_read,
             term,
             sent_at: flight.sent_at,
             sent_in: self.position,
@@ -424,6 +448,7 @@ impl<P: Protocol> Watch<P> for Trace {
         let row = &mut self.messages[flight.id as usize];
         row.end = Some((at, position, fate));
         let routine = row.routine;
+        self.cause = (fate == Fate::Delivered).then_some(*row);
         self.is_heartbeat |= routine;
 
         // It isn't worth pointing out that a crashed server receives nothing.

@@ -39,6 +39,8 @@ pub struct MessageRow {
     pub routine: bool,
     /// Whether this is a negative reply.
     pub refusal: bool,
+    /// What the message does for a read that bypasses the log, if anything.
+    pub for_read: Option<ForRead>,
     /// The message's term.
     pub term: Term,
     /// When the message was sent.
@@ -47,6 +49,17 @@ pub struct MessageRow {
     pub sent_in: u32,
     /// The time, event and outcome of its delivery or loss, or `None` while it is in flight.
     pub end: Option<(Time, u32, Fate)>,
+}
+
+/// The part that a message plays in a read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ForRead {
+    /// It asks whether its sender is still the leader.
+    Question,
+    /// It's the reply to such a question.
+    Reply,
+    /// It answers a client on the strength of a lease.
+    Lease,
 }
 
 impl MessageRow {

@@ -27,6 +27,7 @@ pub(super) static TOPICS: &[(Topic, RuleId)] = &[
     (Topic::SnapshotChunk, rules::SEND_SNAPSHOT),
     (Topic::CatchUp, rules::RESEND_UNTIL_STORED),
     (Topic::Repair, rules::SEND_LOST_ENTRIES_AGAIN),
+    (Topic::ReadCheck, rules::CONFIRM_LEADERSHIP_BEFORE_READS),
     (Topic::Retry, rules::RUN_EACH_COMMAND_ONCE),
     (Topic::UnknownOutcome, rules::UNKNOWN_IS_NOT_FAILED),
     (Topic::Rejection, rules::REDIRECT_WITH_HINT),

@@ -84,6 +84,7 @@ impl Recorder for Collector {
                 | Fact::Holds { .. }
                 | Fact::Committed { .. }
                 | Fact::Counted { .. }
+                | Fact::Read { .. }
                 | Fact::TermAdopted { .. }
         ) {
             self.reports.push(Report { event: self.event, node, fact });

@@ -10,7 +10,7 @@ use crate::play::recorder::{RecordTo, Recorder};
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
 use protocol::{FactView, Grade, Index, NodeId, PeerView, ProtocolSpec, Status, Term, Time, Topic, Verdict};
-use sim::{Addr, Event, Fate, Kind, MessageRow, Operation, Trace, What};
+use sim::{Addr, Event, Fate, Kind, MessageRow, Operation, What};
 
 /// An event only counts as a repeat of one that is at most this many events earlier.
 const MEMORY: u32 = 400;
@@ -137,7 +137,7 @@ impl Novelty {
         let has_result = is_notable || is_request || is_answered || brings_entries;
 
         // Whoever gets the same answer from one server after another learns nothing new. Each vote has its own reason.
-        let is_replication = message.routine || content.last_entry.is_some();
+        let is_replication = message.routine || message.for_read.is_some() || content.last_entry.is_some();
         let ends = match (from, to) {
             (client @ Addr::Client(_), _) | (_, client @ Addr::Client(_)) => [client; 2],
             _ if content.is_refusal => {
@@ -148,20 +148,10 @@ impl Novelty {
         };
 
         let outcome = Outcome::Delivered { ends, term: message.term, content, sent: seen.sent };
-        (has_result && self.outcomes.insert(outcome, event)) || confirms_read(trace, message)
+        // A leader counts the replies to a read's round before it answers.
+        let confirms_read = message.for_read.is_some() && !message.routine;
+        (has_result && self.outcomes.insert(outcome, event)) || confirms_read
     }
-}
-
-/// Whether a message is a heartbeat that a client's request caused, or the reply to one. A leader counts those replies
-/// before it answers a read.
-fn confirms_read(trace: &Trace, message: &MessageRow) -> bool {
-    let cause = |message: &MessageRow| match trace.records[message.sent_in as usize].what {
-        What::Delivered(id) => Some(&trace.messages[id as usize]),
-        _ => None,
-    };
-
-    let heartbeat = if message.reply { cause(message) } else { Some(message) };
-    heartbeat.filter(|sent| sent.routine).and_then(cause).is_some_and(|it| it.kind == MessageRow::REQUEST)
 }
 
 /// The state of a running server, apart from its timers.
