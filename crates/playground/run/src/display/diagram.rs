@@ -3,6 +3,7 @@
 use crate::display::draw::role_kind;
 use crate::display::looks::Spotlight;
 use crate::display::messages::MessageContext;
+use crate::explain::impact::is_wrong;
 use crate::frame::{
     ActionInfo, CutView, DiagramEvent, DiagramEvents, DiagramServer, LookView, TermView, chip,
 };
@@ -184,12 +185,23 @@ fn next_event(session: &RunSession, runner: &mut ScriptRunner, servers: &mut [Be
     event.sent = sent.map(|one| context(session, runner).past(&one.message)).collect();
     event.servers = changed_servers(cluster, servers);
     event.network = (cluster.cuts() != cuts).then(|| network(cluster));
+    event.is_wrong_reply = has_wrong_reply(runner, event.place.as_deref(), index);
 
     let action = session.action_in(index).filter(|action| action.refused.is_empty());
     event.action = action.map(|action| action.text.clone());
     event.action_info = action.map(|past| ActionInfo::of(&past.action));
     event.step = pass_story_lines(session, runner);
     event
+}
+
+/// Whether the event that has just been played at `place` gave a client a reply that can't be right.
+fn has_wrong_reply(runner: &ScriptRunner, place: Option<&str>, event: u32) -> bool {
+    let violations: Vec<_> = runner.checker.violations().iter().collect();
+    let clients = runner.cluster.clients().iter();
+    let clients = clients.filter(|client| !violations.is_empty() && place == Some(&client.id.to_string()));
+    let ended =
+        clients.flat_map(|client| client.operations.iter().rev()).find(|one| one.ended_in == Some(event));
+    ended.is_some_and(|operation| is_wrong(operation, &violations, &*runner.cluster))
 }
 
 impl Recorder for DiagramEvent {

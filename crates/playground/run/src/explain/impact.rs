@@ -13,6 +13,7 @@ mod inner;
 mod replies;
 
 pub(crate) use inner::inner_sentences;
+pub(crate) use replies::is_wrong;
 
 use crate::explain::words::{
     capitalise, cell_content, client_name, content, name_of, saved, stored, stored_text,

@@ -59,6 +59,10 @@ pub struct DiagramEvent {
     pub network: Option<(Vec<CutView>, Vec<Vec<String>>)>,
     /// True if the client at `place` stopped waiting for a reply.
     pub gives_up: bool,
+    /// True if the message that arrived is a reply to a client that can't be right.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
+    pub is_wrong_reply: bool,
     /// If a step of the story follows, the IDs of the messages that it looks at.
     pub step: Option<Vec<u32>>,
 }

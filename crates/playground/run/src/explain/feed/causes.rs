@@ -62,7 +62,9 @@ fn topic(what: &Happening, quorums: Quorums) -> Option<Topic> {
         Happening::CaughtUp { how: CatchUp::Differs(..) | CatchUp::OwnLog, .. } => return None,
         Happening::CaughtUp { behind, .. } if behind.snapshot.is_some() => Topic::SnapshotChunk,
         Happening::CaughtUp { .. } => Topic::CatchUp,
+        Happening::Read { .. } => Topic::ReadCheck,
         Happening::SteppedDown { .. }
+        | Happening::Accepted { .. }
         | Happening::Acted(_)
         | Happening::Configured(_)
         | Happening::Departed { .. }
@@ -117,9 +119,10 @@ impl<'a> Why<'a> {
             Happening::Acted(_) | Happening::Configured(_) | Happening::Departed { .. } => {}
             Happening::Campaigned { node, start, .. } => self.campaign(*node, *start),
             Happening::LostLeader { nodes, leader } => self.lost_leader(*nodes, *leader),
-            Happening::CannotWin { node, reach, .. } | Happening::CannotCommit { node, reach, .. } => {
-                self.minority(*node, *reach);
-            }
+            Happening::CannotWin { node, reach, .. }
+            | Happening::CannotCommit { node, reach, .. }
+            | Happening::Read { node, stuck: Some(reach), .. } => self.minority(*node, *reach),
+            Happening::Read { .. } | Happening::Accepted { .. } => self.arrival(),
             Happening::SplitVote { term, votes } => self.split_vote(*term, votes),
             Happening::Denied { candidate, .. } => {
                 self.rule = self.fired_rule(Verdict::Refused).or(self.rule);
@@ -135,7 +138,7 @@ impl<'a> Why<'a> {
                 self.rule = self.fired_rule(Verdict::Refused).or(self.rule);
                 self.election_of(*sender, *term);
             }
-            Happening::Elected { node, term, votes } => self.elected(*node, *term, *votes),
+            Happening::Elected { node, term, votes, .. } => self.elected(*node, *term, *votes),
             Happening::Recovered { node, entry, found_on } => {
                 self.recovered(*node, entry, *found_on);
                 self.add_found(self.campaign_in(*node, entry.term));

@@ -1,9 +1,9 @@
-//! Follows the clients' requests, to report retries and outcomes.
+//! Follows the clients' requests, to report retries, outcomes and the checks before a read.
 
 use super::event::{Happening, Retry, RunPosition};
 use super::log::Entry;
 use super::{Context, Journal};
-use protocol::{Answer, Fact, Index, NodeId};
+use protocol::{Answer, Fact, Index, NodeId, NodeSet, ReadCheck};
 use sim::{Operation, Outcome, What};
 
 /// A client's most recent request.
@@ -33,6 +33,37 @@ impl Journal {
             {
                 attempt.executions += 1;
                 attempt.executed_at = index;
+            }
+        }
+    }
+
+    /// Reports the checks for the reads that clients are still waiting for.
+    pub(super) fn note_reads(&mut self, cx: &Context<'_>) {
+        for &(node, fact) in &cx.seen.facts {
+            let Fact::Read { client, seq, check } = fact else { continue };
+            let awaited = cx.cluster.clients()[client.slot()].busy_with().map(|read| &read.command);
+            let Some(command) = awaited.filter(|command| command.seq() == seq).cloned() else { continue };
+
+            let server = self.server(node);
+            let (servers, is_asking) = match check {
+                ReadCheck::Asking(servers) => (servers, true),
+                ReadCheck::Confirmed(servers) => (servers, false),
+                _ => (NodeSet::of([node]), false),
+            };
+            // Replies from servers that were reachable earlier may still complete a majority.
+            let is_stuck = is_asking && !server.copies(servers.union(server.reach)).is_quorum();
+            let stuck = is_stuck.then(|| server.contact());
+
+            // Every heartbeat repeats the question, which is only news once it has become hopeless.
+            let is_repeat = is_asking
+                && self.recent().any(|event| match &event.what {
+                    Happening::Read { node: by, command: read, stuck: earlier, .. } => {
+                        (*by, read) == (node, &command) && (stuck.is_none() || *earlier == stuck)
+                    }
+                    _ => false,
+                });
+            if !is_repeat {
+                self.push(Happening::Read { node, command, check, count: server.copies(servers), stuck });
             }
         }
     }

@@ -87,7 +87,8 @@ impl Journal {
         // With a rule off, a leader can move to a term that it never won.
         if role == RoleKind::Leading && (role != before.role || has_counted) {
             let votes = self.mandate(node, self.now.position).unwrap_or_default();
-            self.push(Happening::Elected { node, term, votes });
+            let proposal = self.own_proposal(cx, node, votes.servers);
+            self.push(Happening::Elected { node, term, votes, proposal });
             self.election.is_won |= term == self.election.term;
             if self.spec.slots {
                 self.note_recovery(cx, node, votes.servers);

@@ -2,8 +2,8 @@
 
 use super::log::Entry;
 use protocol::{
-    ClientId, Command, Denial, Firing, Index, MemberChange, Members, NodeId, NodeSet, Op, RuleId, Span, Term,
-    Time,
+    ClientId, Command, Denial, Firing, Index, MemberChange, Members, NodeId, NodeSet, Op, ReadCheck, RuleId,
+    Span, Term, Time,
 };
 use sim::{Addr, Outcome};
 
@@ -107,8 +107,11 @@ pub(crate) enum Happening {
     Denied { voters: NodeSet, candidate: NodeId, term: Term, reason: Denial },
     /// An acceptor refused a proposal, because it had promised a higher ballot.
     Refused { voter: NodeId, sender: NodeId, term: Term },
-    /// A server became the leader or, in single-decree Paxos, finished phase 1.
-    Elected { node: NodeId, term: Term, votes: Count },
+    /// A server became the leader or, in single-decree Paxos, finished phase 1. There, `proposal` is the value that it
+    /// proposed, unless it adopted one.
+    Elected { node: NodeId, term: Term, votes: Count, proposal: Option<Entry> },
+    /// In single-decree Paxos, a server accepted a value that isn't chosen yet. `acceptors` hold it in the same ballot.
+    Accepted { node: NodeId, entry: Entry, acceptors: NodeSet },
     /// A new leader proposed what phase 1 found in a slot, or a no-op for a gap.
     Recovered { node: NodeId, entry: Entry, found_on: NodeSet },
     /// A running server stopped leading `term` or, unless `led` is set, stopped trying to. `outsider` is the removed
@@ -134,6 +137,9 @@ pub(crate) enum Happening {
     },
     /// A server removed or replaced entries.
     Discarded(Discard),
+    /// A server checked that it may answer a read that bypasses the log. `count` has the servers that the check names.
+    /// `stuck` is set if a leader is asking, and can't hear from enough servers.
+    Read { node: NodeId, command: Command, check: ReadCheck, count: Count, stuck: Option<Reach> },
     /// A client sent its request again. `sent` is the moment of the previous attempt.
     Retried { command: Command, from: NodeId, to: NodeId, sent: RunPosition, attempt: u32, reason: Retry },
     /// A client got the result of a read, or an operation ended without success. `is_timeout` is set if the
@@ -283,7 +289,10 @@ impl Happening {
     /// event must not be part of a series, because figures count the rows that they skip.
     pub(crate) fn is_unnumbered(&self) -> bool {
         match self {
-            Happening::Refused { .. } | Happening::Installed { .. } => true,
+            Happening::Refused { .. }
+            | Happening::Installed { .. }
+            | Happening::Accepted { .. }
+            | Happening::Read { .. } => true,
             Happening::CaughtUp { behind, .. } => behind.returned.is_none(),
             _ => false,
         }

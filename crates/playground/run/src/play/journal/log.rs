@@ -387,6 +387,28 @@ impl Journal {
         }
     }
 
+    /// Returns the value that a proposer in single-decree Paxos has just proposed, unless one of its voters had it.
+    pub(super) fn own_proposal(&self, cx: &Context<'_>, node: NodeId, voters: NodeSet) -> Option<Entry> {
+        let proposal = cx.facts_of(node).find_map(|fact| match fact {
+            Fact::Proposed { term, index, content } if self.style() == Style::Decree => {
+                self.resolve(cx, node, index, content, term)
+            }
+            _ => None,
+        });
+        proposal.filter(|entry| self.holders(entry).intersection(voters).is_empty())
+    }
+
+    /// Reports an acceptance in single-decree Paxos, as long as the race is open. With a log, every write would have some.
+    pub(super) fn note_acceptance(&mut self, cx: &Context<'_>, node: NodeId) {
+        let is_open = self.style() == Style::Decree && cx.checker.chosen().is_empty();
+        let has_accepted = || cx.facts_of(node).any(|fact| matches!(fact, Fact::Appended { .. }));
+        let Some(entry) = self.server(node).log.first().filter(|_| is_open && has_accepted()) else { return };
+
+        let holds = |server: &&ServerState| server.log.first().is_some_and(|held| held.is_same(entry, false));
+        let acceptors = NodeSet::of(self.servers.iter().filter(holds).map(|server| server.id));
+        self.push(Happening::Accepted { node, entry: entry.clone(), acceptors });
+    }
+
     /// Reports the leaders that can't commit their latest entry.
     pub(super) fn note_stuck_entries(&mut self, cx: &Context<'_>) {
         for slot in 0..self.servers.len() {

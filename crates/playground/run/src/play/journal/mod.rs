@@ -365,6 +365,7 @@ impl Journal {
         self.note_abandoned(&cx);
         self.follow_lags(&cx);
         self.follow_executions(&cx);
+        self.note_reads(&cx);
         self.follow_clients(&cx);
 
         if self.has_changed {
@@ -413,6 +414,7 @@ impl Journal {
             self.follow_role(cx, node, before);
         }
         self.follow_log(cx, server, old_status);
+        self.note_acceptance(cx, node);
         self.note_catch_up(cx, node);
     }
 

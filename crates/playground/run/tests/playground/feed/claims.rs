@@ -81,6 +81,12 @@ const ELECTIONS: &[(&str, Check)] = &[
     }),
     ("{} was elected leader of term {} with {} votes.", |c| c.is_in_term(0, 1) && c.is_counted(2)),
     ("{} became the leader of term {} with {} votes.", |c| c.is_in_term(0, 1) && c.is_counted(2)),
+    ("{} got {} votes for term {}, and proposed {}.", |c| {
+        let carries = |one: &MessageFrame| one.entries.iter().any(|entry| entry.chip == c.values[3]);
+        c.is_counted(1)
+            && c.has_sent_in_term(0, 2)
+            && c.now().messages.iter().any(|one| one.from == c.values[0] && carries(one))
+    }),
     ("{} got {} votes for term {}.", |c| c.is_counted(1) && c.has_sent_in_term(0, 2)),
     ("{} became the leader of term {}.", |c| c.is_in_term(0, 1) && c.node(0).kind == "leading"),
     ("{} counted the votes of {}, and {} is a majority.", |c| {
@@ -157,6 +163,7 @@ const ENTRIES: &[(&str, Check)] = &[
     ("{} accepted {} for index {} in term {}.", |c| c.has_entry(0, 1, 2)),
     ("{} stored {} at index {}, from term {}.", |c| c.has_entry(0, 1, 2)),
     ("{} accepted {} for index {}.", |c| c.has_entry(0, 1, 2)),
+    ("{} accepted {} in term {}.", |c| c.cell(0, 1).is_some_and(|cell| cell.term.to_string() == c.values[2])),
     ("{} accepted {} first.", |c| c.cell(0, 1).is_some()),
     ("{} committed {} at index {}, acknowledged by {}.", |c| {
         // A ZAB leader also counts for the entries that it inherits, when its followers acknowledge its history.
@@ -189,7 +196,7 @@ const ENTRIES: &[(&str, Check)] = &[
     ("{} truncated its log at index {}, dropping {} and {} more.", |c| c.has_dropped(0, 2)),
     ("{} truncated its log at index {}, dropping {}.", |c| c.has_dropped(0, 2)),
     ("{} replaced {} in index {}.", |c| c.has_dropped(0, 1)),
-    ("{} replaced {} with another value.", |c| c.has_dropped(0, 1)),
+    ("{} replaced {} with {}.", |c| c.has_dropped(0, 1) && c.cell(0, 2).is_some()),
     (
         "{}'s entry {} is from term {} and the leader's is from term {}, so {} deletes it and everything after it.",
         |c| {
@@ -262,7 +269,31 @@ const CLIENTS: &[(&str, Check)] = &[
     ("{} gave up on {} after being turned away.", |c| {
         c.operation(0, 1).is_some_and(|op| op.outcome == "failed")
     }),
+    ("{} {} with no answer to {}.", |c| c.operation(0, 2).is_some_and(|op| op.outcome == "unknown")),
     ("{} {}: the outcome of {} is unknown.", |c| c.operation(0, 2).is_some_and(|op| op.outcome == "unknown")),
+];
+
+const READS: &[(&str, Check)] = &[
+    ("{} asked whether it's still the leader before answering {}.", |c| {
+        c.is_confirming(0) && c.is_reading(1)
+    }),
+    ("{} asked whether it's still the leader, but it {} only {}.", |c| {
+        c.is_confirming(0) && c.is_stranded(0, 1, 2)
+    }),
+    ("{} answered {} after {} confirmed that it's still the leader.", |c| {
+        let have = (1..=c.now().nodes.len()).find(|have| c.is_count(2, *have));
+        c.is_sending(0, 1) && have.is_some_and(|have| c.is_majority(have))
+    }),
+    ("{} relied on its lease for {}'s read, instead of asking the others.", |c| {
+        c.node(0).lease.is_some() && c.arrived(1, 0).is_some()
+    }),
+    ("{} asked {} for a sync before answering {}.", |c| c.is_sending(0, 1) && c.arrived(2, 0).is_some()),
+    ("{} answered {} after syncing with its leader, {}.", |c| {
+        c.is_sending(0, 1) && c.arrived(2, 0).is_some()
+    }),
+    ("{} answered {} without asking the others, because a leader syncs with itself.", |c| {
+        c.is_sending(0, 1) && c.node(0).kind == "leading"
+    }),
 ];
 
 /// Checks a sentence about the moment after `position` events. `frames` has a frame for each position from 1
@@ -273,7 +304,7 @@ pub(super) fn is_true(sentence: &str, position: u32, frames: &[Frame]) -> Option
     }
     let sentence =
         SYNONYMS.iter().fold(sentence.to_owned(), |text, (word, shared)| text.replace(word, shared));
-    let mut patterns = [ACTIONS, ELECTIONS, MINORITIES, ENTRIES, CLIENTS].into_iter().flatten();
+    let mut patterns = [READS, ACTIONS, ELECTIONS, MINORITIES, ENTRIES, CLIENTS].into_iter().flatten();
     let (values, check) = patterns.find_map(|(pattern, check)| Some((values(pattern, &sentence)?, check)))?;
     Some(check(&Claim { values, then: &frames[..position as usize], frames }))
 }
@@ -549,6 +580,20 @@ impl<'a> Claim<'a> {
 
     fn last_asked(&self, client: usize, server: usize) -> bool {
         self.asked_in(&self.then[..self.then.len() - 1], client) == Some(self.values[server])
+    }
+
+    fn is_reading(&self, client: usize) -> bool {
+        self.operations(client).iter().any(|op| op.outcome == "pending" && op.chip.starts_with("get"))
+    }
+
+    /// Whether a message between two endpoints was sent at this moment.
+    fn is_sending(&self, from: usize, to: usize) -> bool {
+        let mut new = self.now().messages.iter().filter(|one| one.sent_at == self.now().at);
+        new.any(|one| one.from == self.values[from] && one.to == self.values[to])
+    }
+
+    fn is_confirming(&self, leader: usize) -> bool {
+        self.node(leader).kind == "leading" && self.node(leader).note.ends_with(" waiting")
     }
 
     fn has_asked(&self, client: usize, command: usize, server: usize) -> bool {

@@ -17,7 +17,7 @@ impl Draft<'_> {
         }
 
         let election = self.news.iter().find_map(|event| match event.what {
-            Happening::Elected { node, term, votes } if (node, term) == (leader.id, leader.term()) => {
+            Happening::Elected { node, term, votes, .. } if (node, term) == (leader.id, leader.term()) => {
                 Some(votes)
             }
             _ => None,
