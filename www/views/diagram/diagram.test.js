@@ -204,3 +204,12 @@ test("at a story's step, the emphasis reaches back to the previous step", () => 
     position: second.position,
   });
 });
+
+test.each([
+  ["local", ["c1 to n1: get x", "n1 to c1: wrong: 1"]],
+  ["read-index", ["n1 to n2 (lost), n3 (lost): still leader? AppendEntries", "c1: no answer"]],
+])("with reads %s, a stale leader's rows say what became of a read", (reads, rows) => {
+  const script = `clients 2\nauto-retry off\noption reads ${reads}\n${ELECTION}\nsubmit c1 -> n1 set x=1\nrun 100ms
+    partition n1 c1 | n2 n3 c2\nrun 2s\nsubmit c2 -> leader set x=2\nrun 100ms\nsubmit c1 -> n1 get x`;
+  expect(rowsOf(played(script, 3000))).toEqual(expect.arrayContaining(rows));
+});

@@ -1,5 +1,6 @@
 // Decides what a sequence diagram shows of a run's events: which notes, which messages, and which replies are alike.
 
+import { isRead, NO_ANSWER } from "../stage/client-text.js";
 import { isActive, networkNote, openingNotes, serverNotes } from "./labels.js";
 
 /** @import { DiagramEvent, Info, MessageFrame } from "../../engine/types" */
@@ -33,7 +34,12 @@ export function isAlike(a, b) {
   const isSameText = a.kind === b.kind && a.label === b.label && a.term === b.term && a.verdict === b.verdict;
   /** @type {(entry: MessageFrame["entries"][number], n: number) => boolean} */
   const isInBoth = ({ chip, term }, n) => chip === b.entries[n].chip && term === b.entries[n].term;
-  return isSameText && a.entries.length === b.entries.length && a.entries.every(isInBoth);
+  return (
+    isSameText &&
+    a.forRead === b.forRead &&
+    a.entries.length === b.entries.length &&
+    a.entries.every(isInBoth)
+  );
 }
 
 /**
@@ -45,6 +51,8 @@ function withNotes(events, info) {
   const servers = new Map();
   /** @type {DiagramEvent["network"]} */
   let network = null;
+  /** @type {Map<string, boolean>} whether each client's latest request is a read */
+  const reads = new Map();
 
   return events.map((event) => {
     const notes = event.network && network ? [networkNote(network, event.network)] : [];
@@ -62,7 +70,14 @@ function withNotes(events, info) {
 
     if (event.actionInfo?.kind === "wipe" && event.place)
       notes.push({ place: event.place, text: "disk wiped", style: "fault" });
-    if (event.givesUp && event.place) notes.push({ place: event.place, text: "gives up", style: "plain" });
+    if (event.givesUp && event.place)
+      notes.push({
+        place: event.place,
+        text: reads.get(event.place) ? NO_ANSWER : "gives up",
+        style: "plain",
+      });
+    for (const { from, family, entries } of event.sent)
+      if (family === "client") reads.set(from, entries.some(isRead));
     return { event, notes, changes, sent: [], ended: [] };
   });
 }
@@ -118,6 +133,7 @@ function addArrows(happenings) {
       const { to, term, routine } = arrow.message;
       arrow.end = event.position;
       arrow.isLost = event.lost.includes(id);
+      arrow.isWrong = event.isWrongReply;
       arrow.isStale = !arrow.isLost && terms[to] > Number(term);
       arrow.isShown ||= !arrow.isLost && !routine && !links.hasJustDelivered(arrow.message);
       links.add(arrow);

@@ -169,7 +169,8 @@ function arrowShapes(arrow, { x, gap }, view) {
   const top = arrow.row?.y ?? 0;
   const { y = top, track = 0, isLost, isCopy } = arrow;
   const strength = strengthOf(arrow, view);
-  const tone = paled(verdict === "no" || family === "client" ? "ink" : toneOf(term, view), strength);
+  const colour = verdict === "no" || family === "client" ? "ink" : toneOf(term, view);
+  const tone = paled(arrow.isWrong ? "red" : colour, strength);
 
   // A message to oneself leaves to the right, and comes back from there.
   const leaves = x[to] >= x[from] ? 1 : -1;
@@ -235,7 +236,7 @@ function labelShape({ key, arrows, note, position, y }, box, { width }, view) {
     const strength = Math.max(...arrows.map((arrow) => strengthOf(arrow, view)));
     const middle = y - (box.chips.length > 0 ? 14.5 : 12.5);
     const ground = rect("ground", [box.left - 1, middle - 7, box.width + 2, 14], 3, fill);
-    const text = textShapes(box, middle, ink, strength === 1);
+    const text = textShapes(box, middle, arrows[0].isWrong ? "red" : ink, strength === 1);
     return group(key, {}, [ground, group("label", strength === FAINT ? FAINT_LABEL : {}, text)]);
   }
 

@@ -42,6 +42,8 @@ export interface Arrow {
   isCopy: boolean;
   /** True if its receiver had already left its term. */
   isStale?: boolean;
+  /** True if it gave a client a result that can't be right. */
+  isWrong?: boolean;
   /** True if its arrival caused something that is drawn. */
   hasEffect?: boolean;
   isShown: boolean;

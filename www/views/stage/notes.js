@@ -58,6 +58,32 @@ export function noteShapes(scene, routes, taken) {
 }
 
 /**
+ * Writes a leader's question for a read next to it, if a step is about that and its arrows have no room for a label.
+ * They would otherwise look like any heartbeat. The boxes are added to `taken`.
+ * @param {Scene} scene
+ * @param {import("./routes.js").Route[]} routes
+ * @param {import("./message-labels.js").MessageLabel[]} labels
+ * @param {Box[]} taken
+ * @returns {Shape[]}
+ */
+export function questionShapes({ frame, layout }, routes, labels, taken) {
+  const questions = routes.filter(
+    ({ message, emphasis }) => message.forRead && !message.reply && emphasis === "looked",
+  );
+
+  return frame.nodes.flatMap(({ name }) => {
+    const own = questions.filter(({ message }) => message.from === name);
+    if (own.length === 0 || labels.some(({ route }) => own.includes(route))) return [];
+
+    const [text, more] = twoLines(own[0].message.forRead ?? "", 0);
+    const paths = routes.map(({ path }) => pointsAlong(path));
+    const box = boxNextTo(name, text, more, layout, taken, true, paths);
+    const label = { key: `${name} question`, class: "backed remark question", text, more };
+    return box ? [labelShape({ ...label, size: layout.sizes.small }, box)] : [];
+  });
+}
+
+/**
  * @param {NodeFrame} node
  * @param {Scene} scene
  * @returns {{ text: string, more?: string, isRed?: boolean } | null}
@@ -83,10 +109,11 @@ function noteOf(node, scene) {
 /**
  * Breaks a long note after its first comma, or else at the space nearest its middle.
  * @param {string} text
+ * @param {number} [longest] the length up to which it stays on one line
  */
-function twoLines(text) {
+function twoLines(text, longest = ONE_LINE) {
   const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
-  if (text.length <= ONE_LINE || spaces.length === 0) return [text, ""];
+  if (text.length <= longest || spaces.length === 0) return [text, ""];
   const off = (/** @type {number} */ at) => Math.abs(at - text.length / 2);
   const at = spaces.find((n) => text[n - 1] === ",") ?? spaces.reduce((a, b) => (off(b) < off(a) ? b : a));
   return [text.slice(0, at), text.slice(at + 1)];

@@ -1,9 +1,10 @@
 // Gives each message its path, colour and emphasis. A message that the partition drops ends on the red line.
 
+import { currentOp } from "./client-text.js";
 import { linkOf } from "./paths.js";
 import { discOf, drawnMessages, isLookedAt, isOutsideSpotlight } from "./spotlight.js";
 
-/** @import { MessageFrame } from "../../engine/types" */
+/** @import { Frame, MessageFrame } from "../../engine/types" */
 /** @import { Terms } from "../../engine/terms.js" */
 /** @import { Curve } from "../draw/geometry.js" */
 /** @import { Scene } from "./scene.js" */
@@ -42,7 +43,8 @@ export function routesOf({ frame, layout }, terms) {
       const isCut = lost && frame.cuts.some((cut) => cut.from === from && cut.to === to);
       const lostAt = isCut ? LOST_AT.cut : LOST_AT.loss;
       const flight = (isCut && toBorder) || { path, end: lost ? lostAt : 1 };
-      const tone = family === "client" ? "request" : terms.current.has(term) ? "current" : "old";
+      const clientTone = isFalseAnswer(message, frame) ? "wrong" : "request";
+      const tone = family === "client" ? clientTone : terms.current.has(term) ? "current" : "old";
       const emphasis = isLookedAt(message, frame)
         ? "looked"
         : isOutsideSpotlight(message, frame)
@@ -50,4 +52,15 @@ export function routesOf({ frame, layout }, terms) {
           : "";
       return { message, ...flight, tone, emphasis, disc: discOf(message, frame) };
     });
+}
+
+/**
+ * Whether a message is the reply that gave a client its current result, and that result is wrong.
+ * @param {MessageFrame} message
+ * @param {Frame} frame
+ */
+function isFalseAnswer({ to, isPast, lost, dueAt }, { clients }) {
+  const client = clients.find(({ name }) => name === to);
+  const op = client && currentOp(client);
+  return Boolean(op?.isWrong && isPast && !lost && dueAt === op.endedAt);
 }

@@ -1,0 +1,48 @@
+// Checks what the picture says about a read without its caption.
+
+import { expect, test } from "vitest";
+import { Run, toScriptEnd } from "../../../tests/javascript/engines.js";
+import { explainViolation } from "../player/violation.js";
+import { computeLayout } from "./layout.js";
+import { picture } from "./picture.js";
+import { SANDBOX } from "./presets.js";
+
+/** Returns every shape in the last picture of a story in which a deposed leader is asked for a value. */
+function shapesAfterRead(reads, ending, size = [790, 610]) {
+  const run =
+    Run.fromText(`consensus 1\nprotocol raft\nservers 5\nclients 2\nauto-retry off\noption reads ${reads}
+    fire n1 election\nrun 300ms\nsubmit c1 -> n1 set x=1\nrun 300ms\npartition n1 n2 c1 | n3 n4 n5 c2\nrun 2s
+    submit c2 -> leader set x=2\nrun 300ms\nsubmit c1 -> n1 get x\n${ending}\n`);
+  run.seek(toScriptEnd(run));
+  run.seekLine(2 ** 31);
+
+  const frame = explainViolation({ frame: run.frame() })?.picture ?? run.frame();
+  const layout = computeLayout(frame, SANDBOX, ...size);
+  const flat = (shape) => [shape, ...(shape.children ?? []).flatMap(flat)];
+  return picture({ frame, info: run.info(), at: frame.at, layout, still: true, pointedAt: null }).flatMap(
+    flat,
+  );
+}
+
+test.each([
+  [790, 610],
+  [300, 270],
+])("a leader's question and its client's missing answer are written in a picture of %i by %i", (...size) => {
+  const ending = "until c1.last == unknown within 1s\nlook message AppendEntries n1->*";
+  const texts = shapesAfterRead("read-index", ending, size).flatMap(({ text }) => text ?? []);
+
+  expect(texts.join(" ")).toContain("still leader?");
+  expect(texts.join(" ")).toContain("no answer");
+});
+
+test.each(["look message ClientReply n1->c1", "look c1"])(
+  "a stale reply has one red arrow with `%s`",
+  (look) => {
+    const shapes = shapesAfterRead("local", `until c1.last == ok within 1s\n${look}`);
+    const arrows = shapes
+      .map(({ attrs }) => String(attrs.class))
+      .filter((name) => /^flight (wrong|request)/.test(name));
+
+    expect(arrows).toEqual([expect.stringContaining("wrong")]);
+  },
+);
