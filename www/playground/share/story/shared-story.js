@@ -157,9 +157,9 @@ export class SharedStory {
       if (moment.info.struck) await engine.do("seekLine", moment.frame.line);
       if (toLastStep || moment.info.struck) return wholeDiagram(engine, moment, appearance);
 
-      // A draft's story is cut off at its last step, so the rest is only in its run.
-      const frame = await (draft ? draft.toEnd(scratch) : toScriptEnd(engine));
-      return wholeDiagram(draft ? scratch : engine, { ...moment, frame }, appearance);
+      // A draft's story is cut off at its last step. Its run has the rest, but not the step at which the diagram starts.
+      if (draft) await engine.open({ text: await draft.textToEnd(scratch) });
+      return wholeDiagram(engine, { ...moment, frame: await toScriptEnd(engine) }, appearance);
     });
   }
 

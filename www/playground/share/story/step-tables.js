@@ -36,6 +36,13 @@ function continuesRefusal(last, { kind, refused }) {
   return kind === "denied" && last.kind === "election" && last.servers[0] === refused;
 }
 
+/**
+ * True if an acceptance shares a step with its ballot's proposal, or with the acceptance before it.
+ * @param {StoryEvent} last
+ * @param {StoryEvent} event
+ */
+const continuesBallot = (last, { kind, term }) => kind === "accepted" && last.term === term;
+
 export const shareChooser = new StepChooser({
   isFault,
   isRequest: ({ info }) => info?.effect === "request",
@@ -44,17 +51,19 @@ export const shareChooser = new StepChooser({
     event.hasSnapshot ||
     event.kind === "answered" ||
     (event.kind === "committed" && isWrite(event)),
+  isWorthTelling: ({ isGap, content }) => isGap || content === "get",
   isBackdrop: (act) => keywordOf(act) === "partition",
   reactions: [
-    ["elected", "recovered", "truncated", "stalled"],
-    ["stepped-down", "cannot-commit", "caught-up"],
+    ["elected", "recovered", "truncated", "stalled", "confirmed", "cannot-confirm"],
+    ["stepped-down", "cannot-commit", "caught-up", "committed", "checking"],
     ["cannot-win", "retried", "denied", "refused"],
-    ["election", "split-vote", "outbid"],
+    ["election", "split-vote", "outbid", "accepted"],
   ],
   repairsOf: ({ info }) => info?.lastsUntil ?? null,
   // Simultaneous faults of one kind are one step. The ending may come later than the event whose position it has.
   isSameStep: (last, event) =>
     continuesRefusal(last, event) ||
+    continuesBallot(last, event) ||
     (last.at === event.at &&
       (last.position === event.position || (isFault(event) && keywordOf(last) === keywordOf(event)))),
 });

@@ -1,7 +1,7 @@
 // Prepares a run's events so that its story tells each refusal and snapshot once, along with what led to it, and how
-// the author's own elections ended.
+// the author's own elections ended. A value that is adopted or replaced comes with its proposal and acceptance.
 
-import { keywordOf } from "../../../views/player/story/key-steps.js";
+import { isSameOp, keywordOf } from "../../../views/player/story/key-steps.js";
 import { isFault } from "./step-tables.js";
 
 /** @import { StoryEvent } from "../../../views/player/story/key-steps.js" */
@@ -15,8 +15,27 @@ export function withTurningPoints(events) {
   return withReleases(news).map((event) => {
     const isRefusal = refusals.includes(event) || refusedElections.includes(event);
     const about = isRefusal ? event : firedElectionOf(event, news);
-    return about ? { ...event, subject: String(about.position) } : event;
+    const needs = originOf(event, news).map(({ id }) => id);
+    return { ...event, needs, subject: about && String(about.position) };
   });
+}
+
+/**
+ * Returns the events that say where an adopted or replaced value came from: its first proposal, and the last
+ * acceptance in that ballot. Only single-decree Paxos reports acceptances.
+ * @param {StoryEvent} event
+ * @param {StoryEvent[]} events
+ */
+function originOf(event, events) {
+  if (event.kind !== "recovered" && event.kind !== "truncated") return [];
+
+  const earlier = events.filter(({ position }) => position < event.position);
+  const acceptances = earlier.filter((other) => other.kind === "accepted" && isSameOp(other, event));
+  if (acceptances.length === 0) return [];
+
+  const [{ term }] = acceptances;
+  const proposal = earlier.filter((other) => other.kind === "elected" && other.term === term);
+  return proposal.concat(acceptances.filter((other) => other.term === term).slice(-1));
 }
 
 /**

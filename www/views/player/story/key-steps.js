@@ -11,11 +11,11 @@
 /**
  * A key event or a lesser one. `action` is the scenario line that was performed at its position, or empty, and `info`
  * says what kind of action that is. `isEnding` marks the event with which Share sums up a run.
- * Only Share sets the last two fields: events with different `subject`s don't repeat each other, and one that
- * `isRequired` is told however long ago it happened.
+ * Only Share sets the last three fields: events with different `subject`s don't repeat each other, one that
+ * `isRequired` is told however long ago it happened, and a reaction is only told with the events whose IDs it `needs`.
  * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & Partial<Pick<KeyEvent, "id" | "sentence">>
  *   & { kind: KeyEventKind | "detail", action: string, info?: PastActionView["info"], isEnding?: boolean }
- *   & { subject?: string, isRequired?: boolean }} StoryEvent
+ *   & { subject?: string, isRequired?: boolean, needs?: StoryEvent["id"][] }} StoryEvent
  */
 
 /**
@@ -24,6 +24,8 @@
  * @property {(event: StoryEvent) => boolean} isFault true for an action that happens to the cluster, or undoes one
  * @property {(event: StoryEvent) => boolean} isRequest true for an action in which a client sends a command
  * @property {(event: StoryEvent) => boolean} isResult true for an outcome that must be told
+ * @property {(event: StoryEvent) => boolean} [isWorthTelling] true for an entry's event that counts although the entry
+ *   changes no data
  * @property {KeyEventKind[][]} reactions the kinds of event that fill spare steps, in order of importance
  * @property {(act: StoryEvent) => string[] | null} repairsOf the kinds of action that end a lasting one, or else null
  * @property {(act: StoryEvent) => boolean} [isBackdrop] true for a lasting fault that is told, with its repair, if any
@@ -42,7 +44,7 @@ export const keywordOf = ({ info }) => info?.kind ?? "";
 export const isWrite = ({ content = "noop" }) => !["noop", "register", "get", "sync"].includes(content);
 
 /** @type {(one: StoryEvent, other: StoryEvent) => boolean} */
-const isSameOp = ({ op }, other) => !!op && op.client === other.op?.client && op.seq === other.op.seq;
+export const isSameOp = ({ op }, other) => !!op && op.client === other.op?.client && op.seq === other.op.seq;
 
 /**
  * @param {KeyEvent[]} events
@@ -96,8 +98,11 @@ export class StepChooser {
     const afterLastAct = (acts.at(-1)?.position ?? 0) + 1;
 
     const [selected, ...reactions] = this.#tiersFrom(first?.position ?? afterLastAct, run);
-    for (const event of reactions.flatMap((tier) => tier.toReversed()))
-      if (this.fits([...selected, event])) selected.push(event);
+    for (const event of reactions.flatMap((tier) => tier.toReversed())) {
+      const needed = events.filter(({ id }) => event.needs?.includes(id));
+      const added = [event, ...needed.filter((one) => !selected.includes(one))];
+      if (this.fits([...selected, ...added])) selected.push(...added);
+    }
 
     const steps = this.inSteps(events.filter((event) => selected.includes(event)));
     return steps.slice(-MAX_STEPS).flat();
@@ -218,7 +223,7 @@ export class StepChooser {
       );
       const isEmpty = content === "noop" || (kind === "committed" && !isWrite(event));
       const hasLost = winners.length > 0 && !wins && !event.subject;
-      if (isEmpty || acts.includes(event) || hasLost) continue;
+      if ((isEmpty && !this.tables.isWorthTelling?.(event)) || acts.includes(event) || hasLost) continue;
 
       const subject = event.subject ?? (kind === "elected" || wins ? servers : [op?.client, op?.seq, index]);
       latest.set([stretch, kind, subject].join(), event);
