@@ -6,8 +6,9 @@ import { explainViolation } from "../player/violation.js";
 import { computeLayout } from "./layout.js";
 import { picture } from "./picture.js";
 import { SANDBOX } from "./presets.js";
+import { withoutRetry } from "./quiet.js";
 
-/** Returns every shape in the last picture of a story in which a deposed leader is asked for a value. */
+/** Returns every shape in the last picture of a figure in which a deposed leader is asked for a value. */
 function shapesAfterRead(reads, ending, size = [790, 610]) {
   const run =
     Run.fromText(`consensus 1\nprotocol raft\nservers 5\nclients 2\nauto-retry off\noption reads ${reads}
@@ -16,7 +17,7 @@ function shapesAfterRead(reads, ending, size = [790, 610]) {
   run.seek(toScriptEnd(run));
   run.seekLine(2 ** 31);
 
-  const frame = explainViolation({ frame: run.frame() })?.picture ?? run.frame();
+  const frame = withoutRetry(explainViolation({ frame: run.frame() })?.picture ?? run.frame());
   const layout = computeLayout(frame, SANDBOX, ...size);
   const flat = (shape) => [shape, ...(shape.children ?? []).flatMap(flat)];
   return picture({ frame, info: run.info(), at: frame.at, layout, still: true, pointedAt: null }).flatMap(
