@@ -41,7 +41,7 @@ function continuesRefusal(last, { kind, refused }) {
  * @param {StoryEvent} last
  * @param {StoryEvent} event
  */
-const continuesBallot = (last, { kind, term }) => kind === "accepted" && last.term === term;
+const continuesBallot = (last, { kind, term }) => kind === "stored" && last.term === term;
 
 export const shareChooser = new StepChooser({
   isFault,
@@ -57,7 +57,7 @@ export const shareChooser = new StepChooser({
     ["elected", "recovered", "truncated", "stalled", "confirmed", "cannot-confirm"],
     ["stepped-down", "cannot-commit", "caught-up", "committed", "checking"],
     ["cannot-win", "retried", "denied", "refused"],
-    ["election", "split-vote", "outbid", "accepted"],
+    ["election", "split-vote", "outbid", "stored"],
   ],
   repairsOf: ({ info }) => info?.lastsUntil ?? null,
   // Simultaneous faults of one kind are one step. The ending may come later than the event whose position it has.

@@ -30,7 +30,7 @@ function originOf(event, events) {
   if (event.kind !== "recovered" && event.kind !== "truncated") return [];
 
   const earlier = events.filter(({ position }) => position < event.position);
-  const acceptances = earlier.filter((other) => other.kind === "accepted" && isSameOp(other, event));
+  const acceptances = earlier.filter((other) => other.kind === "stored" && isSameOp(other, event));
   if (acceptances.length === 0) return [];
 
   const [{ term }] = acceptances;

@@ -64,7 +64,7 @@ fn topic(what: &Happening, quorums: Quorums) -> Option<Topic> {
         Happening::CaughtUp { .. } => Topic::CatchUp,
         Happening::Read { .. } => Topic::ReadCheck,
         Happening::SteppedDown { .. }
-        | Happening::Accepted { .. }
+        | Happening::Stored { .. }
         | Happening::Acted(_)
         | Happening::Configured(_)
         | Happening::Departed { .. }
@@ -122,7 +122,7 @@ impl<'a> Why<'a> {
             Happening::CannotWin { node, reach, .. }
             | Happening::CannotCommit { node, reach, .. }
             | Happening::Read { node, stuck: Some(reach), .. } => self.minority(*node, *reach),
-            Happening::Read { .. } | Happening::Accepted { .. } => self.arrival(),
+            Happening::Read { .. } | Happening::Stored { .. } => self.arrival(),
             Happening::SplitVote { term, votes } => self.split_vote(*term, votes),
             Happening::Denied { candidate, .. } => {
                 self.rule = self.fired_rule(Verdict::Refused).or(self.rule);

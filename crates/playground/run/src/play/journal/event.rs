@@ -110,8 +110,8 @@ pub(crate) enum Happening {
     /// A server became the leader or, in single-decree Paxos, finished phase 1. There, `proposal` is the value that it
     /// proposed, unless it adopted one.
     Elected { node: NodeId, term: Term, votes: Count, proposal: Option<Entry> },
-    /// In single-decree Paxos, a server accepted a value that isn't chosen yet. `acceptors` hold it in the same ballot.
-    Accepted { node: NodeId, entry: Entry, acceptors: NodeSet },
+    /// In single-decree Paxos, a server accepted a value that isn't chosen yet. `holders` hold it in the same ballot.
+    Stored { node: NodeId, entry: Entry, holders: NodeSet },
     /// A new leader proposed what phase 1 found in a slot, or a no-op for a gap.
     Recovered { node: NodeId, entry: Entry, found_on: NodeSet },
     /// A running server stopped leading `term` or, unless `led` is set, stopped trying to. `outsider` is the removed
@@ -291,7 +291,7 @@ impl Happening {
         match self {
             Happening::Refused { .. }
             | Happening::Installed { .. }
-            | Happening::Accepted { .. }
+            | Happening::Stored { .. }
             | Happening::Read { .. } => true,
             Happening::CaughtUp { behind, .. } => behind.returned.is_none(),
             _ => false,

@@ -405,8 +405,8 @@ impl Journal {
         let Some(entry) = self.server(node).log.first().filter(|_| is_open && has_accepted()) else { return };
 
         let holds = |server: &&ServerState| server.log.first().is_some_and(|held| held.is_same(entry, false));
-        let acceptors = NodeSet::of(self.servers.iter().filter(holds).map(|server| server.id));
-        self.push(Happening::Accepted { node, entry: entry.clone(), acceptors });
+        let holders = NodeSet::of(self.servers.iter().filter(holds).map(|server| server.id));
+        self.push(Happening::Stored { node, entry: entry.clone(), holders });
     }
 
     /// Reports the leaders that can't commit their latest entry.
