@@ -1,6 +1,6 @@
 // Decides what a sequence diagram shows of a run's events: which notes, which messages, and which replies are alike.
 
-import { isRead, NO_ANSWER } from "../stage/client-text.js";
+import { isQuery, NO_ANSWER } from "../stage/client-text.js";
 import { isActive, networkNote, openingNotes, serverNotes } from "./labels.js";
 
 /** @import { DiagramEvent, Info, MessageFrame } from "../../engine/types" */
@@ -77,7 +77,7 @@ function withNotes(events, info) {
         style: "plain",
       });
     for (const { from, family, entries } of event.sent)
-      if (family === "client") reads.set(from, entries.some(isRead));
+      if (family === "client") reads.set(from, entries.some(isQuery));
     return { event, notes, changes, sent: [], ended: [] };
   });
 }

@@ -1,7 +1,5 @@
 // Fetches the events around a player's moment for its sequence diagram. As the run plays, it only asks for new ones.
 
-import { isRestored } from "../player/story/struck.js";
-
 /** @import { DiagramEvents, Frame, Info } from "../../engine/types" */
 /** @import { Player } from "../player/player.js" */
 
@@ -20,7 +18,7 @@ const STORY_EVENTS = 800;
 export function storyEndOf({ frame, info }, survey) {
   if (!frame?.onStory || !info || info.story.some(({ kind }) => kind === "ask" || kind === "goal")) return 0;
 
-  const last = survey?.steps.findLast((step) => isRestored(info, step.frame) === isRestored(info, frame));
+  const last = survey?.steps.findLast((step) => step.frame.inEnding === frame.inEnding);
   return last?.frame.onStory ? last.frame.position : 0;
 }
 
@@ -29,9 +27,9 @@ export class DiagramSource {
   history = null;
   /**
    * What `history` was fetched for.
-   * @type {{ revision: number, info: Info | null, isEnding: boolean, to: number }}
+   * @type {{ revision: number, info: Info | null, inEnding?: boolean, to: number }}
    */
-  request = { revision: 0, info: null, isEnding: false, to: 0 };
+  request = { revision: 0, info: null, to: 0 };
   /** With more events than this, the oldest are dropped. */
   capacity = 0;
   /** The position up to which a story is drawn in advance, or 0. */
@@ -43,7 +41,7 @@ export class DiagramSource {
    * @param {Info} info
    */
   isFrom(frame, info) {
-    return this.request.info === info && this.request.isEnding === isRestored(info, frame);
+    return this.request.info === info && this.request.inEnding === frame.inEnding;
   }
 
   /**
@@ -82,7 +80,7 @@ export class DiagramSource {
       frame.position + (this.storyEnd ? STORY_EVENTS : LATER_EVENTS),
     );
     const limit = RECENT_EVENTS + (this.storyEnd ? to - frame.position : 0);
-    const request = { revision: run.revision, info, isEnding: isRestored(info, frame), to };
+    const request = { revision: run.revision, info, inEnding: frame.inEnding, to };
     const result = await run.do("diagramEvents", to, limit, continues ? token : "");
 
     this.request = request;

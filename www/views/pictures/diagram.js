@@ -6,7 +6,6 @@ import { layoutOf } from "../diagram/layout.js";
 import { emphasisOf, HEADER, nameShapes, rowShapes } from "../diagram/shapes.js";
 import { RECENT_EVENTS } from "../diagram/source.js";
 import { ENTRY_SVG_CSS } from "../draw/entry.js";
-import { isRestored } from "../player/story/struck.js";
 import { rulesOf, styled } from "./cascade.js";
 import { svgImage } from "./image.js";
 
@@ -69,9 +68,8 @@ export async function wholeDiagram(engine, moment, { width = 640, colours = "aut
 export async function withDiagram(appearance, engine, steps) {
   if (!appearance.messages) return appearance;
 
-  const { info } = steps[0].moment;
   const frames = steps.map(({ moment }) => moment.frame);
-  const hasTwoRuns = new Set(frames.map((frame) => isRestored(info, frame))).size > 1;
+  const hasTwoRuns = new Set(frames.map((frame) => frame.inEnding)).size > 1;
   /** @type {Call[]} */
   const calls = [];
   for (const { line, position } of frames) {
@@ -83,10 +81,7 @@ export async function withDiagram(appearance, engine, steps) {
 
   /** @param {PictureInput} moment */
   const historyOf = ({ frame }) =>
-    histories.find(
-      (_, n) =>
-        frames[n].position >= frame.position && isRestored(info, frames[n]) === isRestored(info, frame),
-    );
+    histories.find((_, n) => frames[n].position >= frame.position && frames[n].inEnding === frame.inEnding);
   return { ...appearance, diagram: (moment, box) => lastRows(historyOf(moment), moment, box) };
 }
 

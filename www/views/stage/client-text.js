@@ -13,7 +13,7 @@ const SIGNS = { pending: "…", ok: "✓", failed: "×", unknown: "?" };
  * True for an operation that changes nothing. If it times out, it simply has no answer, and nothing is in doubt.
  * @param {{ kind: string }} op
  */
-export const isRead = ({ kind }) => kind === "get" || kind === "sync";
+export const isQuery = ({ kind }) => kind === "get" || kind === "sync";
 
 /**
  * Returns a client's completed operations, followed by the one in progress. Queued operations are left out.
@@ -49,7 +49,7 @@ export function shownOp(client, { harm }) {
  */
 export function opText(op) {
   if (op.replyKind === "refused") return operationText(op);
-  if (op.outcome === "unknown" && isRead(op)) return `${operationText(op)}: ${NO_ANSWER}`;
+  if (op.outcome === "unknown" && isQuery(op)) return `${operationText(op)}: ${NO_ANSWER}`;
   return `${operationText(op)}: ${op.replyKind === "done" ? successOf(op) : WORDS[op.outcome]}`;
 }
 
@@ -119,7 +119,7 @@ export function statesOf(op, frame, { struck }, shorten) {
   if (outcome === "pending")
     return tries > 1 ? [`pending · attempt ${tries}`, "retrying…", sign] : ["pending", sign];
   if (outcome === "failed") return [`failed ${sign}`, sign];
-  if (outcome === "unknown") return isRead(op) ? [NO_ANSWER, sign] : ["outcome unknown", "unknown", sign];
+  if (outcome === "unknown") return isQuery(op) ? [NO_ANSWER, sign] : ["outcome unknown", "unknown", sign];
 
   if (replyKind !== "done" || op.summary) {
     const [answer, short] = answersOf(op);

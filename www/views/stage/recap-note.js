@@ -16,7 +16,8 @@ export function recapNote({ isRecap, pastMessages = [] }, info, preset) {
 
   // A recap is one message or one round, whose requests are all of one kind.
   const [first, ...others] = pastMessages;
-  const name = preset?.hasEverydayWords ? `“${plainTextOf(first, info)}”` : first.kind;
+  const words = first.forRead ?? (preset?.hasEverydayWords && plainTextOf(first, info));
+  const name = words ? `“${words}”` : first.kind;
   if (others.length === 0) return `→ Earlier message: ${name}`;
 
   const replies = others.filter(({ reply }) => reply).length;

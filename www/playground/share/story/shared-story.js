@@ -10,7 +10,6 @@ import { pictureFile } from "../../../views/pictures/markup.js";
 import { stepPicture } from "../../../views/pictures/story.js";
 import { storyMoments } from "../../../views/pictures/story-moments.js";
 import { stripOf } from "../../../views/pictures/strip.js";
-import { isRestored } from "../../../views/player/story/struck.js";
 import { transcript } from "../transcript/transcript.js";
 import { keepingRun, toScriptEnd, withNamesLine } from "./script.js";
 import { checkSize } from "./size.js";
@@ -153,7 +152,7 @@ export class SharedStory {
     return this.withStory(async () => {
       const { engine, scratch, draft } = this;
       const steps = await storyMoments(engine);
-      const { moment } = steps.findLast(({ moment }) => !isRestored(moment.info, moment.frame)) ?? steps[0];
+      const { moment } = steps.findLast(({ moment }) => !moment.frame.inEnding) ?? steps[0];
       if (moment.info.struck) await engine.do("seekLine", moment.frame.line);
       if (toLastStep || moment.info.struck) return wholeDiagram(engine, moment, appearance);
 

@@ -1,7 +1,6 @@
 // Follows a run for the sheet: fetches the rules, and decides which lines are lit.
 
 import { delay, track } from "../../../ui/pending.js";
-import { isRestored } from "../../player/story/struck.js";
 
 /** @import { AppliedRule, Frame, Info, RuleView, SheetView } from "../../../engine/types" */
 /** @import { Call } from "../../../engine/worker-host.js" */
@@ -110,8 +109,7 @@ function litInStory(info, frame, rules, applied) {
     const now = applied.find((rule) => rule.key === key);
     if (now) return [now];
 
-    if (!on)
-      return overridden > 0 && !isRestored(info, frame) ? [{ key, server: "", verdict: "overridden" }] : [];
+    if (!on) return overridden > 0 && !frame.inEnding ? [{ key, server: "", verdict: "overridden" }] : [];
     return held + refused > 0 ? [{ key, server: "", verdict: refused > 0 ? "refused" : "held" }] : [];
   });
 }

@@ -143,7 +143,7 @@ fn unmatched_looks(scenario: &Scenario, empty_looks: &[usize], longest: u64) -> 
 fn left_out_of_comparison(scenario: &Scenario) -> Vec<Mistake> {
     let mistake = |(n, line): (usize, &Line)| match line {
         Line::Invite { what: Invitation::Act(_), .. } => None,
-        Line::Invite { what: Invitation::Restore, .. } if !scenario.compares() => {
+        Line::Invite { what: Invitation::Restore(_), .. } if !scenario.compares() => {
             Some((n, "a comparison can't play a restored ending, so it doesn't show this story".to_owned()))
         }
         Line::Invite { .. } | Line::Goal { .. } => Some((n, "a comparison can't show this line".to_owned())),
