@@ -58,8 +58,8 @@ export function noteShapes(scene, routes, taken) {
 }
 
 /**
- * Writes a leader's question for a read next to it, if a step is about that and its arrows have no room for a label.
- * They would otherwise look like any heartbeat. The boxes are added to `taken`.
+ * Writes a leader's question for a read, or its lease, next to it if a step is about that and its arrows have no room for
+ * a label. They would otherwise look like any heartbeat or reply. The boxes are added to `taken`.
  * @param {Scene} scene
  * @param {import("./routes.js").Route[]} routes
  * @param {import("./message-labels.js").MessageLabel[]} labels
@@ -68,18 +68,22 @@ export function noteShapes(scene, routes, taken) {
  */
 export function questionShapes({ frame, layout }, routes, labels, taken) {
   const questions = routes.filter(
-    ({ message, emphasis }) => message.forRead && !message.reply && emphasis === "looked",
+    ({ message, emphasis }) =>
+      message.forRead && (!message.reply || message.family === "client") && emphasis === "looked",
   );
 
   return frame.nodes.flatMap(({ name }) => {
     const own = questions.filter(({ message }) => message.from === name);
     if (own.length === 0 || labels.some(({ route }) => own.includes(route))) return [];
 
-    const [text, more] = twoLines(own[0].message.forRead ?? "", 0);
+    const words = own[0].message.forRead ?? "";
     const paths = routes.map(({ path }) => pointsAlong(path));
-    const box = boxNextTo(name, text, more, layout, taken, true, paths);
-    const label = { key: `${name} question`, class: "backed remark question", text, more };
-    return box ? [labelShape({ ...label, size: layout.sizes.small }, box)] : [];
+    for (const [text, more] of [twoLines(words, 0), [words, ""]]) {
+      const box = boxNextTo(name, text, more, layout, taken, true, paths);
+      const label = { key: `${name} question`, class: "backed remark question", text, more };
+      if (box) return [labelShape({ ...label, size: layout.sizes.small }, box)];
+    }
+    return [];
   });
 }
 
