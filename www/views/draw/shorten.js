@@ -49,6 +49,30 @@ export function shortened(text, room, size, others = []) {
 export const wordForms = (text, others) => inWords(text, keysOf([text, ...others])).map(textOf);
 
 /**
+ * Returns a function that writes a command with the longest form of its key that fits in all of that key's labels. Their
+ * room differs, but equal keys should look equal.
+ * @param {{ text: string, fits: (label: string) => boolean }[]} labels
+ * @param {string[]} others the run's commands
+ * @returns {(text: string) => string}
+ */
+export function spellingFor(labels, others) {
+  const spellingsOf = (/** @type {string} */ text) => [text, ...wordForms(text, others)];
+  /** @type {Map<string, number>} the index of each shortened key's spelling */
+  const chosen = new Map();
+
+  for (const { text, fits } of labels.filter(({ text, fits }) => !fits(text))) {
+    const spellings = spellingsOf(text);
+    const index = spellings.some(fits) ? spellings.findIndex(fits) : spellings.length - 1;
+    for (const key of keysOf([text])) chosen.set(key, Math.max(index, chosen.get(key) ?? 0));
+  }
+
+  return (text) => {
+    const index = chosen.get(keysOf([text])[0]);
+    return index ? spellingsOf(text)[index] : text;
+  };
+}
+
+/**
  * Returns the least width, from `room` up, in which a shortened label can't be mistaken for any of the others. It is
  * never more than the whole label needs. If `MAX_CLAIM` isn't enough, the label makes do with `room`.
  * @param {string} text

@@ -93,3 +93,16 @@ test.each([
     expect(rows[0].values[0].text, `at ${width}`).toContain(value.slice(0, 3));
   }
 });
+
+test("a long key that every command repeats gives way to the other entries and the state", () => {
+  const commands = ["off", "on", "beta"].map((value) => `flags/checkout/new-cart=${value}`);
+  const moment = played(commands.map((command) => submit(`set ${command}`)));
+  const { rows } = gridOf({
+    ...moment,
+    mentions: { ...NO_MENTIONS, commands: commands.slice(-1) },
+    width: 420,
+  });
+
+  expect(rows[0].cells.map(({ text }) => text)).toEqual(expect.arrayContaining(["…=off", "…=on", "…=beta"]));
+  expect(rows[0].values[0].text).toBe("beta");
+});

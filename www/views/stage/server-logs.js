@@ -2,6 +2,8 @@
 
 import { stateOfCopy, stateOfEntry, stateWords } from "../draw/entry.js";
 import { overlap, padded, round } from "../draw/geometry.js";
+import { spellingFor } from "../draw/shorten.js";
+import { commandsIn } from "../player/commands.js";
 import { entryHeight, entryShape, entryText, entryWidth } from "./entry-shape.js";
 import { boxOf, positionOf } from "./layout.js";
 import { entryOnRing, isRead, isWrite, lastOf } from "./log-end.js";
@@ -31,10 +33,11 @@ export function serverLogs(scene) {
 
   const { size } = layout.log;
   const seen = frame.nodes.filter(({ name }) => !pointOfView || pointOfView.place === name);
+  const spell = spellingOf(seen, size, scene);
   const logs = seen.flatMap((node) => {
     const { parts, w } = showsMissingData(node, layout)
       ? missingDataParts(node, size)
-      : entryParts(node, size, scene);
+      : entryParts(node, size, scene, spell);
     if (parts.length === 0) return [];
 
     const box = boxOfLog(node.name, w, size, layout);
@@ -103,8 +106,9 @@ function missingDataParts({ fault }, size) {
  * @param {NodeFrame} node
  * @param {number} size the font size
  * @param {Scene} scene
+ * @param {(chip: string) => string} spell
  */
-function entryParts(node, size, scene) {
+function entryParts(node, size, scene, spell) {
   const room = roomFor(node.name, size, scene);
   const held = scene.layout.preset.isBoard ? node.cells.filter(isWrite) : [entryOnRing(node, scene.frame)];
   const lost = lastOf(node.lost?.cells ?? []);
@@ -113,7 +117,7 @@ function entryParts(node, size, scene) {
   const parts = [];
   let x = 0;
   for (const cell of [...held, lost].flatMap((one) => one ?? [])) {
-    const whole = commandOf(cell, room, size, scene);
+    const whole = commandOf(cell, room, size, scene, spell);
     const isCrowded = x > 0 && x + entryWidth({ text: whole }, size) > room;
     const text = isCrowded ? (cell.brief ?? whole) : whole;
     const w = entryWidth({ text }, size);
@@ -153,14 +157,30 @@ function roomFor(name, size, { layout, frame }) {
 }
 
 /**
+ * Returns a function that writes a command's key as every server has room to.
+ * @param {NodeFrame[]} nodes
+ * @param {number} size the font size
+ * @param {Scene} scene
+ */
+function spellingOf(nodes, size, scene) {
+  const labels = nodes.map((node) => {
+    const room = roomFor(node.name, size, scene);
+    const fits = (/** @type {string} */ text) => entryWidth({ text }, size) <= room;
+    return { text: entryOnRing(node, scene.frame)?.chip ?? "", fits };
+  });
+  return spellingFor(labels, commandsIn(scene.frame));
+}
+
+/**
  * Returns an entry's command, shortened to fit a width.
  * @param {Cell} cell
  * @param {number} room
  * @param {number} size the font size
  * @param {Scene} scene
+ * @param {(chip: string) => string} spell
  */
-function commandOf({ chip, brief = chip, snapshotFrom, index }, room, size, { frame }) {
-  const text = snapshotFrom ? `${chip} of ${index}` : chip;
+function commandOf({ chip, brief = chip, snapshotFrom, index }, room, size, { frame }, spell) {
+  const text = snapshotFrom ? `${chip} of ${index}` : spell(chip);
   return entryWidth({ text }, size) <= room ? text : entryText(brief, room, size, frame);
 }
 
