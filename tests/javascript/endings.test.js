@@ -5,7 +5,8 @@ import { DirectEngine } from "../../www/engine/direct.js";
 import { pictureOf } from "../../www/package/cli/picture.js";
 import { pairPicture } from "../../www/views/pictures/comparison.js";
 import { pictureFile } from "../../www/views/pictures/markup.js";
-import { storyMoments } from "../../www/views/pictures/story-moments.js";
+import { cardsOf } from "../../www/views/pictures/story.js";
+import { storyMoments, surveyedMoments } from "../../www/views/pictures/story-moments.js";
 import { pairAt, pairedSteps } from "../../www/views/player/story/pair.js";
 import { Run, scenarios } from "./engines.js";
 
@@ -75,4 +76,26 @@ test("the picture command draws the pair at which a run opens or ends, unless th
   const run = opened();
   run.seekLine(run.info().struck.pairs[0][1] + 1);
   expect(await drawn(Run.fromLink(run.toLink(true)))).toBe("pre-vote off: One. pre-vote on: One again.");
+});
+
+test("every step of a stale read can be printed, and a later caption has its values", async () => {
+  const steps = await stepsIn(`consensus 1\nprotocol raft\nclients 2\nauto-retry off\noption reads local
+    fire n1 election\nrun 300ms\nsubmit c1 -> n1 set x=1\nrun 300ms\npartition n1 c1 | n2 n3 c2\nrun 2s
+    submit c2 -> leader set x=2\nrun 300ms\nsubmit c1 -> n1 get x\nuntil c1.last == ok within 1s
+    caption "Stale."\nlook message ClientReply n1->c1\ninvite "Again" replay with option reads read-index
+    replay\ncaption "n1 has {n1.last} entries."\nstop\n`);
+  const [{ frame, info }] = steps.map(({ moment }) => moment);
+  const printed = surveyedMoments({ steps: steps.map(({ moment }) => moment) }, frame, info).steps;
+
+  expect(cardsOf(printed, { colours: "light" })).toHaveLength(2);
+  expect(nameOf(pictureFile(pairPicture(printed, 1, {})))).toMatch(/reads read-index: n1 has \d+ entries\.$/);
+});
+
+test("a story's long Paxos values get the room to be drawn whole", async () => {
+  const steps = await stepsIn(
+    `consensus 1\nprotocol paxos\nsubmit c1 set venue=hall\nrun 1s\ncaption "Chosen."\nstop\n`,
+  );
+  expect(pictureFile(cardsOf(steps)[0]).match(/>venue=hall</g), "accepted and learned by each").toHaveLength(
+    6,
+  );
 });

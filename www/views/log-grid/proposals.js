@@ -2,6 +2,7 @@
 
 import { stateOfCopy } from "../draw/entry.js";
 import { EMPTY, entryCell } from "./cells.js";
+import { cellWidth, namesWidth } from "./widths.js";
 
 /** @import { Cell } from "../../engine/types" */
 /** @import { GridCell } from "./cells.js" */
@@ -27,6 +28,18 @@ export function proposalColumns(room, size) {
     title,
     width: Math.floor(Math.min(WIDTH.max * size, widths[n])),
   }));
+}
+
+/**
+ * Returns the width of a grid whose columns hold all of a story's values whole, in pixels.
+ * @param {Pick<Input, "frame">[]} steps
+ * @param {Pick<Input, "info" | "size">} grid
+ */
+export function wholeProposalWidth(steps, { info, size }) {
+  const values = steps.flatMap(({ frame }) => frame.nodes.flatMap(({ accepted }) => accepted?.chip ?? []));
+  const widest = Math.max(0, ...values.map((text) => Math.ceil(cellWidth({ text }, size))));
+  const both = 2 * Math.min(widest, WIDTH.max * size) + WIDTH.term * size;
+  return namesWidth({ info, size }) + Math.ceil(both + Math.max(WIDTH.promise * size, both / 3));
 }
 
 /**
