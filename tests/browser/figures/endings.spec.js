@@ -57,6 +57,19 @@ test("a narrow figure switches between its endings, and any move switches back",
   await expect(ending(page, "reads read-index")).toContainText(FIX);
 });
 
+test("a question in a second ending has room in its column", async ({ page, show }) => {
+  const question =
+    'ask "Does c1 get an answer?"\nanswer "Yes" if c1.last == ok\nanswer "No" if c1.last != ok';
+  await show(sized(STALE_READ.replace(/^ *replay$/m, `replay to step 1\n${question}\nreplay`), 720, 420));
+  await callFigure(page, "goToStep", 3);
+
+  const asked = ending(page, "reads read-index").locator(".narration");
+  await expect(asked).toContainText("Does c1 get an answer?");
+  expect(await asked.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThan(
+    2,
+  );
+});
+
 test("somebody's own story has no next rule", async ({ page }) => {
   await open(page, `#text8=${encodeURIComponent(read("www/content/rules/raft/one-vote-per-term.scenario"))}`);
   await stepToOffer(page, "See the answer");
