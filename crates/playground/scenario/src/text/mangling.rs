@@ -9,6 +9,9 @@ use crate::limits;
 
 /// The most keywords that a statement is taken to contain, as in `at 1s try hold messages *`.
 const MAX_KEYWORDS: usize = 4;
+/// How many of a line's keywords and comment marks are examined. Each one costs dozens of trial parses, and joined lines
+/// show at the first few.
+const MAX_MARKS: usize = 200;
 
 /// The reason why some text isn't the scenario that its author meant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,14 +74,17 @@ fn parts_of(line: &str) -> Vec<Vec<usize>> {
     let mut parts = Vec::new();
     let mut part = vec![cursor.here()];
 
-    while cursor.here() < line.len() {
+    let mut marks = 0;
+    while cursor.here() < line.len() && marks < MAX_MARKS {
         let at = cursor.here();
         if cursor.at_end() || (parts.is_empty() && cursor.from(0).is_blank()) {
+            marks += 1;
             part.push(at);
             while cursor.eat_here("#") || cursor.eat_here("/") {}
             parts.push(std::mem::replace(&mut part, vec![cursor.here()]));
         } else if cursor.peek_char().is_some_and(is_in_word) {
             if cursor.unquoted().is_some_and(|word| keywords.contains(&word)) && at > part[0] {
+                marks += 1;
                 part.push(at);
             }
         } else if cursor.peek_char() != Some('"') || cursor.quoted().is_err() {
@@ -87,7 +93,7 @@ fn parts_of(line: &str) -> Vec<Vec<usize>> {
         }
     }
 
-    part.push(line.len());
+    part.push(cursor.here());
     parts.push(part);
     parts
 }
