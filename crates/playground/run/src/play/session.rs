@@ -240,7 +240,7 @@ impl RunSession {
     }
 
     /// Advances the playback time to `at`, unless the run has ended. No events may be due before then.
-    fn wait_until(&mut self, at: Time) {
+    pub(crate) fn wait_until(&mut self, at: Time) {
         if self.cursor.exhausted().is_none() {
             self.at = self.at.max(at);
         }

@@ -31,6 +31,25 @@ fn stops(run: &mut dyn Run) -> Vec<u32> {
     stops
 }
 
+/// Goes back to the start, and returns the positions of the stops in the order of the run. The moment just before an
+/// action is left out, unless it's one of the `forward` stops.
+fn stops_going_back(run: &mut dyn Run, back: fn(&mut dyn Run) -> bool, forward: &[u32]) -> Vec<u32> {
+    let mut stops = Vec::new();
+    loop {
+        let before_action = run.frame().user_actions.map(|last| last.position);
+        if !back(run) {
+            break;
+        }
+
+        let position = run.position();
+        if before_action != Some(position) || forward.contains(&position) {
+            stops.insert(0, position);
+        }
+    }
+    stops.dedup();
+    stops
+}
+
 #[test]
 fn no_skipped_event_changes_a_server() {
     for protocol in PROTOCOLS {
@@ -52,11 +71,29 @@ fn going_back_retraces_the_stops_even_after_an_action() {
         let stops = stops(&mut *run);
         run.act("crash n1").expect("n1 is up");
 
-        for stop in stops.into_iter().rev() {
-            assert!(run.skip_repeats(false));
-            assert_eq!(run.position(), stop, "{protocol}");
+        assert_eq!(stops_going_back(&mut *run, |run| run.skip_repeats(false), &stops), stops, "{protocol}");
+    }
+}
+
+#[test]
+fn going_back_after_an_action_returns_to_its_moment() {
+    for protocol in PROTOCOLS {
+        let mut run = sandbox(protocol, "");
+        run.run(playground::Time::ms(843));
+        let moment = |run: &dyn Run| (run.frame().at, run.position());
+
+        let mut before = Vec::new();
+        for action in ["submit c1 -> n2 set x=1", "crash n1"] {
+            before.push(moment(&*run));
+            run.act(action).expect("the action is possible");
         }
-        assert!(!run.skip_repeats(false));
+
+        for expected in before.into_iter().rev() {
+            assert!(run.skip_broadcast(false));
+            assert_eq!(moment(&*run), expected, "{protocol}");
+        }
+        assert!(run.skip_broadcast(true) && run.skip_broadcast(true));
+        assert!(!run.frame().nodes[0].up, "{protocol}");
     }
 }
 
@@ -151,10 +188,9 @@ fn combined_cards_cover_every_stop_once_and_back_retraces_them() {
         assert_eq!(covered.collect::<Vec<_>>(), stops[1..], "{protocol}");
 
         run.act("crash n1").expect("n1 is up");
-        for card in cards.iter().rev() {
-            assert!(run.skip_broadcast(false));
-            assert_eq!(run.position(), card.position, "{protocol}");
-        }
+        let forward: Vec<u32> = [1].into_iter().chain(cards.iter().map(|card| card.position)).collect();
+        let backward = stops_going_back(&mut *run, |run| run.skip_broadcast(false), &forward);
+        assert_eq!(backward, forward, "{protocol}");
     }
 }
 

@@ -1,6 +1,7 @@
 //! Steps over repetition, as the sandbox's *Step* and *Back* do.
 //!
-//! Whether an event is new only depends on the run before it, so both directions stop at the same events.
+//! Whether an event is new only depends on the run before it, so both directions stop at the same events. *Back* also
+//! stops just before each of the user's actions.
 
 mod broadcast;
 mod novelty;
@@ -48,7 +49,8 @@ impl RunSession {
     /// the run. With `combines`, it only stops at the last of several events that differ only in the server.
     pub(crate) fn skip_repeats(&mut self, forward: bool, combines: bool) -> bool {
         if !forward {
-            return self.previous_stop(combines).map(|event| self.seek(event + 1)).is_some();
+            return self.seek_before_action()
+                || self.previous_stop(combines).map(|event| self.seek(event + 1)).is_some();
         }
 
         let Some(event) = self.next_stop(combines) else { return false };
@@ -58,6 +60,22 @@ impl RunSession {
         if !self.is_stop(position - 1) {
             self.stops.shown.push(position);
         }
+        true
+    }
+
+    /// Returns to the moment at which the user acted, if the cursor is right after their action. That moment may be long
+    /// after the previous event.
+    fn seek_before_action(&mut self) -> bool {
+        let last = self.user_actions().next_back().map(|action| (action.position, action.at));
+        let here = (self.position() - 1, self.at);
+        if last != Some(here) {
+            return false;
+        }
+
+        let (position, at) = here;
+        self.seek(position);
+        self.cursor.settle(&self.scenario, at, self.waits_from);
+        self.wait_until(at);
         true
     }
 
