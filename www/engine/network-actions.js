@@ -120,11 +120,14 @@ function pairs(names) {
  * @param {string} ends `all`, or `n1<->n2`
  * @param {LinkSettings} link
  */
-export function networkLine(ends, { least, most, jitter, loss, duplicate, reorder }) {
+export const networkLine = (ends, link) => `network ${ends} ${linkSettingsText(link)}`;
+
+/** @param {LinkSettings} link */
+export function linkSettingsText({ least, most, jitter, loss, duplicate, reorder }) {
   const percent = (/** @type {number} */ millionths) => `${millionths / 10_000}%`;
   const delays = `latency ${least}us..${most}us jitter ${jitter}us`;
   const faults = `loss ${percent(loss)} duplicate ${percent(duplicate)} reorder ${percent(reorder)}`;
-  return `network ${ends} ${delays} ${faults}`;
+  return `${delays} ${faults}`;
 }
 
 /**

@@ -1,11 +1,9 @@
 // The sandbox as a figure shows it, for an element with the `sandbox` attribute. It lacks the page's Scenario
 // tab and search tools. This module is only loaded by figures that need it.
 
-import { FIRST } from "../../content/protocols.js";
 import { renderAnnouncement } from "../../ui/announcement.js";
 import { addStyles, css, html, nothing } from "../../ui/element.js";
 import { announcementOf } from "../../views/player/story/announcement.js";
-import { freshCluster } from "../sandbox/fresh-cluster.js";
 import { Sandbox } from "../sandbox/sandbox.js";
 import { figureBar, figureContent } from "./controls.js";
 
@@ -44,9 +42,7 @@ export class FigureSandbox extends Sandbox {
   constructor(figure) {
     super(figure, {
       start: (text) => figure.opener.fromText(text),
-      fresh: (servers) =>
-        figure.program?.freshCluster(servers) ??
-        freshCluster(figure.player.info?.protocol.key ?? FIRST, servers),
+      fresh: (servers) => figure.program?.freshCluster(servers),
       isWanted: () => figure.host.hasAttribute("sandbox") && !figure.player.isFixed,
       isMuted: () => figure.isMuted,
       renderStory: () => (figure.hasStoryBar ? this.renderStory() : null),

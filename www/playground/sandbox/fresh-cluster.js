@@ -1,6 +1,9 @@
 // The scenario that the sandbox starts from.
 
 import { FREE } from "../../content/titles.js";
+import { linkSettingsText } from "../../engine/network-actions.js";
+
+/** @import { Frame, LinkView, OptionView } from "../../engine/types" */
 
 export const MAX_SERVERS = 9;
 const DEFAULT_SERVERS = 5;
@@ -23,9 +26,32 @@ const TIMEOUTS = { raft: WIDE_TIMEOUTS, "multi-paxos": WIDE_TIMEOUTS, zab: LONG_
  * it.
  * @param {string} protocol
  * @param {number} [servers]
+ * @param {string} [settings] the lines for its rules, options and network
  */
-export function freshCluster(protocol, servers = DEFAULT_SERVERS) {
-  const timeouts = TIMEOUTS[protocol] ?? "";
+export function freshCluster(protocol, servers = DEFAULT_SERVERS, settings = TIMEOUTS[protocol] ?? "") {
   const cluster = `protocol ${protocol}\nservers ${servers}\nclients 2\nseed ${SEED}\n`;
-  return `consensus 1\ntitle "${FREE}"\n${cluster}${timeouts}auto-retry off\n`;
+  return `consensus 1\ntitle "${FREE}"\n${cluster}${settings}auto-retry off\n`;
+}
+
+/**
+ * Returns the lines that give a fresh cluster a run's rules, options and network.
+ * @param {Pick<Frame, "off" | "extra">} frame
+ * @param {OptionView[]} options
+ * @param {LinkView[]} links
+ * @param {number} servers the fresh cluster's size
+ */
+export function settingsOf({ off, extra }, options, links, servers) {
+  const changed = options.filter((option) => option.value !== option.default);
+  const endpoints = ["c1", "c2", ...Array.from({ length: servers }, (_, n) => `n${n + 1}`)];
+  const remaining = links.filter(({ ends }) => ends.every((name) => endpoints.includes(name)));
+
+  return [
+    ...off.map(({ key }) => `without ${key}\n`),
+    ...extra.map(({ key }) => `with ${key}\n`),
+    ...changed.map(({ key, value }) => `option ${key} ${value}\n`),
+    ...remaining.map(({ ends, network }) => {
+      const subject = ends.length > 0 ? `link ${ends.join(" -> ")}` : "network";
+      return `${subject} ${linkSettingsText(network)}\n`;
+    }),
+  ].join("");
 }

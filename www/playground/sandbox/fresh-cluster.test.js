@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../tests/javascript/engines.js";
 import { leadersOf } from "../../engine/leaders.js";
-import { freshCluster } from "./fresh-cluster.js";
+import { freshCluster, settingsOf } from "./fresh-cluster.js";
 import { leaderMinority, partitionCall } from "./partitions.js";
 
 const TRIALS = 200;
@@ -44,4 +44,26 @@ test("a client that times out offers a retry, in the frame and in its menu", () 
   run.act(client.retry);
   expect(run.frame().clients[0].ops).toMatchObject([{ outcome: "pending", tries: 2 }]);
   expect(run.frame().clients[0].retry).toBeUndefined();
+});
+
+test.each([
+  ["raft", "up-to-date-log", "election-timeout-max", "600ms"],
+  ["paxos", "majority", "retry-timeout", "2s"],
+  ["multi-paxos", "majority", "window", "1"],
+  ["zab", "no-quorum-no-leader", "election", "oracle"],
+])("a %s cluster of another size has the same rules, options and network", (protocol, rule, ...option) => {
+  const run = Run.fromText(freshCluster(protocol));
+  run.switchRule(rule, false);
+  const extra = run.rules().find(({ kind }) => kind === "extra");
+  if (extra) run.switchRule(extra.key, true);
+  run.setOption(...option);
+  for (const line of ["all latency 1ms..2500us loss 0.5%", "n1<->c2 jitter 7ms", "n1<->n5 latency 1s"])
+    run.act(`network ${line}`);
+
+  const settings = settingsOf(run.frame(), run.options(), run.links(), 4);
+  const smaller = Run.fromText(freshCluster(protocol, 4, settings));
+  const rulesOf = (one) => [one.frame().off, one.frame().extra].map((rules) => rules.map(({ key }) => key));
+  expect([rulesOf(smaller), smaller.options()]).toEqual([rulesOf(run), run.options()]);
+  expect(smaller.links()).toEqual(run.links().filter(({ ends }) => !ends.includes("n5")));
+  expect(smaller.links()).toHaveLength(3);
 });

@@ -6,10 +6,10 @@ import { css, html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
 import { menuItem, radioItem, section, submenu } from "../../ui/menu-item.js";
 import { experimentItems } from "./experiment-controls.js";
-import { freshCluster, MAX_SERVERS } from "./fresh-cluster.js";
+import { freshCluster, MAX_SERVERS, settingsOf } from "./fresh-cluster.js";
 import { icon } from "./icons.js";
 
-/** @import { Info } from "../../engine/types" */
+/** @import { Frame, Info, LinkView, OptionView } from "../../engine/types" */
 /** @import { Item } from "../../views/run/action-menus.js" */
 /** @import { Sandbox } from "./sandbox.js" */
 
@@ -121,7 +121,7 @@ function clusterItems(sandbox, info, isRoomy) {
   // A scenario may have more servers than the sandbox offers.
   const counts = new Set([...Array.from({ length: MAX_SERVERS }, (_, n) => n + 1), servers]);
   const row = Array.from(counts, (count) =>
-    radioItem(String(count), count === servers, () => startFresh(sandbox, protocol, count)),
+    radioItem(String(count), count === servers, () => resize(sandbox, protocol, count)),
   );
   const sizes = [{ label: "Servers", enabled: true, why: "", row }];
 
@@ -137,12 +137,27 @@ function clusterItems(sandbox, info, isRoomy) {
 }
 
 /**
- * Starts a cluster with no story.
+ * Starts a cluster with no story, and with the usual settings.
  * @param {Sandbox} sandbox
  * @param {string} protocol
  * @param {number} servers
  */
 function startFresh(sandbox, protocol, servers) {
   const text = sandbox.host.fresh?.(servers) ?? freshCluster(protocol, servers);
+  sandbox.start(text, () => sandbox.autoplay());
+}
+
+/**
+ * Starts a cluster of another size with the settings of the one on screen, so that an experiment can go on.
+ * @param {Sandbox} sandbox
+ * @param {string} protocol
+ * @param {number} servers
+ */
+function resize(sandbox, protocol, servers) {
+  const text = sandbox.owner.run.all([["frame"], ["options"], ["links"]]).then((answers) => {
+    const settings = settingsOf(.../** @type {[Frame, OptionView[], LinkView[]]} */ (answers), servers);
+    const program = sandbox.host.fresh?.(servers);
+    return program ? program + settings : freshCluster(protocol, servers, settings);
+  });
   sandbox.start(text, () => sandbox.autoplay());
 }
