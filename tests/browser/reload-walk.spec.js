@@ -1,7 +1,9 @@
 // A history entry restores its screen. Each walk makes a few seeded presses, and then compares everything on screen
-// after a reload, or after leaving and going Back. It fails if a mode keeps something outside its `memory`.
+// after a reload, or after leaving and returning by Back or by the header. It fails if a mode keeps something outside
+// its `memory`.
 
 import { MODES } from "../../www/playground/modes/registry.js";
+import { runElement } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 import { settledPage, visibleState, walkOn } from "./support/random-walk.js";
 
@@ -58,3 +60,22 @@ for (const [name, starts] of Object.entries(STARTS))
         expect(await visibleState(page), `after ${made}`).toBe(before);
       });
     }
+
+// Rules opens in the same document, and Learn in another one.
+for (const section of ["Rules", "Learn"])
+  for (const seed of SEEDS)
+    test(`the sandbox is the same after visiting ${section}, with seed ${seed}`, async ({ page }) => {
+      const follow = (name) => page.getByRole("banner").getByRole("link", { name, exact: true }).click();
+      const branches = () => runElement(page).evaluate(({ run }) => run.do("saveBranches"));
+      const [address, ...presses] = STARTS.sandbox[0];
+      await page.goto(`./${address}`);
+      const made = await walkOn(page, [...presses, /^Submit/], { seed, count: PRESSES });
+      const before = [await visibleState(page), await branches()];
+
+      await follow(section);
+      await expect(page).toHaveURL(/rules|course/);
+      await follow("Sandbox");
+      await expect(page).toHaveURL(/#free-play/);
+      await settledPage(page);
+      expect([await visibleState(page), await branches()], `after ${made}`).toEqual(before);
+    });

@@ -9,15 +9,11 @@ import { track } from "./pending.js";
  */
 let dialog = null;
 let navigate = () => {};
-/** True from the start of a reload or another departure, until the user shows that they have stayed or come back. */
-let isLeaving = false;
 
 /** @param {() => void} handler called when the user follows a link within the page, or goes back or forward */
 export function onNavigate(handler) {
   navigate = handler;
   addEventListener("popstate", onPopState);
-  for (const type of ["beforeunload", "pageshow", "popstate", "pointerdown", "keydown", "click", "drop"])
-    addEventListener(type, () => (isLeaving = type === "beforeunload"), true);
 }
 
 function onPopState() {
@@ -36,12 +32,9 @@ function forgetDialog() {
 /**
  * @param {"pushState" | "replaceState"} how
  * @param {unknown} state
- * @returns {boolean} false if the page is leaving, an embedding page blocks the History API, or its rate limit was reached
+ * @returns {boolean} false if an embedding page blocks the History API, or its rate limit was reached
  */
 export function writeEntry(how, state, url = location.href) {
-  // Chromium drops an entry's whole state if its address changes while the page is reloading.
-  if (isLeaving && how === "replaceState" && url !== location.href) return false;
-
   if (how === "pushState") forgetDialog();
   if (dialog) Object.assign(dialog, { state, url });
 

@@ -10,7 +10,7 @@ beforeEach(() => {
   written = [];
   const replaceState = (_, __, address) => written.push(address.split("#")[1]);
   vi.stubGlobal("location", new URL("https://playground.example/"));
-  vi.stubGlobal("history", { replaceState });
+  vi.stubGlobal("history", { state: {}, replaceState });
   vi.stubGlobal("addEventListener", () => {});
 });
 afterEach(async () => {
@@ -51,20 +51,36 @@ test.each([33, 150])("moves %i ms apart stay within Safari's limit, and the last
   expect(written.at(-1)).toBe(screen.link);
 });
 
-test("the address doesn't change during a reload, unless the user has stayed after all", async () => {
-  const window = new EventTarget();
-  vi.stubGlobal("addEventListener", window.addEventListener.bind(window));
-  const address = addressOf({ link: "late" });
+/** Writes a screen's entry, and then loads the page again without the entry's state. Returns the new page's address. */
+async function arriveWithoutState(type, leave = () => {}) {
+  const before = new Address(
+    async () => ({ link: "late", memory: { tab: "rules" } }),
+    () => {},
+  );
+  before.entry = "own";
+  await before.save();
+  leave(before);
 
-  for (const [type, expected] of [
-    ["beforeunload", []],
-    ["keydown", ["late"]],
-  ]) {
-    window.dispatchEvent(new Event(type));
-    address.onChange();
-    await vi.advanceTimersByTimeAsync(10);
-    expect(written).toEqual(expected);
-  }
+  const replaceState = (state, _, url) => {
+    history.state = state;
+    location.href = url;
+  };
+  vi.stubGlobal("history", { state: null, replaceState });
+  vi.stubGlobal("performance", { now: () => 0, getEntriesByType: () => [{ type }] });
+  for (const name of ["window", "parent"]) vi.stubGlobal(name, globalThis);
+  return addressOf({});
+}
+
+test("a reload that has lost the entry's state gets the latest link and memory", async () => {
+  expect(await arriveWithoutState("reload")).toMatchObject({ fragment: "late", memory: { tab: "rules" } });
+});
+
+test.each([
+  ["a new visit", "navigate", undefined],
+  ["a reload of a link that couldn't be opened", "reload", (address) => address.release()],
+])("%s doesn't get another entry's memory", async (_, type, leave) => {
+  const { fragment, memory } = await arriveWithoutState(type, leave);
+  expect([fragment, memory]).toEqual(["", {}]);
 });
 
 test("playback is written now and then, even if links are slow to make", async () => {

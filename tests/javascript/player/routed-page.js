@@ -19,6 +19,7 @@ function stubHistory() {
   vi.stubGlobal("addEventListener", () => {});
   vi.stubGlobal("location", new URL("https://playground.example/"));
   vi.stubGlobal("history", {
+    state: {},
     replaceState: (state, _, url) => entries.splice(-1, 1, write(state, url)),
     pushState: (state, _, url) => entries.push(write(state, url)),
   });

@@ -72,7 +72,7 @@ test("a screen leads back to a run by its memory, which survives in the history 
 
   await open("next", { returnTo: page.run.memory }, "current"); // a reload
   await page.router.navigate((to) => to.restore(page.router.returnTo));
-  expect([history.state, page.router.returnTo]).toEqual([mine, null]);
+  expect([page.address.memory, page.router.returnTo]).toEqual([mine, null]);
   expect(page.entries).toEqual(["mine", "story", "next", "mine"]);
 });
 
@@ -81,7 +81,7 @@ test("a memory that can't be read is ignored", async () => {
   const work = (to) => to.open(to.memory.run?.source ?? titled("linked"));
 
   expect(await page.router.navigate(work, "current")).toBe(true);
-  expect([page.entries, page.errors, history.state]).toEqual([["linked"], [], {}]);
+  expect([page.entries, page.errors, page.address.memory]).toEqual([["linked"], [], {}]);
 });
 
 test("a run that has left the screen rejects every call, even one in flight", async () => {

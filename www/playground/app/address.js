@@ -5,12 +5,9 @@
 import { onNavigate, writeEntry } from "../../ui/history.js";
 import { Saver } from "../../ui/saver.js";
 import { isFile, pageAddress, siteAddress } from "../share/site-address.js";
+import { fromStored, ScreenCopy, toStored } from "./stored-memory.js";
 
-/**
- * What a screen remembers besides its link, as JSON. It comes back after Back, Forward or a reload, but it isn't
- * shared. Old entries outlive a release, so a key must keep its meaning.
- * @typedef {Record<string, any>} Memory
- */
+/** @import { Memory } from "./types" */
 
 /**
  * A screen as its history entry holds it. `link` is a fragment, a route such as `?play=quiz`, or null to leave the
@@ -47,6 +44,11 @@ export class Address {
   /** Counts the entries, so that a link that was still being made isn't written into the next one. */
   #generation = 0;
   #saver = new Saver(() => this.#write());
+  /**
+   * What was last written to the current entry. Chromium drops an entry's state if its address changes during a reload,
+   * and the page can't know that one has begun.
+   */
+  #copy = new ScreenCopy("consensus-playground.entry");
 
   /**
    * @param {() => Promise<Description>} describe
@@ -55,6 +57,11 @@ export class Address {
   constructor(describe, onlink) {
     this.describe = describe;
     onNavigate(onlink);
+
+    const { link } = this.#copy;
+    if (link && history.state === null && isReloadedTab()) this.#put("replaceState", this.#copy.memory, link);
+    // While this page was in the back/forward cache, another one may have made the copy.
+    addEventListener("pageshow", () => this.#copy.clear());
   }
 
   /** The part of the URL after the #, or an empty string. */
@@ -108,12 +115,17 @@ export class Address {
     const url = addressWithout([name]);
     if (isOn) url.search += `${url.search && "&"}${name}${value ? `=${value}` : ""}`;
     url.hash = this.fragment;
-    writeEntry("replaceState", history.state, url.href);
+    this.#put("replaceState", this.memory, url.href);
   }
 
   /** @returns {Memory} a copy of what the current entry remembers */
   get memory() {
-    return structuredClone({ ...history.state });
+    return fromStored(JSON.stringify(history.state));
+  }
+
+  /** Replaces that memory at once, without waiting for the screen's link. */
+  set memory(memory) {
+    this.#put("replaceState", memory, location.href);
   }
 
   /** @param {boolean} [isContinuous] true for playback and scrubbing, which aren't written at once */
@@ -129,11 +141,11 @@ export class Address {
   /**
    * Gives a new screen its entry. Nothing more is written until `arrive`, so that a reload can't find it half restored.
    * @param {import("./router.js").Entry} entry
-   * @param {Memory | null} [memory] what a new entry must hold from the start, such as an author's text
+   * @param {Memory} [memory] what a new entry must hold from the start, such as an author's text
    */
-  enter(entry, memory = null) {
+  enter(entry, memory = {}) {
     this.#generation += 1;
-    if (entry === "new") writeEntry("pushState", memory, urlOf(this.fragment));
+    if (entry === "new") this.#put("pushState", memory, urlOf(this.fragment));
     if (entry !== "none") this.entry = "arriving";
   }
 
@@ -149,6 +161,7 @@ export class Address {
   release() {
     this.#generation += 1;
     this.entry = "opening";
+    this.#copy.clear();
   }
 
   /** Called when no navigation is left that could open the entry. */
@@ -169,10 +182,25 @@ export class Address {
     if (this.entry !== "own" || generation !== this.#generation) return false;
 
     const url = link === null ? location.href : urlOf(link);
-    const json = JSON.stringify(memory);
-    const isNew = url !== location.href || json !== JSON.stringify(history.state ?? {});
-    return isNew && writeEntry("replaceState", JSON.parse(json), url);
+    const isNew = url !== location.href || toStored(memory) !== JSON.stringify(history.state);
+    return isNew && this.#put("replaceState", memory, url);
   }
+
+  /**
+   * @param {"pushState" | "replaceState"} how
+   * @param {Memory} memory
+   * @param {string} url
+   */
+  #put(how, memory, url) {
+    this.#copy.write(url, memory);
+    return writeEntry(how, JSON.parse(toStored(memory)), url);
+  }
+}
+
+/** False in an iframe, which shares the tab's storage with any others from the same site. */
+function isReloadedTab() {
+  const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  return arrival?.type === "reload" && window === parent;
 }
 
 /** @param {string} link a fragment, or a route such as `?play=quiz` */

@@ -27,6 +27,8 @@ export async function describeScreen({ page, activity }) {
   ]);
 
   memory.run = saved;
+  if (link && lesson.shortLink === null && page.screen().name === "sandbox")
+    sandbox.lastRun.write(link, memory);
   return { link, memory: isUsers ? memory : { ...memory, run: undefined } };
 }
 
@@ -34,16 +36,17 @@ export async function describeScreen({ page, activity }) {
  * Puts a run that is arriving back as the user left it.
  * @param {App} app
  * @param {import("../../views/player/cursor.js").Cursor} cursor
+ * @param {import("../../views/player/saved-run.js").SavedRun} saved
  */
-export async function restoreScreen({ page, activity }, cursor) {
+export async function restoreScreen({ page, activity }, cursor, saved) {
   const { story, presenter, lesson } = page;
   const { memory } = cursor.run;
   activity.record();
 
-  await restoreRun(cursor, memory.run);
-  story.restore(memory.story, cursor.frame);
+  await restoreRun(cursor, saved);
+  if (memory.story) story.restore(memory.story, cursor.frame);
   Object.assign(presenter, memory.presenter);
-  lesson.jumpedTo = memory.jumpedTo;
+  lesson.jumpedTo = memory.jumpedTo ?? "";
 
-  presenter.resume(memory.run.state);
+  presenter.resume(saved.state);
 }

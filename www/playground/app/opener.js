@@ -154,12 +154,13 @@ export class PageOpener {
     lessonPicture.clear();
     app.page.modes.leave();
 
-    const isRestored = canRestore(run, run.memory.run);
+    const saved = run.memory.run;
+    const isRestored = saved !== undefined && canRestore(run, saved);
     /** @param {Cursor} cursor */
     const prepare = async (cursor) => {
       await sandbox.onRunOpened(cursor);
       await lessonPicture.onRunOpened(cursor);
-      if (isRestored) await restoreScreen(app, cursor);
+      if (isRestored) await restoreScreen(app, cursor, saved);
       sandbox.recall();
       if (isRestored) return;
 

@@ -3,20 +3,21 @@
 
 import { isManual } from "../../engine/manual-mode.js";
 import { track } from "../../ui/pending.js";
-import { storedText, storeText } from "../../ui/storage.js";
 import { Sandbox } from "../sandbox/sandbox.js";
 import { kindOf } from "./run-kind.js";
 import { screenOf } from "./screens.js";
+import { ScreenCopy } from "./stored-memory.js";
 import { renderStory } from "./template.js";
 
 /** @import { App } from "./app.js" */
 
 /** The query parameter that shows a story in the sandbox. */
 const OPTION = "sandbox";
-/** The storage key of the link to this tab's last run in the sandbox. */
-const LAST_RUN = "consensus-playground.last-run";
 
 export class PageSandbox extends Sandbox {
+  /** The tab's last run in the sandbox, which the header's link leads back to. */
+  lastRun = new ScreenCopy("consensus-playground.last-run");
+
   /** @param {App} app */
   constructor(app) {
     super(app, {
@@ -39,14 +40,6 @@ export class PageSandbox extends Sandbox {
   /** True if the run belongs to the sandbox, and not to a story or a mode. */
   get isFreePlay() {
     return this.app.screen.name === "sandbox" && !this.canClose;
-  }
-
-  get lastRun() {
-    return storedText(LAST_RUN, "sessionStorage");
-  }
-
-  set lastRun(link) {
-    storeText(LAST_RUN, link, "sessionStorage");
   }
 
   get memory() {
@@ -110,7 +103,10 @@ export class PageSandbox extends Sandbox {
       ...situation,
       run: { ...situation.run, kind: kindOf(run) },
       mode: { ...situation.mode, screens: memory.isOnRulesPage ? ["rules"] : [] },
-      choices: { ...situation.choices, sandbox: entry === "new" ? memory.isInSandbox : address.has(OPTION) },
+      choices: {
+        ...situation.choices,
+        sandbox: entry === "new" ? memory.isInSandbox === true : address.has(OPTION),
+      },
     });
     if (picture === "sandbox") await this.loadWith(memory.tab ?? (isManual(frame) ? "hand" : "logs"));
   }

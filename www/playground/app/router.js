@@ -11,7 +11,7 @@ import { Superseded, unlessAborted } from "../../engine/errors.js";
 import { OpenRun } from "../../views/player/open-run.js";
 
 /** @import { Source } from "../../engine/remote-run.js" */
-/** @import { Memory } from "./address.js" */
+/** @import { Memory } from "./types" */
 
 /**
  * How a run is shown.
@@ -123,7 +123,7 @@ export class Navigation {
     this.#router = router;
     this.entry = entry;
     this.signal = router.signal;
-    /** What the history entry remembers about its screen. */
+    /** @type {Memory} what the history entry remembers about its screen */
     this.memory = entry === "current" ? router.host.address.memory : {};
   }
 
@@ -189,6 +189,7 @@ export class Navigation {
    * @param {Arrival} [arrival]
    */
   restore(memory, arrival) {
+    if (!memory.run) throw new Error("That run wasn't saved, so there is no way back to it.");
     return this.open(memory.run.source, { ...arrival, memory });
   }
 

@@ -35,11 +35,12 @@ export async function openRoute(page, name, to) {
   const current = player.info?.protocol.key ?? FIRST;
   if (name === "sandbox" && to.entry === "new" && sandbox.isFreePlay)
     return address.entry === "own" || to.keepRun();
-  if (name === "sandbox" && sandbox.lastRun) {
-    await sandbox.load();
+  if (name === "sandbox" && sandbox.lastRun.link) {
+    const { link, memory } = sandbox.lastRun;
+    await sandbox.loadWith(memory.tab);
     // The user didn't ask for this link, so a damaged one gives way to a fresh cluster.
-    const run = await to.load({ link: sandbox.lastRun }).catch(() => null);
-    if (run) return to.show(run, { enter: () => sandbox.takeRun() });
+    const run = await to.load(memory.run?.source ?? { link }).catch(() => null);
+    if (run) return to.show(run, { memory, enter: () => sandbox.takeRun() });
   }
   if (name === "sandbox" || name === "free") return to.open({ text: freshCluster(current) }, { plays: true });
   if (name === "hand") return openManual(page, current, to);

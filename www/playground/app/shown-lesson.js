@@ -25,7 +25,7 @@ export const RULE_OFF = "/off";
 
 export class ShownLesson {
   /**
-   * @param {Pick<Page, "modes" | "story" | "player" | "run" | "address" | "navigate" | "screen" | "notify" | "presenter"
+   * @param {Pick<Page, "modes" | "story" | "player" | "run" | "address" | "navigate" | "notify" | "presenter"
    *   | "firstScreen" | "sandbox">} page
    */
   constructor(page) {
@@ -152,18 +152,16 @@ export class ShownLesson {
    * @returns {Promise<string | null>}
    */
   async linkHere() {
-    const { player, run, sandbox } = this.page;
+    const { player, run } = this.page;
     try {
       this.noteStep();
       const { shortLink } = this;
       if (shortLink !== null || !player.frame) return shortLink;
 
       // During playback the link will soon be replaced, so use the faster call.
-      const link = player.isPlaying
+      return player.isPlaying
         ? await run.do("toLink", true)
         : (await run.askOnce("links", () => this.links()))[0];
-      if (this.page.screen().name === "sandbox") sandbox.lastRun = link;
-      return link;
     } catch {
       return null; // links are unavailable while the quiz is hiding its answer
     }

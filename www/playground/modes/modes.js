@@ -42,7 +42,7 @@ export class Modes {
     return { ...Object.fromEntries(given), menu: all.flatMap(({ menu = [] }) => menu) };
   }
 
-  /** @returns {import("../app/address.js").Memory} what the open modes keep in the history entry */
+  /** @returns {import("../app/types").Memory} what the open modes keep in the history entry */
   get memory() {
     return Object.assign({}, ...this.openModes.map(({ memory }) => memory));
   }

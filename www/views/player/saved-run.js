@@ -41,11 +41,11 @@ export async function saveRun({ run, state }) {
 /**
  * True if a run has been opened from the scenario that the saved one was. A lesson may have been rewritten since.
  * @param {OpenRun} run
- * @param {SavedRun | undefined} saved
+ * @param {SavedRun} saved
  */
 export function canRestore({ source }, saved) {
   const textOf = (/** @type {Source} */ one) => ("text" in one ? one.text : null);
-  return saved !== undefined && textOf(saved.source) === textOf(source);
+  return textOf(saved.source) === textOf(source);
 }
 
 /**

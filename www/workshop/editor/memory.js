@@ -32,18 +32,16 @@ export function memoryOf({ workbench: { draft, claim, result }, view }, run) {
 }
 
 /**
- * Returns the screen that a memory describes, or null if it can't be read.
- * @param {import("../../playground/app/address.js").Memory} memory
+ * Returns the screen that a memory describes, or null if its program can't be read.
+ * @param {ReturnType<typeof memoryOf>} memory
  * @returns {Opening | null}
  */
-export function recall(memory) {
-  const { run, claim, result, view } = memory;
-  const isValid = typeof run === "string" && isPass(claim) && isResult(result) && isView(view);
-  const draft = isValid && recallDraft(memory.draft);
+export function recall({ draft: remembered, run, claim, result, view }) {
+  const draft = recallDraft(remembered);
   if (!draft) return null;
 
   const start = run ? { link: run } : null;
-  if (draft.source === memory.draft.source) return { draft, start, claim, result, view };
+  if (draft.source === remembered?.source) return { draft, start, claim, result, view };
 
   // The draft has been edited since. As after any edit, the run is replayed and a pass no longer applies.
   const failure = result.failure?.link === "" ? { link: "", isReplayed: true } : null;
@@ -53,24 +51,4 @@ export function recall(memory) {
     result: { passed: null, reported: null, failure },
     view: { ...view, visited: null },
   };
-}
-
-/** @param {any} pass may be null */
-function isPass(pass) {
-  return pass === null || [pass?.seed, pass?.schedules].every(Number.isInteger);
-}
-
-/** @param {any} result */
-function isResult(result) {
-  const { passed, reported, failure } = result ?? {};
-  const hasWarnings = Array.isArray(reported) && reported.every((one) => typeof one?.message === "string");
-  const hasFailure = typeof failure?.link === "string";
-  return isPass(passed) && (reported === null || hasWarnings) && (!failure || hasFailure);
-}
-
-/** @param {any} view */
-function isView(view) {
-  const { pane, tab, visited } = view ?? {};
-  const hasVisited = [visited?.time, visited?.steps].every((amount) => amount >= 0);
-  return ["code", "cluster"].includes(pane) && typeof tab === "string" && (visited === null || hasVisited);
 }

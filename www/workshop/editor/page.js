@@ -14,7 +14,6 @@ import { copyText } from "../../ui/copy.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
 import { errorMessage, watchLoadFailures } from "../../ui/failure.js";
 import { capitalise, groupDigits } from "../../ui/format.js";
-import { writeEntry } from "../../ui/history.js";
 import { base, controls } from "../../ui/styles.js";
 import { chipStyles } from "../../views/player/chips.js";
 import { answerKey, isHandledByTarget, moveOf } from "../../views/player/keys.js";
@@ -280,7 +279,8 @@ export class WritePage extends BaseElement {
     workbench.edit(source);
 
     // The entry must name a new draft at once. It can't wait for a link, because the program may keep the engine busy.
-    if (workbench.draft?.id !== id) writeEntry("replaceState", memoryOf(this, address.memory.run ?? ""));
+    if (workbench.draft?.id !== id)
+      address.memory = { workshop: memoryOf(this, address.memory.workshop?.run ?? "") };
     if (workbench.saving === "failed") address.onChange(); // the entry has the only copy
   }
 
@@ -314,7 +314,7 @@ export class WritePage extends BaseElement {
 
     const isOnStory = !workbench.running || (cluster.hasStoryBar && cluster.story.onStory);
     const isOnLesson = isNamed && route.startsWith("lesson/") && isOnStory;
-    const memory = memoryOf(this, run);
+    const memory = { workshop: memoryOf(this, run) };
     try {
       return { link: isOnLesson ? route : this.linkTo(run), memory };
     } catch {

@@ -7,7 +7,7 @@ import { EXAMPLES } from "../program/examples.js";
 import { LESSONS } from "../program/lessons.js";
 import { decodeProgramLink } from "../program/link.js";
 import { WORKSHOP } from "../program/workshop.js";
-import { isSolution, newDraft, readDraft, savedDrafts } from "./drafts.js";
+import { isSolution, newDraft, savedDrafts } from "./drafts.js";
 import { recall } from "./memory.js";
 
 /** @import { ProgramLink, StageKey } from "../program/types" */
@@ -23,17 +23,14 @@ import { recall } from "./memory.js";
 /**
  * Returns what an address opens. Throws if it's a damaged link or names something that doesn't exist.
  * @param {string} fragment the part after the #
- * @param {import("../../playground/app/address.js").Memory} [memory]
+ * @param {import("./types").Memory} [memory]
  * @returns {Opening}
  */
-export function openingAt(fragment, memory = {}) {
-  const remembered = recall(memory);
+export function openingAt(fragment, { workshop } = {}) {
+  const remembered = workshop && recall(workshop);
   if (remembered) return remembered;
 
-  // An entry from an earlier release only names its draft, which may be newer than its link.
-  const own = readDraft(String(memory.draftId ?? ""));
-  if (isProgramLink(fragment)) return openLink(decodeProgramLink(fragment), own);
-  if (own) return { draft: own };
+  if (isProgramLink(fragment)) return openLink(decodeProgramLink(fragment));
   if (!fragment) return defaultOpening();
 
   const [kind, key] = fragment.split("/");
@@ -60,17 +57,10 @@ export function defaultOpening() {
 /**
  * Only the user's own drafts and the programs that ship with the page are trusted to run without a click.
  * @param {ProgramLink} link
- * @param {Draft | null} own
  * @returns {Opening}
  */
-function openLink({ source, stage, run, passed }, own) {
+function openLink({ source, stage, run, passed }) {
   const start = run ? { link: run } : null;
-  if (own) {
-    // The link's run and result don't apply to a draft that has been edited since.
-    const isUnchanged = own.source === source && own.stage === stage;
-    return isUnchanged ? { draft: own, start, claim: passed } : { draft: own };
-  }
-
   const edition = currentEdition(source);
   const known =
     savedDrafts().find((draft) => draft.source === source) ??

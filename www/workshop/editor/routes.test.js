@@ -17,7 +17,7 @@ const PASS = { seed: 1, schedules: 500 };
 function remember(draft, found = {}) {
   const result = { passed: null, reported: null, failure: null, ...found };
   const view = { pane: "code", tab: "task", visited: null };
-  return JSON.parse(JSON.stringify(memoryOf({ workbench: { draft, claim: null, result }, view }, "run")));
+  return { workshop: structuredClone(memoryOf({ workbench: { draft, claim: null, result }, view }, "run")) };
 }
 
 beforeEach(() => void stubStorage());
@@ -53,11 +53,6 @@ test("a link to an earlier edition of an example opens today's, without waiting 
   });
 });
 
-test("an entry from an earlier release shows its draft, even if the address is a keystroke behind", () => {
-  const { id } = save({ source: "newer" });
-  expect(openingAt(linkTo("older"), { draftId: id }).draft).toMatchObject({ id, source: "newer" });
-});
-
 test("an opened file and its pass come back as the user's own, although neither is stored", () => {
   const draft = newDraft({ name: "mine.js", source: "mine", stage: "elect" });
   const opening = openingAt(linkTo("mine"), remember(draft, { passed: PASS }));
@@ -87,12 +82,6 @@ test("a deleted draft's entry still shows it as the user's, without saving it ag
   const draft = save({ source: "mine" });
   deleteDraft(draft.id);
   expect(openingAt(linkTo("mine"), remember(draft)).draft).toEqual({ ...draft, id: "" });
-});
-
-test.each(["draft", "run", "claim", "result", "view"])("a memory with an unreadable %s is ignored", (key) => {
-  const memory = remember(newDraft({ name: "mine.js", source: "mine", stage: "elect" }));
-  for (const junk of [undefined, 7, [], { failure: 7 }])
-    expect(openingAt(linkTo("linked"), { ...memory, [key]: junk }).draft.source).toBe("linked");
 });
 
 test("an edited solution only takes over the workshop once it has gone on to another stage", () => {

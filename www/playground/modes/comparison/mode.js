@@ -85,12 +85,8 @@ export class ComparisonMode {
     const { title = "" } = this.comparison ?? {};
     if (!COMPARISONS.some((one) => one.title === title)) this.own = { title, source };
 
-    const { own, branches, showsTables } = memory.comparison ?? {};
-    if (own?.source) this.own = own;
-    this.branches = branches?.shown?.every((/** @type {number} */ id) => branches.all?.[id])
-      ? branches
-      : null;
-    this.showsTables = showsTables === true;
+    const { own, branches = null, showsTables = false } = memory.comparison ?? {};
+    Object.assign(this, { own: own ?? this.own, branches, showsTables });
   }
 
   /**

@@ -24,6 +24,8 @@ import { withoutStory } from "../../share/story/script.js";
  * @typedef {{ isAnswered: boolean, rules: RuleView[], off: RuleView, picked: string, impact?: Harm }} QuizView
  */
 
+/** @typedef {Pick<QuizView, "rules" | "off"> & { protocol: string }} QuizQuestion */
+
 const ANOTHER = { kind: "start", words: "Try another" };
 /** How many rules the user chooses from. */
 const CHOICES = 4;

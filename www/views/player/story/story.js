@@ -15,6 +15,12 @@ import { answerAt, openAnswers } from "./picture-answers.js";
 /** @typedef {NonNullable<Frame["question"]>} Question */
 
 /**
+ * What is kept of a frame after the user has left the story. It's stored in the history entry, so it's only a few fields.
+ * @typedef {Pick<Frame, "position" | "onStory" | "inEnding">
+ *   & { pause: Pick<Pause, "does"> | null, off: { key: string }[] }} Landmark
+ */
+
+/**
  * `question` is the question's last sentence. `shown` is the index of a wrong answer that comes true with a
  * rule switched off: the user's own answer, or another one if the user was right. It is −1 if there is no
  * such run.
@@ -76,6 +82,20 @@ export function onlyChangesView({ does }) {
   return does === "back" || does === "without";
 }
 
+/**
+ * @param {Landmark} frame
+ * @returns {Landmark}
+ */
+function landmarkOf({ position, onStory, inEnding, pause, off }) {
+  return {
+    position,
+    onStory,
+    inEnding,
+    pause: pause && { does: pause.does },
+    off: off.map(({ key }) => ({ key })),
+  };
+}
+
 export class Story {
   /** @type {Step[]} */
   steps = [];
@@ -118,7 +138,7 @@ export class Story {
   hasJustEnded = false;
   /**
    * The last frame that was on the story, even if the user has since left it.
-   * @type {Frame | null}
+   * @type {Landmark | null}
    */
   last = null;
 
@@ -143,7 +163,7 @@ export class Story {
       filledCaptions: [...this.filledCaptions],
       now: this.now,
       length: Number.isFinite(this.length) ? this.length : null,
-      last: this.onStory ? null : this.last,
+      last: this.onStory || !this.last ? null : landmarkOf(this.last),
     };
   }
 

@@ -182,3 +182,13 @@ test("a step keeps the caption it was shown with, even in a link created after l
   strange.update(frame({ line: 30, onStory: false }));
   expect(strange.now).toBe(1);
 });
+
+test("the memory of a story that the user has left holds no frame", () => {
+  const story = begun();
+  const off = [{ key: "majority", words: "A majority is over half of all servers." }];
+  story.update(frame({ position: 9, pause: { ...stop, does: "without" }, off, nodes: [{ name: "n1" }] }));
+  story.update(frame({ onStory: false, storyWaits: true }));
+
+  const last = { position: 9, onStory: true, pause: { does: "without" }, off: [{ key: "majority" }] };
+  expect(story.memory.last).toEqual(last);
+});
