@@ -1,7 +1,7 @@
-// Stores the user's programs and workshop progress in the browser. Each draft has its own storage key, and a
-// draft that another tab has changed is never overwritten, so two tabs can't destroy each other's work.
+// Stores the user's programs and workshop progress in the browser.
 
-import { readStorage, storedText, storeText, writeStorage } from "../../ui/storage.js";
+import { DraftStore } from "../../ui/draft-store.js";
+import { storedText, storeText } from "../../ui/storage.js";
 import { STAGES } from "../program/stages.js";
 
 /** @import { StageKey } from "../program/types" */
@@ -23,17 +23,13 @@ import { STAGES } from "../program/stages.js";
  * @property {number} storedAt the `savedAt` of the last version that reached the browser's storage
  */
 
-/** @typedef {"saved" | "forked" | "failed"} SaveOutcome */
+/** @typedef {import("../../ui/draft-store.js").SaveOutcome} SaveOutcome */
 
-const PREFIX = "consensus-playground.program.";
 const PASSED = "consensus-playground.workshop";
 const HAS_ASKED = "consensus-playground.asked-to-persist";
 
-/**
- * The drafts that the browser refused to store, by ID. Unlike other texts, they must outlast another tab's write.
- * @type {Map<string, Draft>}
- */
-const unsaved = new Map();
+/** @type {DraftStore<Draft>} */
+const store = new DraftStore("consensus-playground.program.", draftFrom);
 
 /**
  * Returns a program that hasn't been saved.
@@ -58,18 +54,7 @@ export function newDraft(fields) {
  * Returns a saved draft, or null if it is missing or damaged.
  * @param {string} id
  */
-export function readDraft(id) {
-  return unsaved.get(id) ?? readStored(id);
-}
-
-/** @param {string} id */
-function readStored(id) {
-  try {
-    return draftFrom({ ...JSON.parse(readStorage(PREFIX + id)), id });
-  } catch {
-    return null;
-  }
-}
+export const readDraft = (id) => store.read(id);
 
 /** @param {any} stored */
 function draftFrom(stored) {
@@ -95,7 +80,7 @@ export function recallDraft(remembered) {
   if (saved && saved.savedAt >= draft.savedAt) return { ...saved, stage: draft.stage };
   if (draft.savedAt === draft.storedAt) return { ...draft, id: "" }; // it has been deleted
 
-  unsaved.set(draft.id, draft);
+  store.unsaved.set(draft.id, draft);
   return draft;
 }
 
@@ -108,57 +93,20 @@ export function isSolution({ id, stage, solution }) {
 }
 
 /** Returns the saved drafts, most recently edited first. */
-export function savedDrafts() {
-  const stored = storedKeys().flatMap((key) => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : []));
-  return [...new Set([...stored, ...unsaved.keys()])]
-    .flatMap((id) => readDraft(id) ?? [])
-    .sort((a, b) => b.savedAt - a.savedAt);
-}
-
-function storedKeys() {
-  try {
-    return Array.from({ length: localStorage.length }, (_, n) => localStorage.key(n) ?? "");
-  } catch {
-    return [];
-  }
-}
+export const savedDrafts = () => store.list();
 
 /**
- * Saves a draft. If another tab has saved it in the meantime, this version becomes a new draft instead.
+ * Saves a draft. If another tab has saved it in the meantime, this version becomes a new draft with another name.
  * @param {Draft} draft
- * @returns {{ draft: Draft, outcome: SaveOutcome }}
  */
 export function saveDraft(draft) {
-  const stored = readStored(draft.id);
-  const isForked = stored !== null && stored.savedAt !== draft.storedAt;
-  // The time also serves as the version number, so it must change with every save.
-  const savedAt = Math.max(Date.now(), (stored?.savedAt ?? 0) + 1);
-  const identity = draft.id && !isForked ? {} : unusedIdentity(draft.name, savedAt);
-  const edited = { ...draft, savedAt, ...identity };
-  const saved = { ...edited, storedAt: savedAt };
-
-  unsaved.delete(draft.id);
-  if (!writeStorage(PREFIX + saved.id, JSON.stringify(saved))) {
-    unsaved.set(edited.id, edited);
-    return { draft: edited, outcome: "failed" };
-  }
-
-  askToPersist();
-  return { draft: saved, outcome: isForked ? "forked" : "saved" };
+  const result = store.save(draft, () => ({ name: unusedName(draft.name) }));
+  if (result.outcome !== "failed") askToPersist();
+  return result;
 }
 
-/**
- * Changes a saved draft's details. That isn't a new version, so it doesn't conflict with another tab's edits.
- * @param {string} id
- * @param {Partial<Draft>} fields
- */
-export function amendDraft(id, fields) {
-  const refused = unsaved.get(id);
-  if (refused) unsaved.set(id, { ...refused, ...fields });
-
-  const stored = readStored(id);
-  if (stored) writeStorage(PREFIX + id, JSON.stringify({ ...stored, ...fields }));
-}
+/** @type {typeof store.amend} */
+export const amendDraft = (id, fields) => store.amend(id, fields);
 
 /**
  * Asks the browser not to evict the drafts when it runs short of space. It only asks once, because Firefox passes the
@@ -171,36 +119,28 @@ function askToPersist() {
 }
 
 /**
- * Returns an ID and a name that no other draft has.
+ * Returns a name that no other draft has.
  * @param {string} wanted
- * @param {number} now
  */
-function unusedIdentity(wanted, now) {
+function unusedName(wanted) {
   const drafts = savedDrafts();
-
-  let id = now;
-  while (drafts.some((draft) => draft.id === String(id))) id += 1;
 
   let name = wanted;
   for (let copy = 2; drafts.some((draft) => draft.name === name); copy += 1) {
     name = `${wanted.replace(/ \(\d+\)$/, "")} (${copy})`;
   }
-
-  return { id: String(id), name };
+  return name;
 }
 
 /** @param {string} id */
-export function deleteDraft(id) {
-  unsaved.delete(id);
-  writeStorage(PREFIX + id, "");
-}
+export const deleteDraft = (id) => store.delete(id);
 
 /**
  * True if closing the page would lose a draft, because the browser refused to store it.
  * @param {Draft} [draft] defaults to any draft
  */
 export function isUnsaved(draft) {
-  return draft ? unsaved.has(draft.id) : unsaved.size > 0;
+  return draft ? store.unsaved.has(draft.id) : store.unsaved.size > 0;
 }
 
 /** Returns the keys of the workshop stages that the user's own code has passed. */
