@@ -10,7 +10,7 @@ const status = (page) => page.locator("playground-text .said");
 const suggestions = (page) => page.locator(".cm-tooltip-autocomplete li");
 const run = (page) => page.getByRole("button", { name: "Run", exact: true });
 const showRunText = (page) => page.getByRole("button", { name: "Show that run's text" });
-const bringBack = (page) => page.getByRole("button", { name: "Bring it back" });
+const setAside = (page) => page.locator("playground-text .aside");
 
 const LESSON = `consensus 1
 title "My lesson"
@@ -56,6 +56,12 @@ async function fill(page, text) {
   await page.keyboard.insertText(text);
 }
 
+/** Puts the newest text that is set aside back into the editor. */
+async function bringBack(page) {
+  if ((await setAside(page).getAttribute("open")) === null) await setAside(page).locator("summary").click();
+  await page.getByRole("button", { name: "Bring it back" }).first().click();
+}
+
 /** Types the lesson, and plays it up to its first stop. */
 async function playLesson(page) {
   await openInEditor(page);
@@ -72,6 +78,13 @@ async function crash(page, name) {
   await server(page, name).click();
   await menuItem(page, /^Crash/).click();
 }
+
+const paste = (page, text) =>
+  field(page).evaluate((field, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  }, text);
 
 const drop = (page, text) =>
   page.evaluate((text) => {
@@ -102,7 +115,9 @@ test("closing the tab asks first, until the words that were typed in Share have 
   await expect.poll(() => asksToLeave(page)).toBe(false);
 });
 
-test("without storage, the editor says so, and closing still asks first after a reload", async ({ page }) => {
+test("without storage, the editor says so, and closing asks first until the text is in a file", async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -114,6 +129,46 @@ test("without storage, the editor says so, and closing still asks first after a 
   await page.reload();
   await expect(field(page)).toContainText("# The election");
   expect(await asksToLeave(page)).toBe(true);
+
+  await Promise.all([page.waitForEvent("download"), page.keyboard.press("ControlOrMeta+s")]);
+  expect(await asksToLeave(page)).toBe(false);
+});
+
+test("pasting one lesson over another keeps both for a later visit, each in its latest version", async ({
+  page,
+  context,
+}) => {
+  await playLesson(page);
+  for (const line of ["# one\n", "# two\n"]) {
+    await field(page).press("ControlOrMeta+End");
+    await page.keyboard.insertText(line);
+    await run(page).click();
+    await settled(page);
+  }
+  await expect(setAside(page)).toHaveCount(0);
+
+  await field(page).press("ControlOrMeta+a");
+  await paste(page, LESSON.replace("My lesson", "Another"));
+  await expect(setAside(page)).toContainText("“My lesson” is set aside");
+  expect(await asksToLeave(page)).toBe(false);
+
+  const later = await context.newPage();
+  await openInEditor(later);
+  await expect(setAside(later).locator("li")).toHaveCount(2);
+  await later.close();
+});
+
+test("undoing the opening of a file doesn't count as an edit of the text that was opened", async ({
+  page,
+}) => {
+  await playLesson(page);
+  await drop(page, LESSON.replace("My lesson", "A file"));
+  await expect(setAside(page)).toContainText("“My lesson” is set aside");
+  await drop(page, LESSON);
+  await expect(setAside(page)).toHaveCount(0);
+
+  await field(page).press("ControlOrMeta+z");
+  await expect(setAside(page)).toContainText("“My lesson” is set aside");
 });
 
 test("a syntax error is reported while typing, and the text is kept", { tag: "@everyday" }, async ({
@@ -200,13 +255,13 @@ test("acting in the middle of a lesson leaves it whole, also after a reload and 
   expect(await editorText(page)).toBe(LESSON);
 
   await page.goBack();
-  await expect(bringBack(page)).toBeVisible();
+  await expect(setAside(page)).toBeVisible();
   await page.goForward();
   await expect.poll(() => editorText(page)).toBe(LESSON);
 
   await showRunText(page).click();
   await expect.poll(() => editorText(page)).toMatch(/# The election\n.*\ncrash \w+\n$/s);
-  await bringBack(page).click();
+  await bringBack(page);
   expect(await editorText(page)).toBe(LESSON);
 });
 
@@ -226,13 +281,13 @@ test("opening a file sets a draft aside, and the editor keeps edits when its tab
   await expect(showRunText(page)).toBeVisible();
   expect(await editorText(page)).toBe(`${LESSON}# more`);
 
-  await bringBack(page).click();
+  await bringBack(page);
   expect(await editorText(page)).toBe("# unfinished");
-  await bringBack(page).click();
+  await bringBack(page);
   expect(await editorText(page)).toBe(`${LESSON}# more`);
 });
 
-test("the page asks before unloading until the author's text is saved as a file", async ({ page }) => {
+test("the author's text is saved as a file as it is, even with errors", async ({ page }) => {
   const saved = async (press) => {
     const [file] = await Promise.all([page.waitForEvent("download"), press()]);
     return [file.suggestedFilename(), await readFile(await file.path(), "utf8")];
@@ -241,15 +296,11 @@ test("the page asks before unloading until the author's text is saved as a file"
   await playLesson(page);
   await crash(page, "n1");
   await expect(showRunText(page)).toBeVisible();
-  expect(await asksToLeave(page)).toBe(true);
   expect(await saved(() => page.keyboard.press("ControlOrMeta+s"))).toEqual(["my-lesson.scenario", LESSON]);
-  expect(await asksToLeave(page)).toBe(false);
 
   await fill(page, "not a scenario");
-  expect(await asksToLeave(page)).toBe(true);
   const button = page.getByRole("button", { name: "Save as a file" });
   expect(await saved(() => button.click())).toEqual(["consensus.scenario", "not a scenario"]);
-  expect(await asksToLeave(page)).toBe(false);
 });
 
 test("a file can be opened with the button or dropped anywhere", async ({ page }) => {

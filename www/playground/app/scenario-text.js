@@ -2,7 +2,7 @@
 // what the user writes.
 
 import { track } from "../../ui/pending.js";
-import { guardUnsavedText, isStored, keep, noteFile } from "../../views/panel/editor/draft.js";
+import { isUnsaved, keep, migrateDrafts, savedAsFiles } from "../../views/panel/editor/drafts.js";
 import { openLink } from "./open-link.js";
 import { figureIn } from "./pasted-snippet.js";
 
@@ -46,7 +46,7 @@ export class ScenarioText {
   async save({ text, title }) {
     const { download } = await track(import("../share/download.js"));
     download(new Blob([text], { type: "application/octet-stream" }), title, "scenario");
-    noteFile(text);
+    savedAsFiles.add(text);
   }
 
   /**
@@ -61,7 +61,7 @@ export class ScenarioText {
       if (!written) return;
 
       const { text, line } = written;
-      const memory = { earlierDraft, isOnlyCopy: !isStored(), ...ownTextMemory(text) };
+      const memory = { earlierDraft, isOnlyCopy: isUnsaved(), ...ownTextMemory(text) };
       await to.open({ text }, { plays: line === null, memory });
       if (line !== null) await player.playFrom((cursor) => cursor.seekLine(line));
     });
@@ -69,12 +69,12 @@ export class ScenarioText {
 
   /** Lets the user drop files and paste embed code anywhere on the page, and guards any text from before a reload. */
   listen() {
+    migrateDrafts();
     const { ownText, isOnlyCopy } = this.page.address.memory;
     if (isOnlyCopy && typeof ownText?.text === "string") keep(ownText.text);
-    guardUnsavedText();
     addEventListener(
       "beforeunload",
-      (event) => this.page.run.memory.edits?.isUnshared && event.preventDefault(),
+      (event) => (isUnsaved() || this.page.run.memory.edits?.isUnshared) && event.preventDefault(),
     );
 
     addEventListener("dragover", allowFileDrop, { capture: true });

@@ -1,15 +1,21 @@
 // The scenario editor's text area: CodeMirror, with highlighting and with completions from the engine.
 
 import { autocompletion, completionKeymap } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, isolateHistory } from "@codemirror/commands";
+import { defaultKeymap, history, historyKeymap, invertedEffects, isolateHistory } from "@codemirror/commands";
 import { lintKeymap, setDiagnostics } from "@codemirror/lint";
-import { Annotation, EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
+import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, MatchDecorator, ViewPlugin } from "@codemirror/view";
 import { IN_WORD } from "../../../ui/letters.js";
 import { difference, rangeOf } from "./positions.js";
 
 /** @import { CompletionContext, CompletionResult } from "@codemirror/autocomplete" */
 /** @import { Remark } from "../../../engine/types" */
+
+/**
+ * How the user has changed the text: by an ordinary `edit`, by the `replacement` of most of it in one step, or by the
+ * `reversal` of a change that the page made.
+ * @typedef {"edit" | "replacement" | "reversal"} Change
+ */
 
 /** @typedef {{ word: string, what: string }} Offer */
 
@@ -57,7 +63,27 @@ const here = StateField.define({
 const SEVERITY = { error: "error", failure: "warning", unknown: "warning", hint: "info" };
 
 /** Marks the changes that the page makes, as opposed to the user's edits. */
-const BY_PAGE = Annotation.define();
+const byPage = StateEffect.define();
+/** @param {import("@codemirror/state").Transaction} transaction */
+const marksOfPage = ({ effects }) => effects.filter((effect) => effect.is(byPage));
+
+/** Removing fewer characters than this is an ordinary edit, however short the text is. */
+const MIN_REPLACED = 10;
+
+/**
+ * Returns how the user has changed the text, or null if they haven't.
+ * @param {import("@codemirror/view").ViewUpdate} update
+ * @returns {Change | null}
+ */
+function changeIn({ docChanged, transactions, changes, startState }) {
+  if (!docChanged) return null;
+  if (transactions.flatMap(marksOfPage).length > 0)
+    return transactions.some((one) => one.isUserEvent("undo") || one.isUserEvent("redo")) ? "reversal" : null;
+
+  let removed = 0;
+  changes.iterChangedRanges((from, to) => (removed += to - from));
+  return removed >= Math.max(MIN_REPLACED, startState.doc.length / 2) ? "replacement" : "edit";
+}
 
 /**
  * Creates the editor.
@@ -65,7 +91,7 @@ const BY_PAGE = Annotation.define();
  * @param {ShadowRoot} options.root
  * @param {Element} options.parent
  * @param {() => void} options.onchange
- * @param {(before: string) => void} options.onedit called when the user has changed the text
+ * @param {(before: string, change: Change) => void} options.onedit called when the user has changed the text
  * @param {() => void} options.onrun called when the user presses Ctrl+Enter
  * @param {(text: string) => Promise<Offer[]>} options.offers returns the words that could follow the given
  *   text
@@ -82,6 +108,7 @@ export function codeView({ root, parent, onchange, onedit, onrun, offers }) {
     state: EditorState.create({
       extensions: [
         history(),
+        invertedEffects.of(marksOfPage),
         lineNumbers(),
         colours,
         here,
@@ -89,8 +116,8 @@ export function codeView({ root, parent, onchange, onedit, onrun, offers }) {
         EditorView.contentAttributes.of({ "aria-label": "Scenario text", spellcheck: "false" }),
         EditorState.languageData.of(() => [{ commentTokens: { line: "#" } }]),
         EditorView.updateListener.of((update) => {
-          const isByPage = update.transactions.some((transaction) => transaction.annotation(BY_PAGE));
-          if (update.docChanged && !isByPage) onedit(update.startState.doc.toString());
+          const change = changeIn(update);
+          if (change) onedit(update.startState.doc.toString(), change);
           if (update.docChanged || update.selectionSet) onchange();
         }),
         autocompletion({ override: [(context) => complete(context, offers)], icons: false }),
@@ -165,6 +192,7 @@ export function replace(view, text) {
     changes,
     selection: { anchor },
     scrollIntoView: true,
-    annotations: [isolateHistory.of("full"), BY_PAGE.of(true)],
+    effects: byPage.of(null),
+    annotations: isolateHistory.of("full"),
   });
 }

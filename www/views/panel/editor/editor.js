@@ -2,7 +2,8 @@
 // and played on request.
 //
 // The page never deletes the author's text. It stays in view while the run on screen lacks part of it, and when another
-// text takes its place, it's listed above the editor.
+// text takes its place, it's listed above the editor. An edit changes the draft that it started from, unless it replaces
+// most of the text at once, which starts a new one.
 
 import { BaseElement, css, define, html, nothing, stopKeysExceptEscape } from "../../../ui/element.js";
 import { errorMessage } from "../../../ui/failure.js";
@@ -12,7 +13,7 @@ import { keyOf } from "../../player/keys.js";
 import { Author } from "./author.js";
 import { codeStyles } from "./code-styles.js";
 import { codeView, mark, markHere, replace } from "./code-view.js";
-import * as drafts from "./draft.js";
+import * as drafts from "./drafts.js";
 import { rangeOf } from "./positions.js";
 import { readScenario } from "./read-file.js";
 import { renderSetAside, titleIn } from "./set-aside.js";
@@ -32,6 +33,13 @@ import { renderSetAside, titleIn } from "./set-aside.js";
 /** How long to wait after the last keystroke before checking the text, in milliseconds. */
 const DEBOUNCE_MS = 150;
 const NOT_STORED = "Your browser's storage is full or blocked, so save your text as a file before you leave.";
+
+/**
+ * True if a text has all of another one. The page only ever adds lines at the end.
+ * @param {string} text
+ * @param {string} other
+ */
+const includesAll = (text, other) => text.startsWith(other.trimEnd());
 
 const styles = css`
   :host {
@@ -75,10 +83,19 @@ const styles = css`
   }
   .aside {
     flex: none;
-    max-height: 7.5em;
-    margin: 0;
-    overflow-y: auto;
     overflow-wrap: anywhere;
+  }
+  .aside summary {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    cursor: pointer;
+  }
+  .aside ul {
+    max-height: 9em;
+    margin: 6px 0 0;
+    padding: 0;
+    overflow-y: auto;
     list-style: none;
   }
   .aside span {
@@ -196,7 +213,7 @@ class TextEditor extends BaseElement {
     this.statusMessage = "";
     /**
      * The author's scenarios that aren't in the editor.
-     * @type {string[]}
+     * @type {drafts.Draft[]}
      */
     this.setAside = [];
   }
@@ -218,19 +235,27 @@ class TextEditor extends BaseElement {
     return this.view?.state.doc.toString() ?? "";
   }
 
+  /**
+   * Returns the author's part of a text in the editor, without any lines that the page has added. It may be empty.
+   * @param {string} shown
+   */
+  ownPartOf(shown) {
+    const isOpened = this.origin?.holdsText && includesAll(shown, this.openedText);
+    return drafts.heldText() || (isOpened ? this.openedText : "");
+  }
+
   firstUpdated() {
     const parent = /** @type {Element} */ (this.renderRoot.querySelector(".code"));
     this.view = codeView({
       root: this.renderRoot,
       parent,
       onchange: () => this.onChange(),
-      onedit: (before) => drafts.noteEdit(before, this.text),
+      onedit: (before, change) => this.onEdit(before, change),
       onrun: () => this.run(),
       offers: (text) => this.author.do("offers", text),
     });
 
-    const draft = drafts.draftText();
-    if (draft) this.setText(draft);
+    this.setText(drafts.heldText());
   }
 
   /** @param {Map<string, unknown>} changed */
@@ -255,11 +280,11 @@ class TextEditor extends BaseElement {
     // Don't overwrite text that was played in the meantime with the previous run.
     if (openedText !== this.openedText || currentText !== this.currentText || played !== this.played) return;
 
-    if (drafts.draftText() === text) drafts.keepDraft();
-    const hasDraft = drafts.draftText() !== "";
-    if (!hasDraft && !this.wouldCutOwnText(text)) return this.adoptRunText(text);
+    if (drafts.heldText() === text) drafts.hold("");
+    const isHeld = drafts.heldText() !== "";
+    if (!isHeld && !this.wouldCutOwnText(text)) return this.adoptRunText(text);
 
-    if (!hasDraft && !drafts.includesAll(this.text, openedText)) this.setText(openedText);
+    if (!isHeld && !includesAll(this.text, openedText)) this.setText(openedText);
     this.newest = text;
     this.markCurrentLine();
   }
@@ -269,7 +294,7 @@ class TextEditor extends BaseElement {
    * @param {string} runText
    */
   wouldCutOwnText(runText) {
-    return Boolean(this.origin?.holdsText) && !drafts.includesAll(runText, this.openedText);
+    return Boolean(this.origin?.holdsText) && !includesAll(runText, this.openedText);
   }
 
   /** Shows the run's text at the author's request, and sets their own aside. */
@@ -280,7 +305,7 @@ class TextEditor extends BaseElement {
       this.origin?.releaseText();
     }
 
-    drafts.keepDraft();
+    drafts.hold("");
     this.adoptRunText(runText);
   }
 
@@ -289,8 +314,7 @@ class TextEditor extends BaseElement {
    * @param {string} text
    */
   bringBack(text) {
-    drafts.startDraft(text);
-    this.setText(text);
+    this.receive(text);
     this.view?.focus();
     this.follow();
   }
@@ -303,7 +327,8 @@ class TextEditor extends BaseElement {
   }
 
   listSetAside() {
-    this.setAside = drafts.textsSetAside(this.text);
+    const shown = [this.text, this.ownPartOf(this.text)];
+    this.setAside = drafts.savedDrafts().filter(({ text }) => !shown.includes(text));
   }
 
   /**
@@ -321,6 +346,19 @@ class TextEditor extends BaseElement {
   setText(text) {
     if (this.view) replace(this.view, text);
     this.listSetAside();
+  }
+
+  /**
+   * @param {string} before
+   * @param {import("./code-view.js").Change} change
+   */
+  onEdit(before, change) {
+    const { text } = this;
+    const own = this.ownPartOf(before);
+
+    if (change === "edit") drafts.keep(text, [before, own]);
+    if (change === "replacement") for (const version of [own, text]) drafts.keep(version);
+    drafts.hold(text === this.taken ? "" : text);
   }
 
   onChange() {
@@ -385,7 +423,7 @@ class TextEditor extends BaseElement {
     this.taken = text;
     this.played = text;
     this.newest = null;
-    drafts.keepDraft();
+    if (drafts.heldText() === text) drafts.hold("");
     this.verify(text);
     return { text, line: scriptLine < 0 ? null : scriptLine };
   }
@@ -418,14 +456,12 @@ class TextEditor extends BaseElement {
   }
 
   /**
-   * Loads a file's text.
+   * Shows a file or a draft until it's run. A file only gets a draft once it's edited.
    * @param {string} text
    */
   receive(text) {
-    drafts.keepDraft();
     this.setText(text);
-    drafts.noteFile(this.text);
-    drafts.startDraft(this.text);
+    drafts.hold(this.text);
     this.listSetAside();
   }
 
@@ -477,7 +513,7 @@ class TextEditor extends BaseElement {
         <input type="file" hidden accept=".scenario,.txt,text/plain" aria-label="Scenario file"
           @change=${this.onFile}>
       </div>
-      ${drafts.isStored() ? nothing : html`<p class="behind">${NOT_STORED}</p>`}
+      ${drafts.isUnsaved() ? html`<p class="behind">${NOT_STORED}</p>` : nothing}
       ${this.newest === null ? nothing : this.renderMismatch()}
       ${this.setAside.length === 0 ? nothing : renderSetAside(this.setAside, actions)}
       <div class="code" translate="no" @keydown=${stopKeysExceptEscape}></div>

@@ -3,30 +3,39 @@
 import { html } from "../../../ui/element.js";
 import { counted } from "../../../ui/format.js";
 
+/** @import { Draft } from "./drafts.js" */
+
+const DATE = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
+
 /**
  * Returns a scenario's title, or an empty string. The text may have errors, so the engine can't be asked.
  * @param {string} text
  */
 export const titleIn = (text) => /^[ \t]*title[ \t]+"((?:[^"\\\n]|\\.)*)"/m.exec(text)?.[1] ?? "";
 
+/** @param {string} text */
+const nameOf = (text) => (titleIn(text) ? `“${titleIn(text)}”` : "An untitled text");
+
 /**
- * @param {string[]} scenarios
+ * The list is folded, because drafts last until they are discarded.
+ * @param {Draft[]} drafts newest first
  * @param {{ bringBack: (text: string) => void, discard: (text: string) => void }} actions
  */
-export function renderSetAside(scenarios, { bringBack, discard }) {
-  /** @param {string} text */
-  const item = (text) => {
-    const title = titleIn(text);
-    const lines = counted(text.trimEnd().split("\n").length, "line");
-    return html`
-      <li>
-        Your text ${title && `“${title}” `}(${lines}) is set aside.
-        <span>
-          <button @click=${() => bringBack(text)}>Bring it back</button>
-          <button @click=${() => discard(text)}>Discard it</button>
-        </span>
-      </li>`;
-  };
+export function renderSetAside(drafts, { bringBack, discard }) {
+  /** @param {Draft} draft */
+  const item = ({ text, savedAt }) => html`
+    <li>
+      ${nameOf(text)} (${counted(text.trimEnd().split("\n").length, "line")}, ${DATE.format(savedAt)})
+      <span>
+        <button @click=${() => bringBack(text)}>Bring it back</button>
+        <button @click=${() => discard(text)}>Discard it</button>
+      </span>
+    </li>`;
 
-  return html`<ul class="behind aside" aria-label="Set aside">${scenarios.map(item)}</ul>`;
+  const others = drafts.length > 1 ? ` and ${drafts.length - 1} more are` : " is";
+  return html`
+    <details class="behind aside">
+      <summary>${nameOf(drafts[0].text)}${others} set aside</summary>
+      <ul aria-label="Set aside">${drafts.map(item)}</ul>
+    </details>`;
 }
