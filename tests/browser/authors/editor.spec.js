@@ -303,9 +303,11 @@ test("the author's text is saved as a file as it is, even with errors", async ({
   expect(await saved(() => button.click())).toEqual(["consensus.scenario", "not a scenario"]);
 });
 
-test("a file can be opened with the button or dropped anywhere", async ({ page }) => {
+test("a file can be opened with the button or dropped anywhere, also with Windows line endings", async ({
+  page,
+}) => {
   await openInEditor(page);
-  const file = (servers) => `consensus 1\nprotocol zab\nservers ${servers}\n`;
+  const file = (servers) => `consensus 1\r\nprotocol zab\r\nservers ${servers}\r\n`;
   const buffer = Buffer.from(file(5));
   await page.locator("playground-text input").setInputFiles({ name: "a.scenario", mimeType: "", buffer });
   await expect(servers(page)).toHaveCount(5);

@@ -178,9 +178,11 @@ export function markHere(view, line) {
 /**
  * Replaces the editor's text in a single undoable step.
  * @param {EditorView} view
- * @param {string} text
+ * @param {string} source it may have any kind of line ending
  */
-export function replace(view, text) {
+export function replace(view, source) {
+  // The editor counts every line ending as one character.
+  const text = view.state.toText(source).toString();
   const before = view.state.doc.toString();
   if (text === before) return;
 
