@@ -85,7 +85,7 @@ test("a run becomes a captioned figure on a static site that hosts the player it
   const figure = page.locator("consensus-playground");
   for (const [step, caption] of [
     [4, "Now there are two leaders."],
-    [12, "x=2 is the write that survives."],
+    [12, "x=2 survives."],
   ]) {
     await figure.evaluate((element, step) => element.goToStep(step), step);
     await expect(figure.locator("playground-story")).toContainText(caption);
