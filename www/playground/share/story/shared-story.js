@@ -64,14 +64,11 @@ export class SharedStory {
   }
 
   /**
-   * Adds a finished story's preset to an appearance, so that pictures label its messages as the story does. The
-   * preset's own logs are switched off, because `appearance.logs` decides whether logs are drawn.
+   * Adds a finished story's preset to an appearance, so that pictures label its messages as the story does.
    * @param {Appearance} appearance
    */
   withPreset(appearance) {
-    return "preset" in this.source
-      ? { ...appearance, preset: { ...this.source.preset, logs: false } }
-      : appearance;
+    return "preset" in this.source ? { ...appearance, preset: this.source.preset } : appearance;
   }
 
   /**
