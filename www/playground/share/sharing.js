@@ -97,6 +97,8 @@ export class Sharing {
     this.moment = shareable.moment;
     this.words = shareable.words;
     this.edits = shareable.edits;
+    /** False until the author gives the moment a title of its own. */
+    this.hasMomentTitle = this.edits.words?.position === this.words.position;
     this.options = this.edits.options ?? optionsFrom(this.edits.pasted ?? shareable.attributes ?? {});
     this.story = shareable.story && new SharedStory(shareable.story);
     if (this.story) this.story.names = this.names;
@@ -158,9 +160,18 @@ export class Sharing {
     return this.run;
   }
 
+  /** Returns the link to this moment, with the title and the names that are shown next to the steps. */
+  async momentLink() {
+    this.applyNames();
+    const { words, draft, names } = this;
+    const moment = await this.shareable.reword?.(draft?.title ?? words.title, words.sentence, names);
+    return (moment ?? this.moment).here;
+  }
+
   /** @param {Scope} scope */
   setScope(scope) {
     this.typing?.run();
+    if (this.draft?.isEdited && !this.hasMomentTitle) this.words.title = this.draft.title;
     this.scope = scope;
     this.notice = "";
     this.update(); // the names may have changed in the other scope
@@ -179,6 +190,7 @@ export class Sharing {
   rename(title) {
     if (this.scope === "steps") this.draft?.rename(title);
     else this.words.title = title;
+    this.hasMomentTitle ||= this.scope === "moment";
     this.edits.isUnshared = true;
     this.noteEdit();
     this.updateSoon();
