@@ -25,5 +25,5 @@ await main(async (args) => {
   const { headline } = momentOf(run, values.at ?? source.step?.toString());
   const finding = headline ? `${headline.title} ${detailsOf(headline)}`.trim() : "";
   const ask = async (calls) => calls.map(([method, given = []]) => run[method](...given));
-  process.stdout.write(await transcript(ask, form, { address: values.address ?? "", finding }));
+  process.stdout.write(await transcript(ask, form, { address: values.address ?? "", finding }, console.warn));
 });

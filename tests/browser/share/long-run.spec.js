@@ -133,7 +133,7 @@ test("a long transcript is only previewed in part, but copied whole", async ({ p
   await expect(preview).toHaveValue(/\}\n\[This preview only shows the start.*\]\n$/);
 
   await dialog.getByRole("button", { name: "Copy the transcript" }).click();
-  await expect(dialog).toContainText("Copied the whole transcript.");
+  await expect(dialog).toContainText("Copied the transcript.");
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   expect(JSON.parse(copied.trim().split("\n").at(-1)).at).toBeGreaterThan(19_000_000);
 });

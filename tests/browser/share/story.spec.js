@@ -6,7 +6,7 @@ import { unzipSync } from "fflate";
 import { startThirdPartySite } from "../figures/third-party-site.js";
 import { violations } from "../support/axe.js";
 import { open, ruleLine, share } from "../support/cluster.js";
-import { playToStop, settled } from "../support/playback.js";
+import { playToStop, runElement, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 test.use({ asksOthers: true });
@@ -96,6 +96,21 @@ test("a run becomes a captioned figure on a static site that hosts the player it
   expect(requests.filter((url) => !url.startsWith(site.origin))).toEqual([]);
   await page.goto("about:blank");
   await site.close();
+});
+
+test("a story's list of events goes on after its last step", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page, `#text=${encodeURIComponent(PARTITION.replace("open at 3s", "open at 6s"))}`);
+  const dialog = await share(page, "More");
+  await expect(steps(dialog).first()).toBeVisible();
+  await dialog.getByText("Transcript", { exact: true }).click();
+  await dialog.getByLabel("Transcript format").selectOption("jsonl");
+  await dialog.getByRole("button", { name: "Copy the transcript" }).click();
+  await expect(dialog).toContainText("Copied the transcript.");
+
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  const { position } = await runElement(page).evaluate(({ player }) => player.frame);
+  expect(JSON.parse(copied.trim().split("\n").at(-1)).position).toBe(position);
 });
 
 test("an untouched cluster is shared as a live figure, unless it gets a caption", async ({ page }) => {

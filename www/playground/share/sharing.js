@@ -326,8 +326,8 @@ export class Sharing {
 
     const { text, fragment } = await story.textAndLink();
     const { here, phone } = this.shareable.locate(fragment);
-    /** @param {string} form */
-    const write = (form) => story.transcript(form, here);
+    /** @type {import("./transcript-box.js").Write} */
+    const write = (form, oncut) => story.transcript(form, here, oncut);
     const picture = async () => ""; // a story has a picture for each step instead
     const diagram = story.diagram.bind(story);
     this.steps = {

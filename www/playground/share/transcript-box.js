@@ -7,13 +7,13 @@ import { base, controls } from "../../ui/styles.js";
 import { FORMS } from "./transcript/transcript.js";
 
 /**
- * Returns the transcript in the given format.
- * @typedef {(form: string) => Promise<string>} Write
+ * Returns the transcript in the given format. It calls `oncut` with a note for the user if a limit leaves out events.
+ * @typedef {(form: string, oncut?: (note: string) => void) => Promise<string>} Write
  */
 
 /** The longest preview, in characters. Laying out text takes about 40 bytes for each, and a transcript may have millions. */
 const MAX_PREVIEW = 100_000;
-const PREVIEW_NOTE = "This preview only shows the start. Press Copy for the whole transcript.";
+const PREVIEW_NOTE = "This preview only shows the start. Press Copy to get the rest too.";
 
 export class TranscriptBox extends BaseElement {
   static properties = {
@@ -22,6 +22,7 @@ export class TranscriptBox extends BaseElement {
     form: { attribute: false },
     text: { attribute: false },
     preview: { attribute: false },
+    cutNote: { attribute: false },
     status: { attribute: false },
     open: { attribute: false },
   };
@@ -52,21 +53,30 @@ export class TranscriptBox extends BaseElement {
     this.form = "markdown";
     this.text = "";
     this.preview = "";
+    /** Says what a limit has left out of `text`. */
+    this.cutNote = "";
+    /** Resolves once `text` is in the chosen format. */
+    this.loading = Promise.resolve();
     this.status = "";
     this.open = false;
   }
 
   /** @param {Map<string, unknown>} changed */
   updated(changed) {
-    if (this.open && ["write", "form", "open"].some((name) => changed.has(name))) this.loadText();
+    if (this.open && ["write", "form", "open"].some((name) => changed.has(name)))
+      this.loading = this.loadText();
   }
 
   async loadText() {
     const { write, form } = this;
-    const text = await write?.(form).catch((error) => `${error instanceof Error ? error.message : error}`);
+    let cutNote = "";
+    const text = await write?.(form, (note) => (cutNote = note)).catch(
+      (error) => `${error instanceof Error ? error.message : error}`,
+    );
     if (write !== this.write || form !== this.form) return;
 
     this.text = text ?? "";
+    this.cutNote = cutNote;
     this.preview = previewOf(this.text);
   }
 
@@ -83,7 +93,7 @@ export class TranscriptBox extends BaseElement {
       this.status = "";
     };
 
-    const note = this.preview === this.text ? nothing : PREVIEW_NOTE;
+    const note = this.preview === this.text ? "" : PREVIEW_NOTE;
 
     return html`
       <details @toggle=${onToggle}>
@@ -95,12 +105,13 @@ export class TranscriptBox extends BaseElement {
           <button aria-label="Copy the transcript" @click=${this.copy}>Copy</button>
         </div>
         <textarea aria-label="Transcript text" readonly spellcheck="false" .value=${this.preview}></textarea>
-        <span class="said" role="status">${this.status || note}</span>
+        <span class="said" role="status">${this.status || note} ${this.cutNote}</span>
       </details>`;
   }
 
   async copy() {
-    this.status = (await copyText(this.text)) ? "Copied the whole transcript." : "";
+    await this.loading;
+    this.status = (await copyText(this.text)) ? "Copied the transcript." : "";
     if (this.status) return;
 
     // The browser didn't allow it, so the user has to copy all of the text from the field.

@@ -10,7 +10,7 @@ import { pictureFile } from "../../../views/pictures/markup.js";
 import { stepPicture } from "../../../views/pictures/story.js";
 import { storyMoments } from "../../../views/pictures/story-moments.js";
 import { stripOf } from "../../../views/pictures/strip.js";
-import { transcript } from "../transcript/transcript.js";
+import { FORMS, transcript } from "../transcript/transcript.js";
 import { keepingRun, toScriptEnd, withNamesLine } from "./script.js";
 import { checkSize } from "./size.js";
 
@@ -147,16 +147,22 @@ export class SharedStory {
    */
   diagram(appearance, { toLastStep = false } = {}) {
     return this.withStory(async () => {
-      const { engine, scratch, draft } = this;
+      const { engine } = this;
       const steps = await storyMoments(engine);
       const { moment } = steps.findLast(({ moment }) => !moment.frame.inEnding) ?? steps[0];
       if (moment.info.struck) await engine.do("seekLine", moment.frame.line);
       if (toLastStep || moment.info.struck) return wholeDiagram(engine, moment, appearance);
 
-      // A draft's story is cut off at its last step. Its run has the rest, but not the step at which the diagram starts.
-      if (draft) await engine.open({ text: await draft.textToEnd(scratch) });
-      return wholeDiagram(engine, { ...moment, frame: await toScriptEnd(engine) }, appearance);
+      return wholeDiagram(engine, { ...moment, frame: await this.toRunEnd() }, appearance);
     });
+  }
+
+  /** Moves the engine, which has the story open, to the end of the run. Returns the frame there. */
+  async toRunEnd() {
+    const { engine, scratch, draft } = this;
+    // A draft's story is cut off at its last step. Its run has the rest, but not the step at which a diagram starts.
+    if (draft) await engine.open({ text: await draft.textToEnd(scratch) });
+    return toScriptEnd(engine);
   }
 
   /**
@@ -176,14 +182,17 @@ export class SharedStory {
    * Returns the transcript of the whole story.
    * @param {string} form
    * @param {string} address the story's URL
+   * @param {(note: string) => void} [oncut]
    */
-  transcript(form, address) {
+  transcript(form, address, oncut) {
     return this.withStory(async () => {
       const { engine } = this;
       const { story, title } = await engine.do("info");
-      await engine.do("seekLine", story[story.length - 1].line);
+      if (FORMS[form].listsEveryEvent) await this.toRunEnd();
+      else await engine.do("seekLine", story[story.length - 1].line);
+
       const words = { address, whole: await engine.do("toLink", false), title, finding: "" };
-      return transcript((calls) => engine.all(calls), form, words);
+      return transcript((calls) => engine.all(calls), form, words, oncut);
     });
   }
 

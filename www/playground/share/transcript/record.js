@@ -34,13 +34,14 @@ import { latenessNote } from "./late.js";
  * }} Message
  */
 /**
- * Everything a transcript is written from. `captions` are the author's.
+ * Everything a transcript is written from. `captions` are the author's, and `omitted` counts the events before `events`.
  * @typedef {{
  *   info: Info,
  *   frame: Frame,
  *   text: string,
  *   captions: Moment[],
  *   events: Event[],
+ *   omitted: number,
  *   messages: Message[],
  * }} Recorded
  */
@@ -103,7 +104,7 @@ export async function record(ask, maxEvents) {
 
   const described = captions.filter(({ position }) => position >= first);
   const run = { info: { ...info, byHand }, frame, text, captions: described };
-  const recorded = { ...run, events, messages: [...messages.values()] };
+  const recorded = { ...run, events, omitted: first, messages: [...messages.values()] };
   addMessageDetails(recorded, links);
   return recorded;
 }

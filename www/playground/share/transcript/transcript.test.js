@@ -16,12 +16,23 @@ deliver RequestVoteReply n2->n3
 `;
 
 /** Returns the transcript of a scenario that has run to its end. */
-async function written(text, form, words = {}) {
+async function written(text, form, words = {}, oncut = undefined) {
   const run = await openRun({ text });
   const { frame } = momentOf(run);
   const ask = async (calls) => calls.map(([method, args = []]) => run[method](...args));
-  return { text: await transcript(ask, form, { address: "", finding: "", ...words }), frame };
+  return { text: await transcript(ask, form, { address: "", finding: "", ...words }, oncut), frame };
 }
+
+test("a list of events that is cut at the limit says so, in its text and to the caller", async () => {
+  const long = "consensus 1\nprotocol raft\nservers 9\nrun 125s\n";
+  const notes = [];
+  const json = await written(long, "jsonl", {}, (note) => notes.push(note));
+  const [head, first] = json.text.split("\n", 2).map((line) => JSON.parse(line));
+  expect([head.omitted, first.position]).toEqual([json.frame.position - 20_000, head.omitted + 1]);
+  expect(notes).toEqual([expect.stringContaining("only has the last 20,000 of")]);
+
+  expect((await written(long, "shiviz")).text.split("\n")[2]).toBe(notes[0]);
+});
 
 test("the Markdown has the finding, the steps, the disabled rules and a link that replays the run", async () => {
   const { text } = await written(BROKEN, "markdown", { address: "https://playground.example/#x" });
