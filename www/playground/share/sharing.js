@@ -31,7 +31,8 @@ import { FORMS } from "./transcript/transcript.js";
 /**
  * What an author has changed in the dialog, as data that can be stored.
  * @typedef {object} Edits
- * @property {Pick<import("./story/draft.js").Draft, "run" | "title" | "steps" | "events" | "actions"> | null} [draft]
+ * @property {Pick<import("./story/draft.js").Draft,
+ *   "run" | "title" | "isTitleProposed" | "steps" | "events" | "actions"> | null} [draft]
  * @property {Shareable["words"]} [words]
  * @property {Shareable["naming"]} [naming]
  * @property {import("./figure-options.js").FigureOptions} [options]
@@ -259,8 +260,8 @@ export class Sharing {
   noteEdit() {
     if (this.scope === "moment") this.edits.words = this.words;
     else if (this.draft) {
-      const { run, title, steps, events, actions, isEdited } = this.draft;
-      this.edits.draft = isEdited ? { run, title, steps, events, actions } : null;
+      const { run, title, isTitleProposed, steps, events, actions, isEdited } = this.draft;
+      this.edits.draft = isEdited ? { run, title, isTitleProposed, steps, events, actions } : null;
     }
   }
 

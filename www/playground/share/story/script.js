@@ -50,6 +50,12 @@ export function settingsOf(text) {
 }
 
 /**
+ * Returns the lines of a printed scenario that choose its protocol and its number of servers.
+ * @param {string} text
+ */
+export const clusterOf = (text) => text.match(/^(protocol|servers) .*/gm)?.join("\n");
+
+/**
  * Returns a printed scenario that gives its servers these names.
  * @param {string} text
  * @param {string[]} names empty if the servers keep their usual names
