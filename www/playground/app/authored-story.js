@@ -35,24 +35,12 @@ export async function hasAuthoredCaptions({ run }) {
 }
 
 /**
- * True if the author has edited a draft of the current run in the Share dialog.
- * @param {Pick<Page, "run">} page
- */
-async function hasEditedDraft({ run }) {
-  const { draft } = run.memory.edits ?? {};
-  if (!draft) return false;
-
-  const { settingsOf } = await track(import("../share/story/script.js"));
-  return settingsOf(draft.run) === settingsOf(await run.do("toText"));
-}
-
-/**
  * Resolves to true if a replay may go ahead. If it would discard captions, the user decides.
  * @param {Page} page
  * @returns {Promise<boolean>}
  */
 export async function mayReplay(page) {
-  if (!(await hasAuthoredCaptions(page)) && !(await hasEditedDraft(page))) return true;
+  if (!(await hasAuthoredCaptions(page))) return true;
 
   const { ReplayWarning } = await track(import("./replay-warning.js"));
   return new Promise((resolve) => page.show(html`${new ReplayWarning(resolve)}`));

@@ -4,6 +4,7 @@
 // it after a pause. Anything that hands out a link must therefore await `latest`.
 
 import { errorMessage } from "../../ui/failure.js";
+import { counted } from "../../ui/format.js";
 import { delay, track } from "../../ui/pending.js";
 import { attributesOf, optionsFrom } from "./figure-options.js";
 import { readNames } from "./server-names.js";
@@ -81,7 +82,7 @@ export class Sharing {
   steps = null;
   /** @type {unknown} */
   error = "";
-  /** Why the dialog didn't open on the story. */
+  /** Why the dialog didn't open on the story, or with all of the author's captions. */
   notice = "";
   /** @type {import("../../ui/pending.js").Delay | null} the update that is waiting for a pause in the typing */
   typing = null;
@@ -326,6 +327,10 @@ export class Sharing {
     if (!story) return;
 
     const { text, fragment } = await story.textAndLink();
+    const dropped = this.steps ? 0 : this.draft?.droppedCaptions;
+    if (dropped)
+      this.notice = `The run has changed, so this story leaves out ${counted(dropped, "caption")} that you wrote.`;
+
     const { here, phone } = this.shareable.locate(fragment);
     /** @type {import("./transcript-box.js").Write} */
     const write = (form, oncut) => story.transcript(form, here, oncut);
