@@ -175,7 +175,8 @@ export class Dialog extends BaseElement {
   }
 }
 
-function focusedElement() {
+/** Returns the element that has the focus, even inside shadow roots. */
+export function focusedElement() {
   let focused = document.activeElement;
   while (focused?.shadowRoot?.activeElement) focused = focused.shadowRoot.activeElement;
   return focused;
