@@ -149,7 +149,7 @@ test("pasting one lesson over another keeps both for a later visit, each in its 
 
   await field(page).press("ControlOrMeta+a");
   await paste(page, LESSON.replace("My lesson", "Another"));
-  await expect(setAside(page)).toContainText("“My lesson” is set aside");
+  await expect(setAside(page)).toContainText("Set aside: “My lesson”");
   expect(await asksToLeave(page)).toBe(false);
 
   const later = await context.newPage();
@@ -163,12 +163,12 @@ test("undoing the opening of a file doesn't count as an edit of the text that wa
 }) => {
   await playLesson(page);
   await drop(page, LESSON.replace("My lesson", "A file"));
-  await expect(setAside(page)).toContainText("“My lesson” is set aside");
+  await expect(setAside(page)).toContainText("Set aside: “My lesson”");
   await drop(page, LESSON);
   await expect(setAside(page)).toHaveCount(0);
 
   await field(page).press("ControlOrMeta+z");
-  await expect(setAside(page)).toContainText("“My lesson” is set aside");
+  await expect(setAside(page)).toContainText("Set aside: “My lesson”");
 });
 
 test("a syntax error is reported while typing, and the text is kept", { tag: "@everyday" }, async ({

@@ -14,7 +14,7 @@ const DATE = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: 
 export const titleIn = (text) => /^[ \t]*title[ \t]+"((?:[^"\\\n]|\\.)*)"/m.exec(text)?.[1] ?? "";
 
 /** @param {string} text */
-const nameOf = (text) => (titleIn(text) ? `“${titleIn(text)}”` : "An untitled text");
+const nameOf = (text) => (titleIn(text) ? `“${titleIn(text)}”` : "Untitled");
 
 /**
  * The list is folded, because drafts last until they are discarded.
@@ -22,20 +22,24 @@ const nameOf = (text) => (titleIn(text) ? `“${titleIn(text)}”` : "An untitle
  * @param {{ bringBack: (text: string) => void, discard: (text: string) => void }} actions
  */
 export function renderSetAside(drafts, { bringBack, discard }) {
+  // The next draft moves under the pointer, so a double click would discard that one too.
+  /** @type {(text: string) => (event: MouseEvent) => unknown} */
+  const discardOnce = (text) => (event) => event.detail < 2 && discard(text);
+
   /** @param {Draft} draft */
   const item = ({ text, savedAt }) => html`
     <li>
       ${nameOf(text)} (${counted(text.trimEnd().split("\n").length, "line")}, ${DATE.format(savedAt)})
       <span>
         <button @click=${() => bringBack(text)}>Bring it back</button>
-        <button @click=${() => discard(text)}>Discard it</button>
+        <button @click=${discardOnce(text)}>Discard it</button>
       </span>
     </li>`;
 
-  const others = drafts.length > 1 ? ` and ${drafts.length - 1} more are` : " is";
+  const others = drafts.length > 1 ? ` and ${drafts.length - 1} more` : "";
   return html`
     <details class="behind aside">
-      <summary>${nameOf(drafts[0].text)}${others} set aside</summary>
+      <summary>Set aside: ${nameOf(drafts[0].text)}${others}</summary>
       <ul aria-label="Set aside">${drafts.map(item)}</ul>
     </details>`;
 }
