@@ -7,7 +7,7 @@ import { readStorage, storedText, storeText, writeStorage } from "../../../ui/st
 /** @typedef {import("../../../ui/draft-store.js").Version & { text: string }} Draft */
 
 const HELD = "consensus-playground.held-scenario";
-/** The session storage key under which earlier versions kept the author's texts. */
+/** The session storage key under which earlier versions kept the author's scenarios. */
 const OLD_KEY = "consensus-playground.draft";
 
 /** @type {DraftStore<Draft>} */
@@ -15,7 +15,7 @@ const store = new DraftStore("consensus-playground.scenario.", (stored) =>
   typeof stored.text === "string" ? stored : null,
 );
 
-/** @type {Set<string>} the texts that have been saved as files */
+/** @type {Set<string>} the scenarios that have been saved as files */
 export const savedAsFiles = new Set();
 
 /** Returns the drafts, most recently edited first. */
@@ -31,7 +31,7 @@ export const heldText = () => storedText(HELD, "sessionStorage");
 export const hold = (text) => storeText(HELD, text.trim() && text, "sessionStorage");
 
 /**
- * Stores a text, unless a draft already has it.
+ * Stores a scenario, unless a draft already has it.
  * @param {string} text
  * @param {string[]} [editOf] its earlier versions. It replaces the first one that has a draft
  */
@@ -52,7 +52,7 @@ export function discard(text) {
 /** True if closing the page would lose some text, because the browser refused to store it and no file has it. */
 export const isUnsaved = () => [...store.unsaved.values()].some(({ text }) => !savedAsFiles.has(text));
 
-/** Moves an earlier version's texts into the store. They are only removed once it has all of them. */
+/** Moves an earlier version's scenarios into the store. They are only removed once it has all of them. */
 export function migrateDrafts() {
   const draft = readStorage(OLD_KEY, "sessionStorage");
   /** @type {string[]} */
