@@ -71,7 +71,7 @@ export class ScenarioText {
   listen() {
     migrateDrafts();
     const { ownText, isOnlyCopy } = this.page.address.memory;
-    if (isOnlyCopy && typeof ownText?.text === "string") keep(ownText.text);
+    if (isOnlyCopy && ownText) keep(ownText.text);
     addEventListener(
       "beforeunload",
       (event) => (isUnsaved() || this.page.run.memory.edits?.isUnshared) && event.preventDefault(),
