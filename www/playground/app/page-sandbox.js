@@ -4,6 +4,7 @@
 import { isManual } from "../../engine/manual-mode.js";
 import { track } from "../../ui/pending.js";
 import { Sandbox } from "../sandbox/sandbox.js";
+import { mayReplay } from "./authored-story.js";
 import { kindOf } from "./run-kind.js";
 import { screenOf } from "./screens.js";
 import { ScreenCopy } from "./stored-memory.js";
@@ -22,6 +23,7 @@ export class PageSandbox extends Sandbox {
   constructor(app) {
     super(app, {
       start: (text) => app.openText(text, false),
+      mayReplay: () => mayReplay(app.page),
       isWanted: () => app.screen.picture === "sandbox",
       renderStory: () =>
         app.hasStoryBar ? renderStory(app) : (app.screen.hasSheet && app.page.modes.wants.head?.()) || null,
