@@ -76,6 +76,15 @@ fn assign_refuses_a_phrase_that_the_shell_has_split() {
 }
 
 #[test]
+fn assign_takes_a_quoted_name_along_with_a_list() {
+    let assign =
+        |words: &[&str], list| run_on(&[&["assign", PUZZLE, "--secret", "amber owl"], words].concat(), list);
+    let both = assign(&["-", "Eve Fox"], "Ann\n");
+    assert_eq!((both.0, &both), (0, &assign(&["-"], "Ann\nEve Fox\n")));
+    assert_eq!(assign(&["-", "Eve", "Fox"], "Ann\n").0, 2);
+}
+
+#[test]
 fn grade_still_uses_half_a_secret_and_warns_about_it() {
     let (code, out, err) = run(&["grade", PUZZLE, "--secret", "'amber", GAME]);
     assert!(code == 1 && out.starts_with('✗'), "{out}{err}");

@@ -88,17 +88,20 @@ fn an_annotation_escapes_the_name_of_its_file() {
 
 #[test]
 fn a_missing_class_list_does_not_become_a_student() {
-    let folder = Folder::with("missing-list", &[("class.csv", "Ann\n"), ("lists/a.csv", "Ann\n")]);
+    let files = [("class.csv", "Ann\n"), ("lists/a.csv", "Ann\n"), ("s1001/link.txt", "")];
+    let folder = Folder::with("missing-list", &files);
     let assign = |student: &str| {
         let mut command = consensus(&["assign", "make-n3-lead", student, "--secret", "owl"]);
         captured(&command.current_dir(&folder.0).output().expect("the process starts"))
     };
 
-    for list in ["my class.csv", "Lab 2.XLSX", "class", "class.cvs", "lists", "lists/b", "lab*"] {
+    for list in
+        ["my class.csv", "Lab 2.XLSX", "class", "class.cvs", "lists", "lists/b", "lab*", "s1001/", "."]
+    {
         let (code, out, err) = assign(list);
         assert!(code == 2 && out.is_empty() && err.starts_with(&format!("{list}: ")), "{list}: {out}{err}");
     }
-    for name in ["ann.lee", "2027/0417", "Ravi s/o Kumar", "'t Hart"] {
+    for name in ["ann.lee", "2027/0417", "Ravi s/o Kumar", "'t Hart", "s1001"] {
         assert_eq!(assign(name).0, 0, "{name}");
     }
 }
