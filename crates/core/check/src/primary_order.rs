@@ -18,7 +18,7 @@ use sim::AppendOnlyList;
 struct Proposed {
     term: Term,
     content: u64,
-    /// The content of the same leader's previous proposal, if any.
+    /// The content of the previous proposal in the same term, if any.
     before: Option<u64>,
     node: NodeId,
     moment: EventTime,
@@ -61,6 +61,13 @@ impl Orders {
         let here = self.proposed.at(index).map(|(_, proposed)| proposed).find(same);
         let anywhere = || self.proposed.values().find(same);
         here.or_else(anywhere).copied()
+    }
+
+    /// Returns the server that made the proposal before this one in its term.
+    fn previous_proposer(&self, next: &Proposed) -> Option<NodeId> {
+        let earlier = self.proposed.values().filter(|one| one.moment.position <= next.moment.position);
+        let previous = earlier.filter(|one| one.term == next.term && Some(one.content) == next.before);
+        Some(previous.max_by_key(|one| one.moment.position)?.node)
     }
 }
 
@@ -205,7 +212,9 @@ impl Checker {
                 None => "nothing".into(),
             };
 
-            let right = describe(proposed.before);
+            // If two servers lead one term, the previous proposal may be the other one's.
+            let rival = checker.orders.previous_proposer(&proposed).filter(|other| *other != proposed.node);
+            let right = rival.map_or_default(|rival| format!("{rival}'s ")) + &describe(proposed.before);
             let wrong = describe(own);
             (
                 format!(

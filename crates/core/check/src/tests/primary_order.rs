@@ -96,6 +96,20 @@ fn reordering_a_leaders_proposals_violates_local_primary_order() {
 }
 
 #[test]
+fn a_proposal_by_the_other_leader_of_a_term_is_attributed_to_it() {
+    let mut run = Run::of(&ORDERS, 4);
+    for (leader, value) in [(4, 1), (2, 2)] {
+        run.leads(leader, 1);
+        run.broadcasts(leader, 1, value);
+    }
+    run.delivers(2, 1, 2);
+
+    let sentences = run.sentences();
+    let wanted = "n2 applied set x=2 after nothing in term 1, but n2 proposed it after n4's set x=1.";
+    assert!(sentences.iter().any(|sentence| sentence.contains(wanted)), "{sentences:#?}");
+}
+
+#[test]
 fn skipping_an_index_violates_total_order() {
     let mut run = delivered();
     run.appends(3, 1, 1);
