@@ -1,8 +1,8 @@
 //! Checks that the headline after each step of the classic partition experiment is about that step. The
 //! shorter sequences are all in `tests/data/expected/openings`.
 
-use super::{assert_committed, assert_title, played, text_of};
-use playground::{HeadlineKind, HeadlineView};
+use super::{assert_committed, assert_title, mentions, played, text_of};
+use playground::{HeadlineKind, HeadlineView, KeyEventKind};
 
 /// Returns the headline a second after each action, in a five-server cluster.
 fn headlines(protocol: &str, actions: &[&str]) -> Vec<HeadlineView> {
@@ -102,4 +102,21 @@ fn a_surviving_write_that_a_later_leader_inherited_is_not_credited_to_its_copies
     let said = headlines("raft", &[&TWO_LEADERS[..], &[TO_OLD_LEADER, &inherited, "heal"]].concat());
     assert_title(&said[4], HeadlineKind::Truncated, &["x=3", "x=2"]);
     assert_eq!(text_of(&said[4].sentences[0]), "x=3 was committed along with an entry from a later term.");
+}
+
+#[test]
+fn the_headline_and_the_feed_name_the_same_cause_of_a_step_down() {
+    let mut relayed = 0;
+    for (protocol, seed) in
+        ["raft", "multi-paxos"].into_iter().flat_map(|one| (1..=8).map(move |seed| (one, seed)))
+    {
+        let script = "run 1500ms\npartition follower.1 follower.2\nrun 2s\nheal\nuntil not leader within 1s";
+        let feed = played(&format!("{protocol}\nservers 5\nseed {seed}"), script).feed(0, 40);
+        let row = feed.events.iter().find(|row| row.kind == KeyEventKind::SteppedDown).expect("a step-down");
+
+        let (title, row) = (&feed.headline.title, text_of(&row.sentence));
+        assert_eq!(mentions(title).first(), mentions(&row).last(), "{title} {row}");
+        relayed += usize::from(title.contains("passed on"));
+    }
+    assert!(relayed > 0, "no leader heard of the term from a server other than its candidate");
 }

@@ -14,6 +14,8 @@ pub(super) struct Disruption<'a> {
     pub(super) step_down: &'a KeyEvent,
     pub(super) leader: NodeId,
     candidate: NodeId,
+    /// The server whose message revealed the candidate's term to the leader. The feed names this one.
+    sender: NodeId,
     /// True if the candidate was away, and its term was already higher when it came back.
     was_ahead: bool,
 }
@@ -48,7 +50,13 @@ impl<'a> Draft<'a> {
         // An election from before the action has nothing to do with it, unless the action brought the candidate back.
         let is_unrelated =
             !was_ahead && self.campaigns_before(action).any(|campaign| campaign == (candidate, newer));
-        (is_reconnected && !is_unrelated).then_some(Disruption { step_down, leader, candidate, was_ahead })
+        (is_reconnected && !is_unrelated).then_some(Disruption {
+            step_down,
+            leader,
+            candidate,
+            sender,
+            was_ahead,
+        })
     }
 
     /// Returns the candidate and the term of each election before an event, newest first.
@@ -78,16 +86,18 @@ impl<'a> Draft<'a> {
 
     fn disruption_sentence(
         &self,
-        Disruption { leader, candidate, was_ahead, .. }: Disruption<'_>,
+        Disruption { leader, candidate, sender, was_ahead, .. }: Disruption<'_>,
     ) -> Sentence {
         // “Stepped down” would contradict the picture of a leader that has been elected again.
         let leads_again = self.narrator.journal.server(leader).role == Some(RoleKind::Leading);
         let template = match (was_ahead, leads_again) {
+            (_, false) if sender != candidate => "{0} passed on a higher {2}, so {1} stepped down.",
+            (_, true) if sender != candidate => "{0} passed on a higher {2}, which forced an election.",
             (true, false) => "{0} returned with a higher {2}, so {1} stepped down.",
             (true, true) => "{0} returned with a higher {2} and forced an election.",
             (false, false) => "{0} started a higher {2}, so {1} stepped down.",
             (false, true) => "{0} started a higher {2} and forced an election.",
         };
-        say(template, &[&candidate, &leader, &self.narrator.spec.term])
+        say(template, &[&sender, &leader, &self.narrator.spec.term])
     }
 }
