@@ -89,11 +89,13 @@ pub(crate) fn impact(session: &RunSession, frame: &Frame, violations: &[&Violati
     let named = if cluster.spec().is_program() { broken } else { plainest(broken, checker.violations()) };
     let invariant = frame.checks.promises.iter().find(|invariant| invariant.key == named.promise)?;
 
+    let (harm, now) = disks::with_whereabouts(session, broken, &impact)
+        .filter(|_| lost.is_none() && faults.is_empty())
+        .unwrap_or((impact, String::new()));
+
     Some(ImpactView {
-        harm: impact,
-        now: disks::whereabouts(session, broken)
-            .filter(|_| lost.is_none() && faults.is_empty())
-            .unwrap_or_default(),
+        harm,
+        now,
         reaches_client: is_seen || !acknowledged.is_empty() && !faults.is_empty(),
         clients: clients.unwrap_or_else(|| {
             if !acknowledged.is_empty() {

@@ -11,8 +11,12 @@ const ABOUT_COPIES: [&str; 4] =
     ["quorum-durability", "commit-on-majority", "commit-on-quorum", "leader-completeness"];
 
 /// Counts the disks that now have the committed write that a violation is about. The cluster may have repaired the
-/// damage since, or made it worse.
-pub(super) fn whereabouts(session: &RunSession, violation: &Violation) -> Option<String> {
+/// damage since, or made it worse. Returns the impact, which changes once the write is safe again, and the count.
+pub(super) fn with_whereabouts(
+    session: &RunSession,
+    violation: &Violation,
+    impact: &str,
+) -> Option<(String, String)> {
     let subject = violation.witnesses[0].command.as_ref()?;
     let Subject::Command(op) = subject else { return None };
     if !ABOUT_COPIES.contains(&violation.promise) || !op.writes() || session.spec().is_program() {
@@ -35,12 +39,16 @@ pub(super) fn whereabouts(session: &RunSession, violation: &Violation) -> Option
     }
 
     let write = stored(subject);
+    let on_disks = disks.on_disks(&session.cursor);
     Some(if disks.servers.is_empty() {
-        format!("{write} isn't on any disk now.")
+        (impact.to_owned(), format!("{write} isn't on any disk now."))
     } else if violation.promise == "quorum-durability" && disks.is_quorum() {
-        format!("{write} survived and is back {}.", disks.on_disks(&session.cursor))
+        (
+            format!("{write} survived, but was on too few disks for a while."),
+            format!("{write} is back {on_disks}."),
+        )
     } else {
-        format!("{write} is now {}.", disks.on_disks(&session.cursor))
+        (impact.to_owned(), format!("{write} is now {on_disks}."))
     })
 }
 

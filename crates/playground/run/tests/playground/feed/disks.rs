@@ -12,19 +12,30 @@ fn after_write(settings: &str, script: &str) -> String {
 #[test]
 fn a_violation_says_what_happened_and_then_where_the_write_is_now() {
     let erased = "run 1500ms\ncrash n3\nfire n1 election\nrun 1s\nsubmit c1 -> n1 set x=1\nrun 1s\nwipe n1";
-    for (next, now) in
-        [("", "is now on only 1 of 3"), ("restart n1\nrestart n3\nrun 3s", "survived and is back on 3 of 3")]
-    {
+    for (next, start) in [
+        ("", "n1 lost x=1, which was committed. x=1 is now on only 1 of 3"),
+        (
+            "restart n1\nrestart n3\nrun 3s",
+            "x=1 survived, but was on too few disks for a while. x=1 is back on 3 of 3",
+        ),
+    ] {
         let mut run = played("raft", &format!("{erased}\n{next}"));
         let said = headline(run.as_mut());
 
         assert_eq!(run.feed(0, 0).headline.kind, HeadlineKind::Violation);
-        let wanted = format!(
-            "n1 lost x=1, which was committed. x=1 {now} disks. Raft assumes that disks survive, but n1's was \
-             erased."
-        );
+        let wanted = format!("{start} disks. Raft assumes that disks survive, but n1's was erased.");
         assert!(said.starts_with(&wanted), "{said}");
     }
+}
+
+#[test]
+fn a_write_survives_once_its_damaged_copy_is_repaired() {
+    let damaged = "run 1500ms\ncrash n3\nfire n1 election\nrun 1s\nsubmit c1 -> n1 set x=1\nrun 1s\ncrash n2\n\
+                   damage n2 entry 3\nrestart n2";
+    assert!(headline(played("raft", damaged).as_mut()).starts_with("Damage to n2's log left x=1"));
+
+    let said = headline(played("raft", &format!("{damaged}\nrestart n3\nrun 3s")).as_mut());
+    assert!(said.starts_with("x=1 survived"), "{said}");
 }
 
 #[test]
