@@ -183,7 +183,7 @@ export class WhyBox extends BaseElement {
     const { at = 0, position = 0 } = this.page.player.frame ?? {};
     this.why = await this.page.run.do("why", about);
     this.askedAt = { at, position };
-    await this.select(about === VIOLATION ? -1 : 0);
+    await this.select(isViolation(this.why) ? -1 : 0);
   }
 
   /**
@@ -227,7 +227,7 @@ export class WhyBox extends BaseElement {
     const { step, why } = this;
     const frame = this.page.presenter.impact?.picture ?? plain;
     this.position = frame.position;
-    if (!step || (why?.about === VIOLATION && step.position !== frame.position)) return frame;
+    if (!step || (isViolation(why) && step.position !== frame.position)) return frame;
 
     if (this.marked?.frame === frame && this.marked.step === step) return this.marked.marked;
 
@@ -259,7 +259,7 @@ export class WhyBox extends BaseElement {
   renderCauses() {
     const { why, selected } = this;
     if (!why) return nothing;
-    if (why.about === VIOLATION) return this.renderChain(why);
+    if (isViolation(why)) return this.renderChain(why);
 
     const first = Math.max(0, selected - MAX_VISIBLE + 1);
     const visible = why.steps.slice(first, selected + 1);
@@ -405,6 +405,14 @@ function title({ about, value, steps: [first] }, byHand) {
   if (!value) return `What happened at ${when || "that event"}`;
   const subject = about.replace(/^(\w+)\.op\[(\d+)\]\.outcome$/, "The outcome of $1’s request $2");
   return `${subject} is ${value}${when ? `, since ${when}` : ""}`;
+}
+
+/**
+ * Whether an answer is about a violation: the most serious one, or the one in a row of the feed.
+ * @param {Why | null} why
+ */
+function isViolation(why) {
+  return why?.about.split(" ")[0] === VIOLATION;
 }
 
 define("playground-why", WhyBox);

@@ -5,7 +5,7 @@
 
 use crate::narrator::{expect_recorded, root, scenarios};
 use playground::frame::{Frame, ImpactView};
-use playground::{FrameLimits, Run, WhyStep};
+use playground::{FrameLimits, KeyEventKind, Run, WhyStep};
 use protocols::PROTOCOLS;
 use std::fmt::Write;
 
@@ -88,6 +88,24 @@ fn every_chain_includes_the_step_that_the_missing_rule_would_have_prevented() {
         );
     }
     expect_recorded("why.txt", &record);
+}
+
+#[test]
+fn the_chain_for_a_row_of_the_feed_leads_to_that_rows_violation() {
+    for (name, mut run) in failed_runs() {
+        let rows = run.feed(0, 500).events;
+        for row in rows.iter().filter(|row| row.kind == KeyEventKind::Violation) {
+            let steps = run.why(&format!("violation {}", row.id)).expect("the violation has happened").steps;
+            let mut faults = steps.iter().filter(|step| step.rule.is_some());
+            assert!(faults.all(|fault| fault.position <= row.position), "{name}: {row:?} {steps:#?}");
+
+            // A wrong reply may continue the sentence about its cause.
+            let tells_it =
+                |step: &WhyStep| step.position == row.position || step.text.contains("As a result");
+            assert!(steps.iter().any(tells_it), "{name}: {row:?} {steps:#?}");
+        }
+        assert_eq!(run.why("violation 9999"), Err("there has been no violation 9999 so far".to_owned()));
+    }
 }
 
 #[test]

@@ -12,7 +12,7 @@ use crate::play::journal::{Count, Happening, Journal};
 use crate::play::recorder::{RecordTo, Recorder};
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
-use check::{Chosen, Subject, Witness};
+use check::{Chosen, Subject, Violation, Witness};
 use protocol::{Content, Fact, Index, NodeId, NodeSet, Term, Time};
 use sim::{Addr, Event, MarkKind, Operation, What};
 use std::borrow::Cow;
@@ -121,6 +121,14 @@ impl<'a> History<'a> {
         }
 
         History { session, journal: session.journal(), reports: collector.reports, hardware_faults }
+    }
+
+    /// Returns the violation that the key event with an ID reports.
+    pub(super) fn violation_in(&self, id: &str) -> Option<&'a Violation> {
+        let Happening::Violated(number) = self.journal.events.get(id.parse().ok()?)?.what else {
+            return None;
+        };
+        self.session.cursor.checker.violations().get(number)
     }
 
     /// Returns the reports up to and including an event.
