@@ -23,6 +23,28 @@ fn an_action_that_changes_nothing_else_is_told_in_the_words_of_the_feed() {
 }
 
 #[test]
+fn an_action_that_ends_by_itself_is_told_in_the_past_tense() {
+    for (action, wanted) in [
+        (
+            "fire n5 heartbeat\nduplicate AppendEntries n5->n1",
+            "The AppendEntries from n5 to n1 was duplicated.",
+        ),
+        (
+            "fire n5 heartbeat\ndelay AppendEntries n5->n1 by 60ms",
+            "The AppendEntries from n5 to n1 was delayed by 60ms.",
+        ),
+        ("hold messages * for 50ms", "Messages were held back."),
+        ("clock n1 ahead 50ms", "n1's clock was set ahead by 50ms."),
+        ("transfer n5 n2", "n5 was asked to hand over to n2."),
+        ("cut c1 <-> n5\nsubmit c1 -> n5 set x=1\nrun 2s\nrestore c1 <-> n5\nretry c1", "c1 asked again."),
+        ("hold timers n1\nrun 10ms\nrelease timers n1", "n1's timers were released."),
+    ] {
+        let headline = led_by_n5(&format!("switch auto-retry off\n{action}\nrun 3s")).feed(0, 0).headline;
+        assert_eq!(text_of(&headline.action), wanted);
+    }
+}
+
+#[test]
 fn an_action_that_the_title_answers_is_not_repeated() {
     for action in ["crash n2", "partition n1", "submit set x=1"] {
         let headline = led_by_n5(&format!("{action}\nrun 500ms")).feed(0, 0).headline;
@@ -62,10 +84,10 @@ fn a_membership_change_is_only_asked_for_until_it_is_committed() {
         ("hold timers n1\nhold timers n2\n", "reconfigure n3 n4 n5", "The voters are now n3, n4 and n5."),
     ] {
         let asked = headline(led_by_n5(&format!("{before}{change}")).as_mut());
-        assert!(asked.contains("n5 is asked to") && !asked.contains(result), "{asked}");
+        assert!(asked.contains("n5 was asked to") && !asked.contains(result), "{asked}");
 
         let done = headline(led_by_n5(&format!("{before}{change}\nrun 1500ms")).as_mut());
-        assert!(done.contains(result) && !done.contains("is asked"), "{done}");
+        assert!(done.contains(result) && !done.contains("was asked"), "{done}");
     }
 }
 
@@ -73,7 +95,7 @@ fn a_membership_change_is_only_asked_for_until_it_is_committed() {
 fn an_added_server_is_only_a_voter_once_it_has_caught_up() {
     let waiting = "crash n2\nremove n2\nrun 500ms\nadd n2\nrun 100ms";
     let text = headline(led_by_n5(waiting).as_mut());
-    assert!(text.contains("n5 is asked to add n2."), "{text}");
+    assert!(text.contains("n5 was asked to add n2."), "{text}");
 
     let text = headline(led_by_n5(&format!("{waiting}\nrestart n2\nrun 1s")).as_mut());
     assert!(text.contains("n2 is now a voter."), "{text}");

@@ -22,7 +22,7 @@ const SYNONYMS: [(&str, &str); 5] =
 
 const ACTIONS: &[(&str, Check)] = &[
     ("{} submitted {} to {}.", |c| c.has_asked(0, 1, 2)),
-    ("{} is queued, because {} is still busy.", |c| c.operation(1, 0).is_some_and(|op| op.tries == 0)),
+    ("{} was queued, because {} was still busy.", |c| c.operation(1, 0).is_some_and(|op| op.tries == 0)),
     ("{} asks again to set x to {}.", |c| c.operations(0).iter().any(|op| op.tries > 1)),
     ("{} crashed.", |c| !c.node(0).up),
     ("{} restarted.", |c| c.node(0).up && !c.earlier(0).up),
