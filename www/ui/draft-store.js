@@ -16,7 +16,7 @@ import { readStorage, writeStorage } from "./storage.js";
 /** @template {Version} Draft */
 export class DraftStore {
   /**
-   * The drafts that the browser refused to store, by ID. Unlike other texts, they must outlast another tab's write.
+   * The drafts that the browser refused to store, by ID. Unlike other stored values, they must outlast another tab's write.
    * @type {Map<string, Draft>}
    */
   unsaved = new Map();

@@ -236,7 +236,7 @@ class TextEditor extends BaseElement {
   }
 
   /**
-   * Returns the author's part of a text in the editor, without any lines that the page has added. It may be empty.
+   * Returns the author's part of a scenario in the editor, without any lines that the page has added. It may be empty.
    * @param {string} shown
    */
   ownPartOf(shown) {
