@@ -24,9 +24,15 @@ export function fromStored(json) {
 /**
  * Upgrades an entry without a version, in which the workshop's and the games' keys were at the top level.
  * @param {any} old
+ * @returns {Memory}
  */
 function upgraded(old) {
   if (old.draft) return { workshop: old };
+  if (old.returnTo) old.returnTo = upgraded(old.returnTo);
+
+  // Share didn't record which captions the author had reworded, so all of them count as theirs.
+  const steps = [old.edits?.draft, old.earlierDraft].flatMap((draft) => draft?.steps ?? []);
+  for (const step of steps) step.proposed = step.caption;
   if (!old.votes) return old;
 
   // An attempt without `keys` was at a puzzle that the games no longer have.

@@ -17,6 +17,12 @@ test("the page's entries without a version are unchanged", () => {
   expect([read(sandbox), read(logs)]).toEqual([sandbox, logs]);
 });
 
+test("Share's captions in an entry without a version all count as the author's", () => {
+  const edits = { draft: { steps: [{ position: 4, caption: "Mine." }] } };
+  const [step] = read({ returnTo: { edits } }).returnTo.edits.draft.steps;
+  expect(step).toEqual({ position: 4, caption: "Mine.", proposed: "Mine." });
+});
+
 test("the workshop's entry without a version keeps its program, its run and its result", () => {
   const result = { passed: { seed: 1, schedules: 500 }, reported: null, failure: null };
   const view = { pane: "code", tab: "task", visited: null };
