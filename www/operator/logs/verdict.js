@@ -25,6 +25,8 @@ export function renderDiagnosis(observed, seek) {
   const { details, unknown, advice, proof, errors, broken } = observed;
   const findings = [...details.slice(1), ...unknown].map((text) => html`<li>${text}</li>`);
   const [lesson, title] = advice?.lesson ?? [];
+  // The user's files aren't kept, so Back couldn't restore the diagnosis.
+  const link = html`<a href=${playgroundUrl(`#${lesson}`)} target="_blank">${title}</a>`;
   const evidence = html`<section class="proof"><h3>Evidence</h3>${renderLines(proof, seek)}</section>`;
   const recentErrors = html`
     <section class="errors">
@@ -34,7 +36,7 @@ export function renderDiagnosis(observed, seek) {
 
   return html`
     ${findings.length ? html`<ul class="findings">${findings}</ul>` : nothing}
-    ${lesson ? html`<p>Related lesson: <a href=${playgroundUrl(`#${lesson}`)}>${title}</a></p>` : nothing}
+    ${lesson ? html`<p>Related lesson: ${link}</p>` : nothing}
     ${renderStall(observed)}
     ${proof.length && !broken.length ? evidence : nothing}
     ${errors.length ? recentErrors : nothing}`;
