@@ -14,8 +14,10 @@ pub type Fields = Map<String, Value>;
 pub struct Unwrapped<'a> {
     /// The timestamp from the line or its wrapping, if there is one.
     pub at: Option<Time>,
-    /// The log collector's name for the program, such as a container or pod name.
+    /// The log collector's name for the container, pod or host.
     pub source: Option<String>,
+    /// The program that wrote the line, according to the system journal.
+    pub program: Option<String>,
     /// The file in which `grep` found the line.
     pub file: Option<String>,
     /// The text. For a structured log, this is the message followed by its fields: `became leader term=3`.
@@ -138,6 +140,7 @@ pub fn unwrap<'a>(
         }
         unwrapped.at = time::preferred(unwrapped.at, layer.at);
         unwrapped.source = layer.source.or(unwrapped.source);
+        unwrapped.program = layer.program.or(unwrapped.program);
         unwrapped.file = layer.file.or(unwrapped.file);
         unwrapped.text =
             if layer.text.contains('\u{1b}') { Cow::Owned(plain(&layer.text)) } else { layer.text };
@@ -159,13 +162,21 @@ struct Layer<'a> {
     wrapping: Option<Wrapping>,
     at: Option<Time>,
     source: Option<String>,
+    program: Option<String>,
     file: Option<String>,
     text: Cow<'a, str>,
 }
 
 impl<'a> Layer<'a> {
     fn new(wrapping: Wrapping, text: &'a str) -> Layer<'a> {
-        Layer { wrapping: Some(wrapping), at: None, source: None, file: None, text: text.into() }
+        Layer {
+            wrapping: Some(wrapping),
+            at: None,
+            source: None,
+            program: None,
+            file: None,
+            text: text.into(),
+        }
     }
 
     /// Creates a layer for a host or container name.
@@ -173,8 +184,8 @@ impl<'a> Layer<'a> {
         Layer { source: Some(name.to_owned()), ..Layer::new(Wrapping::Name, text) }
     }
 
-    fn into_owned(Layer { wrapping, at, source, file, text }: Layer) -> Layer<'static> {
-        Layer { wrapping, at, source, file, text: text.into_owned().into() }
+    fn into_owned(Layer { wrapping, at, source, program, file, text }: Layer) -> Layer<'static> {
+        Layer { wrapping, at, source, program, file, text: text.into_owned().into() }
     }
 }
 
@@ -308,7 +319,13 @@ fn journal(text: &str) -> Option<Layer<'_>> {
     let is_journal = is_word(host) && is_word(program) && is_number;
 
     // Keep the host name, since several machines may write to one journal.
-    is_journal.then(|| Layer { at, wrapping: Some(Wrapping::Journal), ..Layer::named(host, inside) })
+    let program = is_journal.then(|| program.to_owned())?;
+    Some(Layer {
+        at,
+        wrapping: Some(Wrapping::Journal),
+        program: Some(program),
+        ..Layer::named(host, inside)
+    })
 }
 
 /// Removes a timestamp that precedes another timestamp or a JSON object.
@@ -357,7 +374,9 @@ fn object<'a>(line: &str, is_payload: &dyn Fn(&Fields) -> bool) -> Option<Object
 
     let wrapping = Some(if is_table { Wrapping::Table } else { Wrapping::Record });
     let wrapping = wrapping.filter(|_| is_table || is_nested || !fields.contains_key("msg"));
-    Some(Object::Wrapper(Layer { wrapping, at, source: source(&fields), file: None, text: Cow::Owned(text) }))
+    let source = source(&fields);
+    let program = fields.get("SYSLOG_IDENTIFIER").and_then(Value::as_str).map(str::to_owned);
+    Some(Object::Wrapper(Layer { wrapping, at, source, program, file: None, text: Cow::Owned(text) }))
 }
 
 /// Returns a record's message, and whether it came from a nested object.
@@ -392,7 +411,7 @@ fn append_fields<'a>(fields: impl Iterator<Item = (&'a String, &'a Value)>, dept
     }
 }
 
-/// Returns the collector's name for the program that wrote a line.
+/// Returns the collector's name for the container, pod or host that wrote a line.
 fn source(fields: &Fields) -> Option<String> {
     let names = ["pod", "pod_name", "container_name", "CONTAINER_NAME", "_HOSTNAME"];
     let name = names.iter().find_map(|name| fields.get(*name)?.as_str())?;

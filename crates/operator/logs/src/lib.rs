@@ -7,7 +7,7 @@
 //!    of the Raft paper: a [`line::Line`]. It reads a log's rotated files as one and joined logs as several, and
 //!    also keeps each log's most recent warnings and errors.
 //! 2. `groups` selects one Raft group, preferring one with a violation, and `names` and `resolve` work out which IDs are
-//!    the same server.
+//!    the same server. `second_starts` sets aside a process that failed to start beside a running one.
 //! 3. `order` merges the files. Clocks differ, so terms and causality take precedence over timestamps. Then
 //!    `joins` takes back the ZooKeeper leaders that no quorum joined.
 //! 4. `check` tests each line against the [`rules`], using the per-server state that `cluster` tracks. `unchecked`
@@ -42,6 +42,7 @@ mod program;
 mod render;
 mod resolve;
 pub mod rules;
+mod second_starts;
 mod unchecked;
 
 pub use check::{Verdict, Violation};
@@ -155,7 +156,7 @@ impl Observed {
     /// # Errors
     /// If no line was recognised, or the requested group doesn't exist.
     pub fn of(mut logs: Logs) -> Result<Observed, String> {
-        logs.close_log();
+        logs.finish();
         let mut selection = groups::select(&mut logs)?;
         if selection.files.iter().all(Vec::is_empty) {
             // A known program's errors are worth showing even if there is nothing else.
@@ -172,8 +173,9 @@ impl Observed {
         logs.skipped.append(&mut selection.skipped);
         selection.files.resize_with(logs.files.len(), Vec::new);
 
-        let unattributed = logs.unattributed.into_iter().chain(selection.unattributed.drain(..));
-        let unattributed = unattributed.max_by_key(|line| (line.stops_server(), line.at));
+        let importance = |line: &Line| (line.stops_server(), line.at);
+        let left_out = selection.unattributed.drain(..).max_by_key(importance);
+        let unattributed = logs.unattributed.into_iter().chain(left_out.clone()).max_by_key(importance);
         let group = selection.group.take();
         let Merged { ordered, identities, mentioned, members } = Merged::of(selection);
         let Ordered { mut lines, times, start, clocks } = ordered;
@@ -186,6 +188,7 @@ impl Observed {
             mentioned: &mentioned,
             file_ends: &logs.file_ends,
             survivors: &logs.survivors,
+            unclear_stop: left_out.as_ref().filter(|line| line.stops_server()),
             clocks: &clocks,
         };
 

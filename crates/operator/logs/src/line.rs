@@ -299,6 +299,8 @@ pub enum Ineligibility {
     PendingChange,
     /// It can't see a quorum.
     NoQuorum,
+    /// It's still opening its database, which may be large or locked.
+    OpeningDatabase,
 }
 
 /// Why a server rejects a candidate.
@@ -364,6 +366,8 @@ pub struct Line {
     pub server: NodeId,
     /// The container or host that a log collector attributes it to, numbered from 1, or 0 if there is none.
     pub source: usize,
+    /// The program that it's about, if the system journal names one.
+    pub program: Option<String>,
     /// The file in which `grep` found it, numbered from 1, or 0 if it isn't the output of `grep`.
     pub matched_file: usize,
     /// Whether the server started or stopped.
@@ -413,7 +417,9 @@ pub struct Line {
     pub is_leader_only: bool,
     /// True if it has the message with which a server gives up starting.
     pub is_failed_start: bool,
-    /// True if it has a fatal error that points to damaged data.
+    /// True if it has the error that keeps an elected server from acting as the leader.
+    pub blocks_leadership: bool,
+    /// True if it has a fatal error that says that the server's data is damaged.
     pub shows_damaged_data: bool,
 }
 

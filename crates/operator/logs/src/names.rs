@@ -264,6 +264,11 @@ impl Names {
             .filter_map(|id| self.configured.get(id).map(String::as_str))
     }
 
+    /// Returns true if a writer has given neither its ID nor its configured name.
+    pub(crate) fn is_anonymous(&self, server: NodeId) -> bool {
+        self.unidentified_writer(server).is_some() && !self.configured.contains_key(self.id(server))
+    }
+
     /// Records an alias of the current writer, if its ID is known.
     pub(crate) fn add_writer_alias(&mut self, alias: &str) {
         if let Some(id) = self.writer_id().map(str::to_owned) {

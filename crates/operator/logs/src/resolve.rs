@@ -22,26 +22,35 @@ pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) -
         unattributed.extend(lines.extract_if(.., |line| resolved[line.server.slot()].is_none()));
         lines.retain_mut(|line| resolver.apply(line));
     }
-    drop_overcome_failures(files, names, &logs.unattributed);
+    drop_other_containers(files, names);
+    crate::second_starts::retract(files);
+    unattributed.extend(take_unclear_logs(files, names, logs));
     unattributed
 }
 
-/// Drops a failed start whose server is unclear if every voter has run since, so that it must have been fixed.
-fn drop_overcome_failures(files: &mut [Vec<Line>], names: &Names, unclear: &[Line]) {
-    for crash in unclear.iter().filter(|line| line.symptom == Some(Symptom::Crashed) && line.at.is_some()) {
-        let later = || files.iter().flatten().filter(|line| line.at > crash.at && line.term.is_some());
-        let voters = files.iter().flatten().filter(|line| line.voters().is_some()).max_by_key(|line| line.at);
-        let have_all_run = voters
-            .and_then(Line::voters)
-            .is_some_and(|voters| voters.iter().all(|voter| later().any(|line| line.server == *voter)));
+/// Returns true if a line neither names its server nor takes part in Raft.
+fn is_unclear(line: &Line, names: &Names) -> bool {
+    line.term.is_none() && line.role.is_none() && names.is_anonymous(line.server)
+}
 
-        let is_anonymous =
-            |line: &Line| line.term.is_none() && names.unidentified_writer(line.server).is_some();
-        if let Some(lines) = files.get_mut(crash.location.file)
-            && have_all_run
-            && lines.iter().all(is_anonymous)
-        {
-            lines.clear();
+/// Removes the stretches of a joined file that only have such lines. Each would become a server of its own, although it
+/// may belong to any of the others.
+fn take_unclear_logs(files: &mut [Vec<Line>], names: &Names, logs: &Logs) -> Vec<Line> {
+    let joined = files.iter_mut().enumerate().filter(|(log, _)| logs.joined.contains(log));
+    let unclear = joined.filter(|(_, lines)| lines.iter().all(|line| is_unclear(line, names)));
+    unclear.flat_map(|(_, lines)| std::mem::take(lines)).collect()
+}
+
+/// Drops the containers that only have such lines, if every voter has been found in another. They run other programs.
+fn drop_other_containers(files: &mut [Vec<Line>], names: &Names) {
+    let all = || files.iter().flatten();
+    let servers: BTreeSet<NodeId> =
+        all().filter(|line| !is_unclear(line, names)).map(|line| line.server).collect();
+    let voters = all().filter_map(|line| Some((line.at, line.voters()?))).max_by_key(|(at, _)| *at);
+
+    if voters.is_some_and(|(_, voters)| voters.iter().all(|voter| servers.contains(voter))) {
+        for lines in files {
+            lines.retain(|line| line.source == 0 || servers.contains(&line.server));
         }
     }
 }

@@ -32,6 +32,8 @@ pub(crate) struct Input<'a> {
     pub(crate) file_ends: &'a [Option<FileEnd>],
     /// The time of a line that a source logged well after its server had stopped, by file and source.
     pub(crate) survivors: &'a BTreeMap<(usize, usize), i64>,
+    /// The last shutdown or crash that was left out, because its server isn't known.
+    pub(crate) unclear_stop: Option<&'a Line>,
     pub(crate) clocks: &'a Clocks,
 }
 

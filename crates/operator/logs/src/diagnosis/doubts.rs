@@ -56,8 +56,16 @@ pub(super) fn weaken(context: &Context, state: &State, open: Option<&Outage>) ->
         context.observed.iter().copied().filter(|server| is_absent(context, last, *server)).collect();
     let doubt = absent_quorum(context, last, &absent)
         .or_else(|| lost_since(context, last, open))
-        .or_else(|| disputed(context, last, &absent))?;
+        .or_else(|| disputed(context, last, &absent))
+        .or_else(|| unclear_stop(context, last))?;
     Some(last_seen(last, doubt))
+}
+
+/// Detects a stop that was left out because its server is unclear, and that may have been the leader's.
+fn unclear_stop(context: &Context, leadership: &Leadership) -> Option<Doubt> {
+    let stop = context.input.unclear_stop?;
+    let is_later = |line: &Line| line.server == leadership.leader && stop.at.is_some() && line.at > stop.at;
+    (!context.lines.iter().any(is_later)).then_some(Doubt::UnclearStop)
 }
 
 /// Returns true if a line announces a role in ZooKeeper, and no later line shows that a quorum has formed.

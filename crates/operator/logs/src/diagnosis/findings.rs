@@ -138,6 +138,15 @@ fn first_stop(context: &Context, server: NodeId) -> Option<Position> {
     Some(crash.unwrap_or(first))
 }
 
+/// Returns the error that has kept the last election's winner from leading. Any later errors are only its effects.
+fn failure_to_lead(context: &Context) -> Option<Quote> {
+    let at =
+        context.lines.iter().rposition(|line| line.blocks_leadership || line.role == Some(Role::Leader))?;
+    let line = &context.lines[at];
+    let Some(Symptom::Error(message)) = &line.symptom else { return None };
+    context.is_recent(at).then(|| Quote { server: line.server, at, message: message.clone() })
+}
+
 fn has_crashed(context: &Context, stop: Position) -> bool {
     context.lines[stop].symptom == Some(Symptom::Crashed)
 }
@@ -559,7 +568,7 @@ impl Collector<'_> {
 
         let stall = sources.iter().flat_map(|symptoms| symptoms.stalls.values()).max_by_key(|quote| quote.at);
         let errors = self.current.errors.values().filter(|quote| is_unreported(quote)).filter(is_running);
-        let error = errors.max_by_key(|quote| quote.at);
+        let error = failure_to_lead(context).or_else(|| errors.max_by_key(|quote| quote.at).cloned());
 
         let stall = stall.map(|quote| Fact::Stall(quote.clone()).at(quote.at));
         let error = error.map(|quote| Fact::Error(quote.clone()).at(quote.at));

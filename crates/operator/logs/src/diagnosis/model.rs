@@ -145,13 +145,15 @@ pub(crate) enum Doubt {
     Disputed(Servers),
     /// A voter lost it, and nothing shows that it has been running since.
     Lost { server: NodeId, at: Position },
+    /// Some server has stopped since its last line, and it's unclear which.
+    UnclearStop,
 }
 
 impl Doubt {
     pub(crate) fn position(&self) -> Option<Position> {
         match *self {
             Doubt::Clocks { at } | Doubt::OlderTerm { at, .. } | Doubt::Lost { at, .. } => Some(at),
-            Doubt::NotJoined | Doubt::NoQuorum(_) | Doubt::Disputed(_) => None,
+            Doubt::NotJoined | Doubt::NoQuorum(_) | Doubt::Disputed(_) | Doubt::UnclearStop => None,
         }
     }
 }

@@ -187,7 +187,10 @@ impl<'a> Outage<'a> {
         {
             let error = self.symptoms.errors.get(&leader).filter(|error| {
                 let is_error_exit = matches!(how, Departure::Crashed | Departure::SteppedDown);
-                is_error_exit && context.times[error.at].abs_diff(context.times[at]) <= LOG_LAG
+                // A failure to lead is a finding of its own.
+                is_error_exit
+                    && !context.lines[error.at].blocks_leadership
+                    && context.times[error.at].abs_diff(context.times[at]) <= LOG_LAG
             });
             return Some(LeaderLoss {
                 leader,

@@ -9,18 +9,32 @@ use protocol::NodeId;
 
 /// Returns the longest outage with a known cause, and the one that the current leader ended.
 pub(super) fn outages(context: &Context, closed: &[Outage], last: Option<&Outage>) -> Vec<PastOutage> {
-    let described = closed.iter().filter_map(|outage| past_outage(context, outage));
+    let described = closed.iter().filter_map(|outage| past_outage(context, closed, outage));
     let longest = described.filter(|outage| outage.cause.is_some()).max_by_key(|outage| outage.length);
-    let latest =
-        last.filter(|outage| outage.previous.is_some()).and_then(|outage| past_outage(context, outage));
+    let latest = last
+        .filter(|outage| outage.previous.is_some())
+        .and_then(|outage| past_outage(context, closed, outage));
     // An older outage only adds something if it was much longer.
     let older =
         longest.filter(|longest| latest.as_ref().is_none_or(|latest| longest.length / 2 > latest.length));
     latest.into_iter().chain(older).collect()
 }
 
-fn past_outage(context: &Context, outage: &Outage) -> Option<PastOutage> {
-    let to = outage.until.filter(|_| context.has_timestamps())?;
+/// Returns the outage that had only just ended when another began. A leader that lasted a moment did nobody any good.
+fn interrupted<'a, 'b>(
+    context: &Context,
+    closed: &'b [Outage<'a>],
+    outage: &Outage,
+) -> Option<&'b Outage<'a>> {
+    // One line can show two leaders, in which case no time lies between them.
+    let elected = Some(outage.previous?.from).filter(|elected| Some(*elected) < outage.until)?;
+    let is_brief = outage.is_cluster_wide && context.between(elected, outage.since) < LOG_LAG;
+    closed.iter().find(|earlier| is_brief && earlier.until == Some(elected) && earlier.previous.is_some())
+}
+
+fn past_outage(context: &Context, closed: &[Outage], last: &Outage) -> Option<PastOutage> {
+    let to = last.until.filter(|_| context.has_timestamps())?;
+    let outage = std::iter::successors(Some(last), |later| interrupted(context, closed, later)).last()?;
     // Without every log, another server may have led in between.
     let is_cluster_wide = outage.is_cluster_wide && context.has_all_logs() && outage.gap_end.is_none();
     let (server, from) = if is_cluster_wide {

@@ -4,7 +4,7 @@
 //! The few that remain are parsed when it ends.
 
 use super::scan::{Scan, Severity};
-use super::{docker, formats, is_continuation, quote};
+use super::{docker, formats, is_continuation, programs, quote};
 use crate::line::{Line, Location};
 use files::time::Time;
 use protocol::NodeId;
@@ -27,6 +27,8 @@ pub(crate) struct ErrorLine {
     pub(crate) location: Location,
     /// The same as [`Line::source`].
     pub(crate) source: usize,
+    /// The same as [`Line::program`].
+    pub(crate) program: Option<String>,
     /// Its timestamp, or else that of the last recognised line before it.
     pub(crate) at: Option<i64>,
     pub(crate) severity: Severity,
@@ -170,6 +172,7 @@ impl RecentErrors {
                 errors.push(ErrorLine {
                     location: entry.location,
                     source: unwrapped.source.as_deref().map_or(buffer.heading, &mut *source_of),
+                    program: programs::subject(&unwrapped),
                     at: at.map(|time| time.micros),
                     severity: entry.severity,
                     text: quote::verbatim(&entry.text),

@@ -118,6 +118,8 @@ pub(super) enum Meaning {
     OwnAlias,
     /// It was the leader, and has seen a higher term, from the peer if there is one.
     SawHigherTerm,
+    /// It has won an election, but an error keeps it from acting as the leader.
+    CannotLead,
     /// It reports an error that is worth quoting.
     Error,
     /// Both meanings apply, but only the second concerns the peer.
@@ -150,6 +152,8 @@ pub(super) struct Phrase<'a> {
     pub(super) peer: Option<NodeId>,
     /// The captured address, for a meaning that doesn't take it for a server.
     pub(super) address: Option<&'a str>,
+    /// True if its error is what the operator has to fix, so that it's quoted whole.
+    pub(super) is_decisive: bool,
 }
 
 impl Meaning {
@@ -231,7 +235,11 @@ impl Meaning {
         Some(line)
     }
 
-    fn symptom(self, server: NodeId, &Phrase { text, start, peer, address }: &Phrase) -> Option<Symptom> {
+    fn symptom(
+        self,
+        server: NodeId,
+        &Phrase { text, start, peer, address, is_decisive }: &Phrase,
+    ) -> Option<Symptom> {
         Some(match self {
             Self::LostElection | Self::NoLeader | Self::NoLeaderError | Self::AwaitingLeader => {
                 Symptom::NoLeader
@@ -269,6 +277,7 @@ impl Meaning {
             Self::Expelled => Symptom::Expelled,
             Self::Sealed => Symptom::Sealed,
             Self::Ineligible(reason) => Symptom::Ineligible(reason),
+            Self::Error if is_decisive => Symptom::Error(quote::error(text, start)),
             Self::Error => Symptom::Error(quote::message(text, start)),
             Self::Stalled => Symptom::Stalled(quote::message(text, start)),
             Self::DiscardedGroup | Self::LostData => Symptom::LostData,

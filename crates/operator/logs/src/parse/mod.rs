@@ -23,6 +23,7 @@ mod own_format;
 mod pattern;
 mod pause;
 mod phrases;
+mod programs;
 mod quote;
 mod retain;
 mod rotation;
@@ -153,9 +154,12 @@ pub struct Logs {
     pub(crate) recogniser: Recogniser,
     /// The last warnings and errors of each finished file.
     pub(crate) errors: Vec<ErrorLine>,
+    /// The logs that were separated from each other within one file.
+    pub(crate) joined: BTreeSet<usize>,
     /// A line from each stretch of a file whose server is unclear.
     pub(crate) unattributed: Vec<Line>,
     seams: seams::Seams,
+    programs: programs::ServerPrograms,
     /// The vocabulary whose marker was seen last. Other programs' phrases are coincidences then.
     last_marked: Option<&'static Vocabulary>,
     /// The number of lines retained in all groups.
@@ -300,10 +304,19 @@ impl Logs {
     }
 
     /// Finishes the current log, once no more of its rotated files can follow.
-    pub(crate) fn close_log(&mut self) {
+    fn close_log(&mut self) {
         let CurrentFile { at, errors, .. } = std::mem::take(&mut self.file);
         let errors = errors.finish(at, &mut |source| self.source(source));
         self.errors.extend(errors);
+    }
+
+    /// Finishes the last log, and leaves out what other programs wrote. Only now is it known which is the server.
+    pub(crate) fn finish(&mut self) {
+        self.close_log();
+        for lines in self.groups.values_mut().flat_map(|group| &mut group.files) {
+            lines.retain(|line| !self.programs.is_foreign(line.program.as_deref()));
+        }
+        self.errors.retain(|error| !self.programs.is_foreign(error.program.as_deref()));
     }
 
     /// Returns the last critical error, if there is one.
@@ -353,7 +366,10 @@ impl Logs {
         let location @ Location { line: number, .. } = self.location(number);
         self.file.lines = number;
         self.has_text = self.has_text || !raw.trim().is_empty();
-        if raw.starts_with(|c: char| !c.is_whitespace()) || files::time::leading_time(raw).is_some() {
+        let is_foreign = self.programs.has_foreign_text(raw);
+        if !is_foreign
+            && (raw.starts_with(|c: char| !c.is_whitespace()) || files::time::leading_time(raw).is_some())
+        {
             raw.clone_into(&mut self.file.last_line);
             self.file.last_location = location;
         }
@@ -371,7 +387,9 @@ impl Logs {
         {
             self.file.heading = self.source(name);
         }
-        if let Some((source, at)) = self.file.stops.survivor(raw, self.file.heading, &self.sources) {
+        if !is_foreign
+            && let Some((source, at)) = self.file.stops.survivor(raw, self.file.heading, &self.sources)
+        {
             self.survivors.insert((location.file, source), at);
         }
         if number <= HEAD_LINES {
@@ -508,6 +526,8 @@ impl Logs {
             line.at = line.at.or(self.file.at.filter(|_| !is_banner).map(|at| at.micros));
             line.source = source;
             line.matched_file = matched_file;
+            line.program = programs::subject(unwrapped);
+            self.programs.add(&line);
             self.file.stops.add(&line);
 
             if matches!(line.symptom, Some(Symptom::DiskProblem(..) | Symptom::Stalled(_))) {

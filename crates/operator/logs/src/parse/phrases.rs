@@ -115,23 +115,30 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
     let is_failed_start =
         matches!(meaning, Meaning::FailedToStart | Meaning::Both(Meaning::FailedToStart, _));
     let is_crash = is_failed_start || matches!(meaning, Meaning::Crashed(_));
-    let shows_damaged_data = is_crash && DAMAGED_DATA.iter().any(|phrase| text.contains(phrase));
-    let line = Line { join, epoch, is_failed_start, shows_damaged_data, ..line };
+    let blocks_leadership = meaning == Meaning::CannotLead;
+    let error = is_crash.then(|| fields::quoted_field(text, "error")).flatten();
+    let shows_damaged_data =
+        is_crash && DAMAGED_DATA.iter().any(|phrase| error.unwrap_or(text).contains(phrase));
+    let line = Line { join, epoch, is_failed_start, blocks_leadership, shows_damaged_data, ..line };
     let (general, per_peer) = match meaning {
         Meaning::Both(Meaning::FailedToStart, cause) => (Meaning::Crashed(false), *cause),
         Meaning::Both(general, per_peer) => (parser.unless_stale(*general), *per_peer),
         Meaning::StartedTakeover => (Meaning::StartedPreVote, Meaning::Error),
         Meaning::Crashed(_) => (meaning, Meaning::Error),
         Meaning::FailedToStart => (Meaning::Crashed(false), Meaning::Error),
+        Meaning::CannotLead => (Meaning::Ignored, Meaning::Error),
         _ => (Meaning::Ignored, meaning),
     };
 
     // A failed start's message is less specific than its error, and may even be misleading.
-    let error = is_failed_start.then(|| fields::quoted_field(text, "error")).flatten();
+    let error = error.filter(|_| is_failed_start);
     let level = FATAL_LEVELS.iter().find(|level| text[parser.found.start..].starts_with(*level));
     let start = parser.found.start + level.map_or(0, |level| level.len());
     let (text, start) = error.map_or((text, start), |error| (error, 0));
-    let apply = |meaning: Meaning, peer| meaning.apply(line.clone(), &Phrase { text, start, peer, address });
+    let is_decisive = is_crash || blocks_leadership;
+    let apply = |meaning: Meaning, peer| {
+        meaning.apply(line.clone(), &Phrase { text, start, peer, address, is_decisive })
+    };
     let started = is_failed_start.then_some(Meaning::Started);
     let mut lines: Vec<Line> =
         started.into_iter().chain([general]).filter_map(|meaning| apply(meaning, None)).collect();

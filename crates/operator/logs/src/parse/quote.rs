@@ -22,13 +22,18 @@ pub(super) fn verbatim(line: &str) -> String {
     if rest.is_empty() { clean } else { clean + "…" }
 }
 
-/// Returns the message that begins at byte `start` of a line.
+/// Returns the first clause of the message that begins at byte `start` of a line, shortened to fit into a sentence.
 pub(super) fn message(line: &str, start: usize) -> String {
+    shorten(error(line, start).split(';').next().unwrap_or_default().trim_end(), MAX_MESSAGE)
+}
+
+/// Returns that message whole, unless it's longer than a line that is kept.
+pub(super) fn error(line: &str, start: usize) -> String {
     // Patterns leave out a first letter that may be a capital, so go back to the start of the word.
     let before = line.get(..start).unwrap_or_default().trim_end_matches(char::is_alphabetic);
     let rest = &line[before.len()..fields::closing_quote(line, before.len()).unwrap_or(line.len())];
 
-    let end = rest.find([';', '\n']).unwrap_or(rest.len());
+    let end = rest.find('\n').unwrap_or(rest.len());
     let message = rest[..end].replace(char::is_control, " ").replace("\\\"", "\"");
     let message = SUFFIXES
         .iter()
@@ -37,16 +42,16 @@ pub(super) fn message(line: &str, start: usize) -> String {
 
     // A message that began inside parentheses ends with them.
     let is_enclosed = message.matches(')').count() > message.matches('(').count() && before.ends_with('(');
-    shorten(message.trim().strip_suffix(')').filter(|_| is_enclosed).unwrap_or(message.trim()))
+    shorten(message.trim().strip_suffix(')').filter(|_| is_enclosed).unwrap_or(message.trim()), MAX_LINE)
 }
 
 /// Cuts the middle out of a long error. Its start says what failed, and its end says why.
-fn shorten(message: &str) -> String {
-    if message.len() <= MAX_MESSAGE {
+fn shorten(message: &str, max_bytes: usize) -> String {
+    if message.len() <= max_bytes {
         return message.to_owned();
     }
-    let head = &message[..message.floor_char_boundary(MAX_MESSAGE / 2)];
-    let tail = &message[message.ceil_char_boundary(message.len() - MAX_MESSAGE / 2)..];
+    let head = &message[..message.floor_char_boundary(max_bytes / 2)];
+    let tail = &message[message.ceil_char_boundary(message.len() - max_bytes / 2)..];
     let head = head.rsplit_once(' ').map_or(head, |(words, _)| words);
     let tail = tail.split_once(' ').map_or(tail, |(_, words)| words);
     format!("{head} … {tail}")

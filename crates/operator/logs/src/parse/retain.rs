@@ -187,11 +187,12 @@ impl GroupLines {
         };
 
         // The exception is part of the problem's log entry, so the two lines are quoted together.
-        let Line { location, at, is_time_borrowed, source, matched_file, server, .. } = problem;
+        let Line { location, at, is_time_borrowed, source, program, matched_file, server, .. } = problem;
         let line = Line {
             at,
             is_time_borrowed,
             source,
+            program,
             matched_file,
             symptom: Some(symptom),
             is_sparse: true,

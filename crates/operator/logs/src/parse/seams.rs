@@ -226,14 +226,7 @@ impl Logs {
         self.end_trial();
         for stretch in std::mem::take(&mut self.seams.waiting) {
             if self.seams.is_joined {
-                // If only these lines name their server, it's the ones before them that are unclear.
-                let is_anonymous = Author::of(self, self.files.len() - 1).is_anonymous();
-                let before = self.example().filter(|_| is_anonymous && !stretch.author.is_anonymous());
                 self.split(&stretch);
-                match before {
-                    Some(line) => self.unattributed.push(line),
-                    None => self.point_out(&stretch),
-                }
             } else if stretch.goes_back {
                 self.point_out(&stretch);
             }
@@ -274,6 +267,7 @@ impl Logs {
         let (number, text) = &stretch.previous;
         self.file_ends[file] = self.file_end(text, self.location(*number));
         self.open_log(name);
+        self.joined.extend([file, file + 1]);
 
         if let Some(Line { location, text, .. }) = banner {
             self.line(location.line.saturating_sub(self.location(0).line), &Scanned::new(&text));

@@ -40,7 +40,7 @@ pub enum Remedy {
     Certificates,
     /// Shrink the database or raise its quota.
     Quota,
-    /// Fix the error that crashed a server.
+    /// Fix the error that crashed a server, or that keeps it from leading.
     FixCrash,
     /// Unseal Vault.
     Unseal,
@@ -107,7 +107,8 @@ impl Writer<'_> {
         }
 
         // Whatever else is wrong, a crashed server won't come back by itself.
-        if advice.remedy > Remedy::FixCrash && !self.crashed().is_empty() {
+        if (advice.remedy > Remedy::FixCrash || advice.remedy == Remedy::Quota) && !self.crashed().is_empty()
+        {
             advice.text = format!("{} {}", self.for_stopped(&needed).text, advice.text);
         }
         Some(advice)
@@ -386,6 +387,13 @@ impl Writer<'_> {
                 let others = down.iter().copied().filter(|_| state.is_outage());
                 self.for_stopped(&others.chain([server]).collect())
             }
+            Fact::Error(Quote { server, at, .. }) if self.logs.lines[at].blocks_leadership => {
+                let name = self.name(server);
+                let text = format!(
+                    "Fix the error that keeps {name} from acting as the leader. Another election won't help."
+                );
+                advice(Remedy::FixCrash, text, None)
+            }
             Fact::SpaceAlarm(_) => advice(Remedy::Quota, FREE_SPACE, None),
             Fact::Sealed(server) => self.unseal(&[server].into()),
             Fact::ClusterMismatch { .. } | Fact::SeparateCluster(_) => self.compare_cluster_identity(),
@@ -640,6 +648,12 @@ impl Writer<'_> {
             }
             (Ineligibility::PendingChange, _) => {
                 format!("Find out why committed entries aren't being applied on {names}.")
+            }
+            (Ineligibility::OpeningDatabase, _) => {
+                let text = format!(
+                    "Wait for {names} to start, or check whether another process has the database locked."
+                );
+                return advice(Remedy::Start, text, None);
             }
             (Ineligibility::NoQuorum, _) => {
                 return advice(

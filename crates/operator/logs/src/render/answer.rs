@@ -182,6 +182,9 @@ impl Writer<'_> {
                 "no other log confirms that, and it's unclear whether it came after the last lines from {}, because the clocks may differ",
                 self.joined_with_and(servers)
             ),
+            Doubt::UnclearStop => {
+                format!("a server has stopped or failed to start, and it may have been {name}")
+            }
             Doubt::Lost { server, at } => {
                 let loss = self.did(*server, &format!("lost contact with {name}"), *at);
                 format!("{loss}, and nothing shows that {name} has been running since")

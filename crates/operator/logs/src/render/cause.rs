@@ -161,6 +161,10 @@ impl Writer<'_> {
             Ineligibility::PendingChange => {
                 format!("{} a pending membership change", tense.verb(servers, "has", "have", "had"))
             }
+            Ineligibility::OpeningDatabase => {
+                let database = singular_or_plural(servers, "its database", "their databases");
+                return self.are(servers, &format!("still opening {database}"), tense);
+            }
             Ineligibility::NoQuorum => return format!("{names} {cannot} reach a quorum"),
         };
 

@@ -252,6 +252,7 @@ fn doubt_facts(doubt: &Doubt) -> Facts {
         Doubt::NoQuorum(servers) => about_all("no-quorum", servers),
         Doubt::Disputed(servers) => about_all("disputed", servers),
         Doubt::Lost { server, .. } => about("lost-contact", *server),
+        Doubt::UnclearStop => general("unclear-stop"),
     }
 }
 

@@ -36,8 +36,6 @@ fn a_failed_start_is_reported_with_its_own_error_and_not_an_earlier_one() {
         (json("fatal", "failed to get peer self-signed certs", "not a directory"), "not a directory"),
         (json("warn", "member has been registered with discovery service", "duplicate id"), "duplicate id"),
         (json("warn", "failed to bootstrap", "failed to join discovery cluster (EOF)"), "(EOF)"),
-        (json("info", "db file is flocked by another process", ""), "flocked"),
-        (text("W | etcdserver: another etcd process is using \"db\" and holds the file lock"), "file lock"),
         (text("C | embed: could not get certs (not a directory)"), "could not get certs"),
         (text("C | etcdmain: invalid value \"x\" for ETCD_SNAPSHOT_COUNT: parse error"), "SNAPSHOT_COUNT"),
     ];
@@ -151,4 +149,163 @@ fn a_loopback_address_is_only_mentioned_if_peers_are_refused_at_another() {
             "{log} {error}"
         );
     }
+}
+
+/// Returns the log of one of three servers that have elected a1.
+fn running(id: &str) -> String {
+    format!(
+        "08:00:00.100 {id} switched to configuration voters=(161 162 163)\n\
+         08:00:01.100 raft.node: {id} elected leader a1 at term 2\n"
+    )
+}
+
+/// Returns the whole answer to three logs.
+fn whole_answer(logs: [&str; 3]) -> String {
+    let answer = analyse(&logs).answer();
+    format!("{} {}", answer.text(), answer.advice.map_or_default(|advice| advice.text))
+}
+
+const BUSY_PORT: &str = "08:00:25.000 configuring peer listeners\n08:00:25.050 closing etcd server\n\
+                         08:00:25.100 C | etcdmain: listen tcp 10.9.0.1:2380: bind: address already in use\n";
+const BAD_FLAG: &str = "08:00:25.100 flag provided but not defined: -bogus\n";
+const LOCKED: &str =
+    "08:00:25.000 starting an etcd server\n08:00:35.000 db file is flocked by another process\n";
+
+#[test]
+fn a_start_that_fails_beside_a_running_server_does_not_stop_it() {
+    let lost = running("a3") + "08:00:20.000 W | rafthttp: peer a1 became inactive\n";
+    let regained = format!("{lost}08:00:21.000 I | rafthttp: peer a1 became active\n");
+
+    for start in [BUSY_PORT, BAD_FLAG, LOCKED] {
+        let [a1, a2] = ["a1", "a2"].map(|id| running(id) + start);
+        for a3 in [&running("a3"), &regained] {
+            let answer = whole_answer([&a1, &a2, a3]);
+            assert_mentions(
+                &answer,
+                &["a1 has been the leader"],
+                &["crashed", "failed to start", "Fix", "Wait"],
+            );
+        }
+
+        // The same lines follow a kill, which a peer notices.
+        assert_mentions(&whole_answer([&a1, &running("a2"), &lost]), &[], &["a1 has been the leader"]);
+    }
+}
+
+#[test]
+fn without_a_peer_to_ask_only_a_busy_port_or_a_later_line_shows_that_a_server_is_running() {
+    let later = format!("{BAD_FLAG}08:00:40.000 raft.node: a1 elected leader a1 at term 2");
+    for (start, is_running) in [(BUSY_PORT, true), (&later, true), (BAD_FLAG, false)] {
+        let observed = analyse(&[&(running("a1") + start)]);
+        assert_eq!(observed.leader().is_some(), is_running, "{start}");
+    }
+}
+
+#[test]
+fn a_server_that_is_opening_its_database_has_not_failed() {
+    let slow = stopped("a3") + LOCKED;
+    let expected = ["a3 was still opening its database", "Wait for a3 to start, or check"];
+    assert_mentions(&whole_answer([&running("a1"), &running("a2"), &slow]), &expected, &["failed", "Fix"]);
+}
+
+#[test]
+fn a_line_in_the_journal_only_counts_for_its_own_program() {
+    let journal = |id: &str, first: &str, last: &str| {
+        let own: String =
+            running(id).lines().map(|line| format!("Apr 02 08:00:01 {id} etcd[8]: {line}\n")).collect();
+        format!("Apr 02 08:00:00 {id} {first}\n{own}Apr 02 08:05:00 {id} {last}")
+    };
+    let answer = |first, last| whole_answer([&journal("a1", first, last), &running("a2"), &running("a3")]);
+
+    for other in [
+        "backup[41]: flag provided but not defined: -dry-run",
+        "etcd-backup[41]: panic: index out of range",
+        "containerd[5]: received signal; shutting down",
+        "systemd[1]: consul.service: Main process exited, code=exited",
+        "exporter[7]: write /tmp/x: no space left on device",
+    ] {
+        assert_eq!(answer(other, other), answer("cron[2]: idle", "cron[2]: idle"), "{other}");
+    }
+    for own in
+        ["etcd[8]: panic: index out of range", "systemd[1]: etcd.service: Main process exited, code=exited"]
+    {
+        assert_mentions(&answer("cron[2]: idle", own), &["a1 crashed"], &[]);
+    }
+}
+
+#[test]
+fn another_container_is_only_a_server_if_a_voter_is_missing() {
+    for (members, is_server) in [(&["a1", "a2", "a3"][..], false), (&["a1", "a2"], true)] {
+        let labelled = |id: &&str| {
+            Vec::from_iter(running(id).lines().map(|line| format!("db-{id} | {line}\n"))).concat()
+        };
+        let log =
+            members.iter().map(labelled).collect::<String>() + "app-1 | 08:00:09.000 panic: no configuration";
+        assert_eq!(analyse(&[&log]).answer().text().contains("crashed"), is_server);
+    }
+}
+
+#[test]
+fn another_programs_later_line_does_not_revive_a_stopped_server() {
+    let own: String =
+        stopped("a3").lines().map(|line| format!("Apr 02 08:00:20 a3 etcd[8]: {line}\n")).collect();
+    let log = own + "Apr 02 08:09:00 a3 cron[2]: backing up etcd";
+    assert_mentions(&answer(&[&stopped("a2"), &log]), &["a2 and a3 are down"], &[]);
+}
+
+#[test]
+fn only_an_error_that_says_so_is_taken_for_damaged_data_and_any_other_is_quoted_whole() {
+    let error = "failed to rename database snapshot file (rename /var/lib/etcd/member/snap/0000000000000001.snap.db \
+                 /var/lib/etcd/member/snap/db: permission denied); giving up";
+    for message in [
+        "failed to recover v3 backend from snapshot",
+        "failed to read WAL, cannot be repaired",
+        "crc mismatch",
+    ] {
+        let crashed =
+            stopped("a2") + "08:00:25.000 starting an etcd server\n" + &json("panic", message, error);
+        let answer = answer(&[&crashed, &stopped("a3")]);
+        assert_mentions(&answer, &[error, "Fix the error that stopped a2"], &["damaged", "remove"]);
+    }
+}
+
+#[test]
+fn the_error_that_keeps_consul_from_leading_is_quoted_instead_of_its_effects() {
+    let log = "08:00:05.210 [INFO] agent.server.raft: entering leader state: leader=\"Node at 10.9.0.1:8300 [Leader]\"\n\
+               08:00:05.300 [ERROR] agent.server: failed to establish leadership: error=\"bad entry\"\n\
+               08:00:05.310 [ERROR] agent.server: failed to transfer leadership attempt, will retry: error=\"no peer\"";
+    let handed_over = "\n08:00:05.400 [INFO] agent.server: successfully transferred leadership: attempt=1";
+    let elected = log.lines().next().expect("it has lines").replace("08:00:05", "08:00:09");
+
+    for (rest, is_blocked) in
+        [(String::new(), true), (handed_over.to_owned(), true), (format!("\n{elected}"), false)]
+    {
+        let answer = analyse(&[&(log.to_owned() + &rest)]).answer();
+        let text = answer.text() + &answer.advice.map_or_default(|advice| advice.text);
+        assert_eq!(
+            ["bad entry", "Fix the error that keeps"].map(|part| text.contains(part)),
+            [is_blocked; 2],
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn an_outage_includes_the_time_before_a_leader_that_lasted_a_moment() {
+    let outage = |second_election: &str| {
+        let a1 = running("a1")
+            + "08:00:01.100 a1 became leader at term 2\n\
+               08:00:10.100 a1 stepped down to follower since quorum is not active\n\
+               08:00:11.100 a1 became candidate at term 3\n08:00:17.100 a1 became leader at term 3\n"
+            + second_election;
+        analyse(&[&a1, &running("a2"), &running("a3")]).answer().text()
+    };
+    let deposed = |at: &str, again: &str| {
+        format!(
+            "{at} a1 became follower at term 4\n{at} a1 became candidate at term 5\n{again} a1 became leader at term 5"
+        )
+    };
+
+    assert_mentions(&outage(&deposed("08:00:17.102", "08:00:19.100")), &["no leader for at least 9"], &[]);
+    assert_mentions(&outage(&deposed("08:00:27.100", "08:00:29.100")), &["no leader for at least 2"], &[]);
 }

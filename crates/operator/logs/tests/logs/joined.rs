@@ -115,8 +115,12 @@ fn shutdowns_and_crashes_survive_joining_in_both_of_etcds_formats() {
 fn a_log_with_only_a_failed_start_is_not_taken_for_the_running_servers() {
     let failed = "2026-04-02 08:01:10.000000 E | etcdmain: error verifying flags, unknown cipher suite";
     let [separate, joined] = separate_and_joined(&[&etcd("a1", false, &CUT_OFF), failed]);
-    assert_mentions(&joined, &["crashed(the server in log 1)"], &[]);
-    assert_eq!(joined, separate);
+    assert_mentions(&separate, &["crashed(the server in log 1)"], &[]);
+    assert_mentions(
+        &joined,
+        &[UNCLEAR, "the shutdown or crash in log 0, line 7"],
+        &["crashed(", "the server in"],
+    );
 }
 
 #[test]
@@ -172,7 +176,7 @@ fn a_start_under_another_name_begins_another_log_although_time_goes_on() {
 #[test]
 fn an_anonymous_start_is_only_a_killed_servers_restart_in_its_own_file() {
     for joined in joined_answers(&[running("00:01", 1), running("00:01", 2), BAD_FLAG.to_owned()]) {
-        assert_mentions(&joined, &["-bogus", "stopped the server in log", UNCLEAR], &["firewall"]);
+        assert_mentions(&joined, &["unclear-stop", UNCLEAR], &["the server in", "firewall"]);
     }
 
     let own = answer(&analyse(&[&[running("00:01", 2), BAD_FLAG.to_owned()].join("\n")]));
@@ -188,13 +192,11 @@ fn a_failed_start_between_two_runs_of_a_server_is_its_own() {
 }
 
 #[test]
-fn each_crash_loop_keeps_its_own_error() {
+fn an_anonymous_crash_loop_is_left_out_and_its_error_goes_to_nobody_else() {
     let repeat = |times: [&str; 2], name, error| times.map(|time| start(time, name, error)).join("\n");
     let loops = [repeat(["01:00", "01:10"], None, BUSY), repeat(["01:05", "01:15"], Some("m3"), CORRUPT)];
     for joined in joined_answers(&[&[running("00:01", 1)], &loops[..]].concat()) {
-        let expected =
-            ["already in use", "Fix the error that stopped the server in log", "The data of m3 seems"];
-        assert_mentions(&joined, &expected, &[]);
+        assert_mentions(&joined, &["The data of m3 seems", UNCLEAR], &["already in use", "the server in"]);
     }
 }
 
@@ -208,7 +210,8 @@ fn an_unclear_failure_is_over_once_every_voter_has_run() {
 
 #[test]
 fn a_member_that_was_added_again_keeps_its_name_and_its_later_lines() {
-    let replaced = [running("00:01", 2), running("01:00", 2).replace("a2", "a4"), start("02:00", None, BUSY)];
+    let replaced =
+        [running("00:01", 2), running("01:00", 2).replace("a2", "a4"), start("02:00", None, CORRUPT)];
     assert_mentions(&answer(&analyse(&[&replaced.join("\n")])), &["m2 crashed"], &[UNCLEAR]);
 }
 

@@ -6,8 +6,13 @@ use logs::{Observed, Summary};
 use std::collections::BTreeSet;
 
 /// The statements that say what the logs lack, and so need no line, as their field and kind.
-const ABSENCES: [(&str, &str); 4] =
-    [("state", "unknown"), ("doubt", "not-joined"), ("doubt", "no-quorum"), ("doubt", "disputed")];
+const ABSENCES: [(&str, &str); 5] = [
+    ("state", "unknown"),
+    ("doubt", "not-joined"),
+    ("doubt", "no-quorum"),
+    ("doubt", "disputed"),
+    ("doubt", "unclear-stop"),
+];
 
 fn statements(summary: &Summary) -> Vec<(&'static str, &Statement)> {
     let past_causes = summary.past_outages.iter().flat_map(|outage| &outage.cause);

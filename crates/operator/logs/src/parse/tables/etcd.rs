@@ -15,25 +15,13 @@ use Meaning::{
     ShutDown, Stalled, Started, SteppedDown, TransferFinished, TransferStarted, Unreachable, VoteDenied,
 };
 
-/// Phrases in a fatal error that point to a damaged database, write-ahead log or snapshot.
-pub(in crate::parse) const DAMAGED_DATA: [&str; 11] = [
-    "invalid database",
-    "[signal SIGBUS",
-    "freepages: failed to get all reachable pages",
-    "of the backend is missing",
-    "does not match with snapshot",
-    "backend from snapshot",
-    "crc mismatch",
-    "wal: max entry size",
-    "wal: file not found",
-    "WAL, cannot be repaired",
-    "cannot use none as id",
-];
+/// The errors in which etcd's database or write-ahead log says that it is damaged. Any other may have another cause.
+pub(in crate::parse) const DAMAGED_DATA: [&str; 3] =
+    ["invalid database", "failed to get all reachable pages", "crc mismatch"];
 
 /// What etcd may log before its startup banner, or instead of it.
-pub(super) const FIRST_LINES: [&str; 10] = [
+pub(super) const FIRST_LINES: [&str; 9] = [
     "server has been already initialized",
-    "configuring peer listeners",
     "failed to verify flags",
     "error verifying flags, ",
     "conflicting environment variable ",
@@ -77,9 +65,9 @@ pub(super) const UNMARKED: Rows = &[
     // etcd gives this message to any other error at startup, after logging an orderly shutdown.
     ("[FATAL] discovery failed", FailedToStart),
     ("discovery failed&etcdmain/", FailedToStart),
-    // It waits for as long as its database is locked.
-    ("db file is flocked by another process", FailedToStart),
-    ("another etcd process is using ", FailedToStart),
+    // It logs this after ten seconds, whether its database is locked or only large, and goes on waiting.
+    ("db file is flocked by another process", Meaning::Ineligible(Ineligibility::OpeningDatabase)),
+    ("another etcd process is using ", Meaning::Ineligible(Ineligibility::OpeningDatabase)),
     ("cluster ID mismatch: peer[$]", ClusterMismatch),
     ("cluster ID mismatch: remote[$]", ClusterMismatch),
     ("cluster ID mismatch&remote-peer-id=$", ClusterMismatch),
@@ -272,6 +260,7 @@ pub(super) const UNMARKED: Rows = &[
     ("stopp* serving peer traffic", Ignored),
     ("serving peer traffic&address=127.", Meaning::ListensLocally),
     ("etcdmain: etcd Version: ", Started),
+    ("configuring peer listeners", Started),
     ("starting an etcd server", Started),
     ("embed: name = ", Started),
     ("etcdserver: name = ", Started),

@@ -158,7 +158,7 @@ pub(super) const UNMARKED: Rows = &[
     ("node is not the leader", Ignored),
     ("raft is already shutdown", Ignored),
     ("successfully transferred leadership&attempt=", SteppedDown),
-    ("failed to establish leadership", Error),
+    ("failed to establish leadership", Meaning::CannotLead),
     // The leader loop in Consul and Nomad (`leader.go`).
     ("failed to transfer leadership attempt", LEADER_ERROR),
     ("consul: failed to reconcile", LEADER_ERROR),
