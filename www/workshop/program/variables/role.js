@@ -31,19 +31,29 @@ const INITIALS = new Map([
 const ROLE_ADVICE = 'Keep it in a variable named `role`, as "follower", "candidate" or "leader".';
 
 /**
+ * Chooses the field that most likely holds the role, and reports a problem if there is none or it can't be read.
  * @param {Field[]} fields
  * @param {RoleReader} roles
  * @param {Syntax} syntax
  * @returns {Choice}
  */
 export function chooseRole(fields, roles, syntax) {
-  const shows = (/** @type {Field} */ field) => field.values.some((value) => roles.read(field, value));
+  const namesARole = (/** @type {Field} */ field) => field.values.some((value) => roles.read(field, value));
   const varies = (/** @type {Field} */ field) => new Set(field.values.filter(Boolean)).size > 1;
   const everLeads = (/** @type {Field} */ field) => field.values.some((_, n) => roles.leads(field, n));
-  const [field, ...equals] = highestRanked(
-    fields.filter((one) => (one.values.some(Boolean) && isNamedLikeRole(one)) || (varies(one) && shows(one))),
-    (one) => [everLeads(one), shows(one), one.changes, isNamedLikeRole(one), one.isInitial, -one.path.length],
+
+  const candidates = fields.filter(
+    (one) => (one.values.some(Boolean) && isNamedLikeRole(one)) || (varies(one) && namesARole(one)),
   );
+  // Each criterion only breaks the ties that the ones above it leave.
+  const [field, ...equals] = highestRanked(candidates, (one) => [
+    everLeads(one), // it marked some server as the leader
+    namesARole(one), // at least one of its values can be read as a role
+    one.changes, // it isn't an unused variable
+    isNamedLikeRole(one), // its name suggests a role
+    one.isInitial, // it exists when the server starts
+    -one.path.length, // it's the least deeply nested
+  ]);
   if (!field) return { problem: problemAt(0, `Can't find the server's role. ${ROLE_ADVICE}`) };
 
   const rival = equals.find((other) => disagree(field, other, (one, n) => roles.leads(one, n)));
@@ -104,8 +114,9 @@ export class RoleReader {
   }
 
   /**
+   * Returns the role that a field's value stands for, if any.
    * @param {Field} field
-   * @param {string | undefined} value
+   * @param {string | undefined} value as JSON
    */
   read(field, value) {
     if (value === undefined) return undefined;
@@ -121,6 +132,7 @@ export class RoleReader {
   }
 
   /**
+   * Whether a field marks its server as the leader in one sample.
    * @param {Field | undefined} field
    * @param {number} sample
    */
