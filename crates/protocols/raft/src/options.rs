@@ -1,6 +1,6 @@
 //! The options that a run can set: timing, limits and the optional features in this module's submodules.
 //!
-//! None of them affects safety, except `reads local` (see [`UNDRAWN`]).
+//! None of them affects safety, except `reads local` (see [`EXCLUDED_FROM_SEARCHES`]).
 
 mod backtracking;
 pub(crate) mod check_quorum;
@@ -55,10 +55,10 @@ pub(crate) struct Options {
 impl Reads {
     /// Returns the read mode that `setup` selects.
     pub(crate) fn of(setup: &Setup) -> Reads {
-        match setup.option(OPTIONS, "reads") {
-            1 => Reads::ReadIndex,
-            2 => Reads::Lease,
-            3 => Reads::Local,
+        match keyword(READS, setup.option(OPTIONS, "reads")) {
+            "read-index" => Reads::ReadIndex,
+            "lease" => Reads::Lease,
+            "local" => Reads::Local,
             _ => Reads::Log,
         }
     }
@@ -82,31 +82,52 @@ impl Options {
 
         let min_timeout = span("election-timeout-min");
         Options {
-            no_op: value("no-op") != 0,
+            no_op: value("no-op") != OFF,
             max_entries_per_append: limit("max-entries-per-append"),
-            backtracking: match value("backtracking") {
-                0 => Backtracking::Decrement,
-                1 => Backtracking::LengthHint,
-                3 => Backtracking::Etcd,
+            backtracking: match keyword(BACKTRACKING, value("backtracking")) {
+                "decrement" => Backtracking::Decrement,
+                "length-hint" => Backtracking::LengthHint,
+                "etcd" => Backtracking::Etcd,
                 _ => Backtracking::ConflictTerm,
             },
-            pre_vote: value("pre-vote") != 0,
-            leader_stickiness: Stickiness::of(value("leader-stickiness")),
+            pre_vote: value("pre-vote") != OFF,
+            leader_stickiness: Stickiness::of(keyword(STICKINESS, value("leader-stickiness"))),
             election_timeout_min: min_timeout,
             election_timeout_max: span("election-timeout-max").max(min_timeout),
             heartbeat_interval: span("heartbeat-interval"),
-            check_quorum: CheckQuorum::of(value("check-quorum")),
+            check_quorum: CheckQuorum::of(keyword(CHECK_QUORUM, value("check-quorum"))),
             snapshot_after: Index::try_from(value("snapshot-after")).unwrap_or_default(),
             snapshot_chunk: limit("snapshot-chunk"),
             reads: Reads::of(setup),
             clock_drift_bound: u64::try_from(value("clock-drift-bound")).unwrap_or_default(),
             client_sessions: Options::client_sessions(setup),
             max_inflight_msgs: u32::try_from(value("max-inflight-msgs")).unwrap_or_default(),
-            leader_writes_first: value("leader-writes-first") != 0,
-            step_down_on_slow_disk: value("step-down-on-slow-disk") != 0,
-            timer_runs_on: value("election-timer") != 0,
+            leader_writes_first: value("leader-writes-first") != OFF,
+            step_down_on_slow_disk: value("step-down-on-slow-disk") != OFF,
+            timer_runs_on: keyword(ELECTION_TIMER, value("election-timer")) != "restarts",
             earlier: Earlier::of(setup.engine),
         }
+    }
+}
+
+// The keywords of each option that offers a choice. Its value is the position of a keyword in the list.
+const BACKTRACKING: &[&str] = &["decrement", "length-hint", "conflict-term", "etcd"];
+const STICKINESS: &[&str] = &["off", "on", "own-timer"];
+const CHECK_QUORUM: &[&str] = &["off", "on", "half"];
+const READS: &[&str] = &["log", "read-index", "lease", "local"];
+const ELECTION_TIMER: &[&str] = &["restarts", "runs-on"];
+
+/// Returns the keyword that a value selects, or an empty string if the value is out of range.
+fn keyword(keywords: &[&'static str], value: i64) -> &'static str {
+    usize::try_from(value).ok().and_then(|index| keywords.get(index).copied()).unwrap_or_default()
+}
+
+/// Returns the value that selects a keyword. In a constant, an unknown keyword is a compile error.
+const fn value_of(keywords: &[&str], keyword: &str) -> i64 {
+    match keywords {
+        [first, ..] if first.eq_ignore_ascii_case(keyword) => 0,
+        [_, rest @ ..] => 1 + value_of(rest, keyword),
+        [] => panic!("the option has no such keyword"),
     }
 }
 
@@ -136,8 +157,8 @@ pub(crate) static OPTIONS: &[OptionInfo] = &[
         key: "backtracking",
         words: "How a leader finds the last entry that it shares with a follower.",
         source: "Raft §5.3",
-        kind: OptionKind::Choice(&["decrement", "length-hint", "conflict-term", "etcd"]),
-        default: 2,
+        kind: OptionKind::Choice(BACKTRACKING),
+        default: value_of(BACKTRACKING, "conflict-term"),
     },
     OptionInfo {
         key: "pre-vote",
@@ -155,8 +176,8 @@ pub(crate) static OPTIONS: &[OptionInfo] = &[
                 hear from a majority stays in place as long as the others can hear it. `check-quorum` fixes \
                 that.",
         source: "Raft §6; dissertation §4.2.3; hashicorp/raft (requestVote)",
-        kind: OptionKind::Choice(&["off", "on", "own-timer"]),
-        default: OFF,
+        kind: OptionKind::Choice(STICKINESS),
+        default: value_of(STICKINESS, "off"),
     },
     OptionInfo {
         key: "election-timeout-min",
@@ -184,8 +205,8 @@ pub(crate) static OPTIONS: &[OptionInfo] = &[
         words: "A leader steps down if it hasn't heard from a majority for an election timeout. With `half`, \
                 it steps down after half the minimum timeout.",
         source: "dissertation §6.2; hashicorp/raft (checkLeaderLease)",
-        kind: OptionKind::Choice(&["off", "on", "half"]),
-        default: OFF,
+        kind: OptionKind::Choice(CHECK_QUORUM),
+        default: value_of(CHECK_QUORUM, "off"),
     },
     OptionInfo {
         key: "snapshot-after",
@@ -208,8 +229,8 @@ pub(crate) static OPTIONS: &[OptionInfo] = &[
                 immediately while a majority has agreed not to elect anyone else, which relies on clocks. \
                 `local`: it answers immediately from its own copy, which may be stale.",
         source: "Raft (extended version) §8; dissertation §6.4",
-        kind: OptionKind::Choice(&["log", "read-index", "lease", "local"]),
-        default: 0,
+        kind: OptionKind::Choice(READS),
+        default: value_of(READS, "log"),
     },
     OptionInfo {
         key: "clock-drift-bound",
@@ -259,12 +280,16 @@ pub(crate) static OPTIONS: &[OptionInfo] = &[
                 Instead, when the timer runs out, the follower checks whether it has heard from a leader \
                 within the minimum timeout.",
         source: "Raft Fig. 2 (followers); hashicorp/raft (runFollower)",
-        kind: OptionKind::Choice(&["restarts", "runs-on"]),
-        default: 0,
+        kind: OptionKind::Choice(ELECTION_TIMER),
+        default: value_of(ELECTION_TIMER, "restarts"),
     },
 ];
 
 /// Option values that random searches never pick. `reads local` can return stale data and violate an
 /// invariant even with every rule on. The others only affect when elections start.
-pub(crate) static UNDRAWN: &[(&str, i64)] =
-    &[("reads", 3), ("leader-stickiness", 2), ("check-quorum", 2), ("election-timer", 1)];
+pub(crate) static EXCLUDED_FROM_SEARCHES: &[(&str, i64)] = &[
+    ("reads", value_of(READS, "local")),
+    ("leader-stickiness", value_of(STICKINESS, "own-timer")),
+    ("check-quorum", value_of(CHECK_QUORUM, "half")),
+    ("election-timer", value_of(ELECTION_TIMER, "runs-on")),
+];

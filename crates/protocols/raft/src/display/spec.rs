@@ -1,7 +1,7 @@
 //! Describes Raft to the rest of the playground: its roles, messages, timers and invariants.
 
 use super::topics::TOPICS;
-use crate::options::{OPTIONS, UNDRAWN};
+use crate::options::{EXCLUDED_FROM_SEARCHES, OPTIONS};
 use crate::rules::RULES;
 use protocol::{
     Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, Notation, Pace, ProtocolSpec,
@@ -63,7 +63,7 @@ pub(crate) static RAFT: ProtocolSpec = ProtocolSpec {
         FactInfo { key: "sessions", kind: FactKind::Text },
     ],
     options: OPTIONS,
-    undrawn: UNDRAWN,
+    undrawn: EXCLUDED_FROM_SEARCHES,
     paces: &[
         (Pace::Heartbeat, "heartbeat-interval"),
         (Pace::ElectionTimeoutMin, "election-timeout-min"),

@@ -20,10 +20,10 @@ pub(crate) enum CheckQuorum {
 }
 
 impl CheckQuorum {
-    pub(crate) fn of(value: i64) -> CheckQuorum {
-        match value {
-            0 => CheckQuorum::Off,
-            2 => CheckQuorum::Half,
+    pub(crate) fn of(keyword: &str) -> CheckQuorum {
+        match keyword {
+            "off" => CheckQuorum::Off,
+            "half" => CheckQuorum::Half,
             _ => CheckQuorum::On,
         }
     }

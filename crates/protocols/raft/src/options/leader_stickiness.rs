@@ -22,10 +22,10 @@ pub(crate) enum Stickiness {
 }
 
 impl Stickiness {
-    pub(crate) fn of(value: i64) -> Stickiness {
-        match value {
-            0 => Stickiness::Off,
-            2 => Stickiness::OwnTimer,
+    pub(crate) fn of(keyword: &str) -> Stickiness {
+        match keyword {
+            "off" => Stickiness::Off,
+            "own-timer" => Stickiness::OwnTimer,
             _ => Stickiness::On,
         }
     }
