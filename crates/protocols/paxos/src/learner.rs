@@ -15,6 +15,16 @@ use crate::rules::{self, AllMustAccept, DecideOnMajority};
 use crate::{narrate, with};
 use protocol::{Answer, Command, Fact, NodeId};
 
+/// How a server found out about a decision. The checker needs to know, because a server that counted the
+/// acceptances itself is the one that committed the value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Learned {
+    /// It counted a quorum of acceptances.
+    ByCounting,
+    /// Another server reported the decision, or it assumed one because a rule is off.
+    WithoutCounting,
+}
+
 /// What a server knows about the outcome. This is lost in a crash, and the server relearns it by running a
 /// ballot of its own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -65,7 +75,7 @@ impl Paxos {
         }
 
         let servers = bits(self.learner.acceptors(proposal.ballot));
-        self.decide(proposal, true, fx);
+        self.decide(proposal, Learned::ByCounting, fx);
         fx.fact(|| Fact::Counted { index: DECREE, servers });
     }
 
@@ -75,17 +85,17 @@ impl Paxos {
             return narrate::already_chosen(fx);
         }
         narrate::decision_received(ballot, fx);
-        self.decide(Proposal { ballot, value }, false, fx);
+        self.decide(Proposal { ballot, value }, Learned::WithoutCounting, fx);
     }
 
     /// Records the decision, executes the command, answers all waiting clients and stops proposing.
-    fn decide(&mut self, proposal: Proposal, counted: bool, fx: &mut Fx) {
+    fn decide(&mut self, proposal: Proposal, learned: Learned, fx: &mut Fx) {
         let value = proposal.value.clone();
         self.learner.decided = Some(proposal);
         self.role = Role::Acceptor;
         fx.cancel_timer(RETRY);
 
-        fx.fact(|| Fact::Committed { index: DECREE, leading: counted });
+        fx.fact(|| Fact::Committed { index: DECREE, leading: learned == Learned::ByCounting });
         self.execute(&value, fx);
         for command in std::mem::take(&mut self.waiting) {
             self.answer(&command, fx);

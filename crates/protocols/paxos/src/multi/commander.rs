@@ -4,6 +4,7 @@
 //! counts them.
 
 use crate::count::{self, Count};
+use crate::learner::Learned;
 use crate::multi::leader::Role;
 use crate::multi::message::{Message, PValue};
 use crate::multi::narrate;
@@ -89,7 +90,7 @@ impl MultiPaxos {
         }
 
         fx.fact(|| Fact::Counted { index: slot, servers: bits(acceptors) });
-        self.decide(slot, proposal, true, fx);
+        self.decide(slot, proposal, Learned::ByCounting, fx);
     }
 
     /// Returns the acceptors known to have accepted `ballot` in `slot`.

@@ -4,6 +4,7 @@
 //! that covers a slot in which it accepted that leader's proposal. If it has missed any decisions, it asks
 //! for them.
 
+use crate::learner::Learned;
 use crate::multi::leader::Role;
 use crate::multi::message::{Message, PValue};
 use crate::multi::narrate;
@@ -39,7 +40,7 @@ impl MultiPaxos {
             let Some(accepted) = accepted.filter(|_| self.decisions.get(slot).is_none()) else { continue };
             let rule = DecidedInLeadersBallot { slot, accepted: accepted.ballot, leader: from };
             if fx.allows(accepted.ballot == ballot, rule) {
-                self.decide(slot, accepted, false, fx);
+                self.decide(slot, accepted, Learned::WithoutCounting, fx);
             }
         }
 
@@ -61,7 +62,7 @@ impl MultiPaxos {
     }
 
     /// Records a decision, and executes any slots that are now ready.
-    pub(crate) fn decide(&mut self, slot: Slot, proposal: Proposal, counted: bool, fx: &mut Fx) {
+    pub(crate) fn decide(&mut self, slot: Slot, proposal: Proposal, learned: Learned, fx: &mut Fx) {
         if self.is_decided(slot) {
             return;
         }
@@ -73,7 +74,7 @@ impl MultiPaxos {
         if let Role::Leader(leader) = &mut self.role {
             leader.commanders.retain(|commander| commander.slot != slot);
         }
-        self.execute_decided(counted, fx);
+        self.execute_decided(learned, fx);
     }
 
     /// Returns true if we know that `slot` is decided, even if we have since discarded it.
@@ -82,15 +83,15 @@ impl MultiPaxos {
     }
 
     /// Advances past all consecutive decided slots and executes them, which may make room in a leader's
-    /// window.
-    pub(crate) fn execute_decided(&mut self, counted: bool, fx: &mut Fx) {
+    /// window. `learned` says how we found out about the latest decision.
+    pub(crate) fn execute_decided(&mut self, learned: Learned, fx: &mut Fx) {
         let before = self.decided_up_to;
         while self.is_decided(self.decided_up_to + 1) {
             self.decided_up_to += 1;
         }
         let index = self.decided_up_to;
         if index > before {
-            fx.fact(|| Fact::Committed { index, leading: counted });
+            fx.fact(|| Fact::Committed { index, leading: learned == Learned::ByCounting });
         }
 
         self.execute(fx);

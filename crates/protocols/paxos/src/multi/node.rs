@@ -4,6 +4,7 @@
 //! any messages that the server has sent to itself.
 
 use crate::count::Count;
+use crate::learner::Learned;
 use crate::multi::display::sheet::SHEET;
 use crate::multi::display::spec::{ELECTION, HEARTBEAT, SPEC};
 use crate::multi::durable::{Delta, Durable};
@@ -176,13 +177,13 @@ impl MultiPaxos {
             Message::Accepted(pvalue) => self.on_accepted(from, pvalue, fx),
             Message::Decide(PValue { slot, proposal }) => {
                 narrate::decision_received(proposal.ballot, fx);
-                self.decide(slot, proposal, false, fx);
+                self.decide(slot, proposal, Learned::WithoutCounting, fx);
             }
             Message::Heartbeat { ballot, decided } => self.on_heartbeat(from, ballot, decided, fx),
             Message::CatchUp { ballot, from_slot } => self.on_catch_up(from, ballot, from_slot, fx),
             Message::Decisions { decided, .. } => {
                 for PValue { slot, proposal } in decided.iter() {
-                    self.decide(*slot, proposal.clone(), false, fx);
+                    self.decide(*slot, proposal.clone(), Learned::WithoutCounting, fx);
                 }
             }
             Message::Snapshot { snapshot, .. } => self.on_snapshot(from, snapshot, fx),

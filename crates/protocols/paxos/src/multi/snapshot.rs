@@ -4,6 +4,7 @@
 //! with its promise, which tells the would-be leader that those slots are decided and gives it their result.
 //! A server that asks for discarded decisions also gets the snapshot.
 
+use crate::learner::Learned;
 use crate::multi::durable::Delta;
 use crate::multi::leader::Role;
 use crate::multi::message::Message;
@@ -79,7 +80,7 @@ impl MultiPaxos {
         let keeps_later = fx.obeys(KeepLaterSlots { sender: from, last_slot, last_accepted });
         self.save_snapshot(snapshot, keeps_later, fx);
         self.restore_snapshot(fx);
-        self.execute_decided(false, fx);
+        self.execute_decided(Learned::WithoutCounting, fx);
     }
 
     /// Stores a snapshot and discards the slots it covers. The promise is kept, because it also covers future

@@ -3,6 +3,7 @@
 //! Each function is only called when its rule is off, so you can skip every call to `without` when reading the code
 //! as plain Multi-Paxos. Rules shared with single-decree Paxos are handled in its own `without.rs`.
 
+use crate::learner::Learned;
 use crate::multi::commander::Commander;
 use crate::multi::display::spec::ELECTION;
 use crate::multi::durable::{Delta, Durable};
@@ -111,7 +112,7 @@ pub(crate) fn answer_after_execution(server: &mut MultiPaxos, command: &Command,
 pub(crate) fn snapshot_only_executed(server: &mut MultiPaxos, fx: &mut Fx) {
     for slot in server.slot_out..=server.last_slot() {
         if let Some(held) = server.held(slot).cloned() {
-            server.decide(slot, held, false, fx);
+            server.decide(slot, held, Learned::WithoutCounting, fx);
         }
     }
 }
