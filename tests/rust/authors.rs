@@ -289,6 +289,57 @@ fn until_can_wait_for_a_fact_that_has_no_value_yet() {
     assert_eq!(verified(snapshot), [""; 0]);
 }
 
+/// Returns the remarks on a script that starts at line 4, once there is a leader.
+fn verified_script(script: &str) -> Vec<String> {
+    verified(&format!("consensus 1\nprotocol raft\nuntil leader within 2s\n{}\n", script.replace("; ", "\n")))
+}
+
+#[test]
+fn requiring_a_refused_operation_to_be_ok_gets_one_hint() {
+    assert_eq!(
+        verified_script("submit cas lock free me; run 1s; expect c1.last == ok"),
+        [
+            "6 hint: `cas lock free me` was refused (not stored: nothing there), but any reply counts as `ok`; \
+          check `c1.op[1].reply` too"
+        ]
+    );
+
+    for (script, line) in [
+        ("submit cas lock free me; until c1.last == ok within 1s; expect c1.last == ok", 5),
+        ("submit cas lock free me; run 1s; expect leader and ok == c1.op[1].outcome", 6),
+        ("submit cas lock free me; run 1s; expect c1.last == ok and leader.kv[other] == none", 6),
+        ("expect leader.kv[lock] == none; submit cas lock free me; run 1s; expect c1.last == ok", 7),
+        ("submit set n=text; submit incr n; run 1s; expect c1.last == ok", 7),
+        (
+            r#"ask "Mine?"; answer "Yes" if c1.last == ok; answer "No" if c1.last != ok; submit cas lock free me; run 1s"#,
+            4,
+        ),
+        (
+            r#"caption "One."; invite "Again" replay with option pre-vote on; submit cas lock free me; run 2s; expect c1.last == ok"#,
+            8,
+        ),
+    ] {
+        let found = verified_script(script);
+        assert!(found.len() == 1 && found[0].starts_with(&format!("{line} hint: ")), "{script}: {found:?}");
+    }
+}
+
+#[test]
+fn a_successful_operation_or_a_checked_refusal_gets_no_hint() {
+    for script in [
+        "submit set lock=free; submit cas lock free me; run 1s; expect c1.last == ok",
+        "submit cas lock free me; submit set x=1; run 1s; expect c1.last == ok",
+        "submit cas lock free me; until c1.last != pending within 1s",
+        "submit cas lock free me; until c1.last == ok or c1.last == failed within 1s",
+        "submit cas lock free me; until c1.last == ok within 1s; expect c1.op[1].reply != stored",
+        "submit cas lock free me; run 1s; expect leader.kv[lock] == none; expect c1.last == ok",
+        "submit cas lock free me; until c1.last == ok within 1s; submit get lock; run 1s; expect c1.op[2].reply != me",
+        r#"submit cas lock free me; until c1.last == ok within 1s; caption "c1 hears: {c1.op[1].reply}.""#,
+    ] {
+        assert_eq!(verified_script(script), [""; 0], "{script}");
+    }
+}
+
 #[test]
 fn a_scenario_that_passes_with_an_older_engine_gets_a_conditional_hint() {
     let text = |engine: &str| {

@@ -5,6 +5,7 @@
 
 mod hints;
 mod opening;
+mod refusals;
 mod verify;
 mod written;
 

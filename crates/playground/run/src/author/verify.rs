@@ -1,9 +1,10 @@
 //! Runs a scenario to its end and reports every failed expectation, unexpected violation and inconclusive check, with
 //! its line.
 
-use crate::author::{Remark, hints};
+use crate::author::{Remark, hints, refusals};
 use crate::compare::ComparisonSession;
 use crate::open::{Opened, Protocols};
+use crate::play::refused::RefusedOperation;
 use crate::run::{Run, idle_beliefs};
 use protocol::ENGINE;
 use scenario::{Line, Reading, Scenario, Source, TextPlace};
@@ -56,6 +57,8 @@ struct Findings {
     unchecked: Vec<(usize, String)>,
     /// The index of each question's right answer.
     answered: Vec<(usize, usize)>,
+    /// The refused operations that a condition required to be `ok`.
+    refused: Vec<(usize, RefusedOperation)>,
 }
 
 impl Protocols {
@@ -73,7 +76,8 @@ impl Protocols {
 
         // If this engine couldn't check something, an older one can't either. Nor is a run that has reached a
         // limit played again, which would take as long for each engine.
-        let only_fails = !found.is_empty() && found.iter().all(|remark| remark.kind == "failure");
+        let has = |kind| found.iter().any(|remark| remark.kind == kind);
+        let only_fails = has("failure") && !has("unknown") && !has("error");
         let may_be_older = mistakes.is_empty() && only_fails;
         if may_be_older && opened.run.scenario().config.engine == ENGINE && !opened.run.frame().ended {
             remarks.extend(self.older_engine(text));
@@ -89,7 +93,9 @@ impl Protocols {
 
     /// Returns the failures and inconclusive checks that [`Protocols::verify`] finds by playing a scenario.
     pub fn findings(&self, source: Source) -> Vec<Remark> {
-        self.play_all(source).map_or_else(|error| vec![error], |(_, found, _)| found)
+        let mut found = self.play_all(source).map_or_else(|error| vec![error], |(_, found, _)| found);
+        found.retain(|remark| remark.kind != "hint");
+        found
     }
 
     /// Like [`Protocols::play`], but adds the problems of the scenario's rival.
@@ -114,12 +120,14 @@ impl Protocols {
         findings.failed.extend(failures(run));
         findings.unchecked.extend(run.unchecked());
         findings.answered.extend(run.right_answers());
+        findings.refused.extend(run.refused_but_ok());
         findings.failed.extend(unexpected_violations(run));
         findings.failed.extend(idle_beliefs(run));
         run.seek(end);
+        let hints = refusals::hints(&findings.refused, run.scenario(), run.spec());
 
         if let Some(scenario) = compared {
-            let Findings { failed, unchecked, answered } = self.findings_side_by_side(scenario);
+            let Findings { failed, unchecked, answered, .. } = self.findings_side_by_side(scenario);
             let label = |(line, message)| (line, format!("side by side: {message}"));
             findings.failed.extend(failed.into_iter().map(label));
             findings.unchecked.extend(unchecked.into_iter().map(label));
@@ -127,7 +135,9 @@ impl Protocols {
         }
 
         let mut remarks = Vec::new();
-        for (kind, messages) in [("failure", findings.failed), ("unknown", findings.unchecked)] {
+        for (kind, messages) in
+            [("failure", findings.failed), ("unknown", findings.unchecked), ("hint", hints)]
+        {
             for (line, message) in messages {
                 remarks.push(Remark::at(opened.places.get(line), kind, format!("{prefix}{message}")));
             }
@@ -143,7 +153,7 @@ impl Protocols {
                 let failed = comparison.failures().iter().cloned().chain(broken).collect();
                 let steps = comparison.comparison().story.steps.iter();
                 let answered = steps.filter_map(|step| Some((step.line, step.decided?.right?))).collect();
-                Findings { failed, unchecked: comparison.unchecked(), answered }
+                Findings { failed, unchecked: comparison.unchecked(), answered, refused: Vec::new() }
             }
             Err(error) => Findings { failed: vec![(usize::MAX, error)], ..Findings::default() },
         }
@@ -196,7 +206,12 @@ fn findings_in_ending(run: &mut dyn Run) -> Findings {
         }
     }
 
-    let findings = Findings { failed, unchecked: run.unchecked(), answered: run.right_answers() };
+    let findings = Findings {
+        failed,
+        unchecked: run.unchecked(),
+        answered: run.right_answers(),
+        refused: run.refused_but_ok(),
+    };
     run.seek_line(0);
     findings
 }

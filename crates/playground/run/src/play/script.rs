@@ -12,6 +12,7 @@ use crate::play::journal::Journal;
 use crate::play::needs;
 use crate::play::past_messages::{PastMessages, looked_kinds};
 use crate::play::recorder::RecordTo;
+use crate::play::refused::{self, RefusedOperation};
 use check::history::BUDGET;
 use check::{Checker, Meter};
 use protocol::{ProtocolSpec, Span, Time};
@@ -115,6 +116,8 @@ pub(crate) struct ScriptRunner {
     pub(crate) monitor: Monitor,
     /// The conditions that the script has relied on although they never had a value, each with its line.
     pub(crate) unchecked: Vec<(usize, String)>,
+    /// The refused operations that the script has required to be `ok`, each with the line that did so.
+    pub(crate) refused: Vec<(usize, RefusedOperation)>,
     /// The key events so far, if anybody has asked for them.
     pub(crate) journal: Option<Box<Journal>>,
     /// True if the scenario has `always` or `never` conditions to monitor.
@@ -175,6 +178,7 @@ impl ScriptRunner {
             meter: Meter::default(),
             monitor: Monitor::of(scenario),
             unchecked: Vec::new(),
+            refused: Vec::new(),
             journal: None,
             watches: needs::monitor(scenario),
             watch_cost: Cost::watched(scenario),
@@ -487,6 +491,7 @@ impl ScriptRunner {
                 match holds(condition, &ConditionContext::of_wait(self), &self.monitor) {
                     Ok(true) => {
                         self.note_unchecked(self.line, condition);
+                        self.note_refused(self.line, condition);
                         return true;
                     }
                     Ok(false) | Err(scenario::EvalError::Absent(_)) => {}
@@ -573,6 +578,7 @@ impl ScriptRunner {
             Line::Expect(condition) => {
                 self.resume_checks_for(scenario, condition);
                 self.note_unchecked(self.line, condition);
+                self.note_refused(self.line, condition);
                 if holds(condition, &ConditionContext::of(self), &self.monitor) != Ok(true) {
                     self.fail(report(condition, &ConditionContext::of(self), &self.monitor, self.spec()));
                 }
@@ -615,6 +621,7 @@ impl ScriptRunner {
 
         if let [answer] = correct[..] {
             self.right_answers.push((line, answer));
+            self.note_refused(line, &answers[answer].condition);
         } else {
             self.fail_at(
                 line,
@@ -693,6 +700,11 @@ impl ScriptRunner {
             let messages = self.monitor.unchecked(condition, self.spec());
             self.unchecked.extend(messages.into_iter().map(|message| (line, message)));
         }
+    }
+
+    fn note_refused(&mut self, line: usize, condition: &Expr) {
+        let operations = refused::required_by(condition, self.cluster.clients());
+        self.refused.extend(operations.into_iter().map(|operation| (line, operation)));
     }
 
     fn fail(&mut self, text: String) {
