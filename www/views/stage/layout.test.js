@@ -243,3 +243,22 @@ test.each([2, 3, 5, 9])("with %i servers, each client is on its own side of any 
       }
     }
 });
+
+test.each([200, 210, 220])(
+  "on a phone's stage of %i pixels, the clients' cards keep clear of the terms",
+  (height) => {
+    const { cards, positions, term } = computeLayout(
+      cluster(5, [], 2),
+      { ...SANDBOX, favoursRoles: true },
+      390,
+      height,
+    );
+    for (const [client, server] of [
+      ["c1", "n5"],
+      ["c2", "n2"],
+    ]) {
+      const { y, h } = cards.get(client);
+      expect(positions.get(server).y + term.y - term.h / 2 - (y + h)).toBeGreaterThan(6);
+    }
+  },
+);
