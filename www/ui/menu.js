@@ -2,6 +2,7 @@
 
 import { BaseElement, css, define, html, nothing, unsafeCSS } from "./element.js";
 import { CRAMPED } from "./media-queries.js";
+import { menuPosition, widthNextTo } from "./menu-position.js";
 import { templateWithNames } from "./names.js";
 import { base, controls } from "./styles.js";
 
@@ -22,8 +23,8 @@ import { base, controls } from "./styles.js";
  * @typedef {object} MenuView
  * @property {string} title
  * @property {{ label: string, value: string }[]} [state] the variables of the menu's subject, shown below the title
- * @property {{ x: number, y: number, above?: number }} at `above` is where the menu's bottom edge goes if there
- *   isn't enough room below `y`
+ * @property {import("./menu-position.js").Edges} anchor the box that it opens next to
+ * @property {boolean} [isAboutAnchor] true if that box is the menu's subject, such as a server, and not a button
  * @property {MenuItem[]} items
  * @property {Element | null} back the element that gets the focus when the menu closes
  */
@@ -51,8 +52,8 @@ export class Menu extends BaseElement {
       }
       .box {
         position: absolute;
-        min-width: 190px;
-        max-width: min(320px, calc(100vw - 16px));
+        min-width: min(190px, var(--room, 100vw));
+        max-width: min(320px, var(--room, 100vw - 16px));
         max-height: calc(100vh - 16px);
         overflow: auto;
         padding: 6px;
@@ -152,8 +153,7 @@ export class Menu extends BaseElement {
         }
       }
       @media (max-width: 560px) {
-        /* An iframe's bottom edge may be off the screen, so there the menu stays where it was opened. */
-        .box:where(:not([data-framed])) {
+        .box:where([data-sheet]) {
           left: 8px !important;
           right: 8px;
           max-width: none;
@@ -190,7 +190,7 @@ export class Menu extends BaseElement {
       item.row ? this.renderRow(item) : this.renderItem(item),
     ]);
     const menu = html`
-      <div class="box" ?data-framed=${window !== window.top} @keydown=${this.onKey}>
+      <div class="box" @keydown=${this.onKey}>
         <div class="title" id="title">${this.view.title}</div>
         ${this.renderState(state)}
         <div role="menu" aria-labelledby=${state.length > 0 ? "title state" : "title"}>
@@ -267,13 +267,21 @@ export class Menu extends BaseElement {
     const box = /** @type {HTMLElement | null} */ (this.renderRoot.querySelector(".box"));
     if (!box || !this.view) return;
 
-    const { width, height } = box.getBoundingClientRect();
-    const { currentCSSZoom: zoom = 1 } = box; // optional API: only a presentation zooms the page
-    const { x, y: below, above } = this.view.at;
-    const y = above !== undefined && below + height + 8 > window.innerHeight ? above - height : below;
+    // A phone shows the menu as a sheet, unless that would cover its subject. An iframe's bottom may be out of sight.
+    const { anchor, isAboutAnchor } = this.view;
+    const room = { width: innerWidth, height: innerHeight };
+    box.style.cssText = "";
+    box.toggleAttribute("data-sheet", window === window.top);
+    const { top, height } = box.getBoundingClientRect();
+    if (isAboutAnchor && top < anchor.bottom) {
+      box.removeAttribute("data-sheet");
+      box.style.setProperty("--room", `${widthNextTo(anchor, height, room)}px`);
+    }
 
-    box.style.left = `${Math.max(8, Math.min(x, window.innerWidth - width - 8)) / zoom}px`;
-    box.style.top = `${Math.max(8, Math.min(y, window.innerHeight - height - 8)) / zoom}px`;
+    const { x, y } = menuPosition(box.getBoundingClientRect(), anchor, room, isAboutAnchor);
+    const { currentCSSZoom: zoom = 1 } = box; // optional API: only a presentation zooms the page
+    box.style.left = `${x / zoom}px`;
+    box.style.top = `${y / zoom}px`;
   }
 
   /** @param {MenuItem} item */

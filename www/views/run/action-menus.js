@@ -28,7 +28,7 @@ import { withGoalRequests } from "./goal-requests.js";
  * A request for a target's menu.
  * @typedef {object} MenuRequest
  * @property {string} target a server, client, message or link; empty for the whole cluster
- * @property {MenuView["at"]} [at] where the menu opens, if not next to `element`
+ * @property {MenuView["anchor"]} [subject] the target's box in a picture. Without it, the menu opens at `element`
  * @property {boolean} [menu] true to open the menu even if the target answers the story's question
  * @property {Element | null} element gets the focus back when the menu closes
  */
@@ -53,30 +53,28 @@ export class ActionMenus {
   }
 
   /** @param {MenuRequest} request */
-  async openFor({ target, at, element }) {
+  async openFor({ target, subject, element }) {
     if (this.view) return;
 
     const { items, state } = await this.contentOf(target);
-    await this.show(this.title(target), items, { at, element }, state);
+    await this.show(this.title(target), items, { subject, element }, state);
   }
 
   /**
    * @param {string} title
    * @param {Item[] | Promise<Item[]>} pending
-   * @param {Pick<MenuRequest, "at" | "element">} origin
+   * @param {Pick<MenuRequest, "subject" | "element">} origin
    * @param {MenuView["state"]} [state]
    */
-  async show(title, pending, { at, element }, state) {
+  async show(title, pending, { subject, element }, state) {
     const { owner } = this;
     if (this.view) return;
 
-    const { x = 0, top = 0, bottom = 0 } = element?.getBoundingClientRect() ?? {};
-    const position = at ?? { x, y: bottom + 4, above: top - 4 };
-
+    const anchor = subject ?? element?.getBoundingClientRect() ?? new DOMRect();
     const items = await pending;
     if (items.length === 0 || this.view) return;
 
-    this.view = { title, state, at: position, items, back: element };
+    this.view = { title, state, anchor, isAboutAnchor: Boolean(subject), items, back: element };
     owner.player.hold("menu");
     owner.requestUpdate();
   }

@@ -465,8 +465,7 @@ export class WritePage extends BaseElement {
    */
   openMenu(title, items, press) {
     const back = /** @type {HTMLElement} */ (press.currentTarget);
-    const { x, bottom } = back.getBoundingClientRect();
-    this.menu = { title, items, back, at: { x, y: bottom + 4 } };
+    this.menu = { title, items, back, anchor: back.getBoundingClientRect() };
   }
 
   /** @param {Item | null} item null if the menu was dismissed */
