@@ -15,7 +15,8 @@ import { sum } from "./widths.js";
  * @property {number} bottom the last row
  * @property {string} text the group's label, if `row` is in this band
  * @property {number} row the row that the label belongs to
- * @property {boolean} [isInRow] true if the label fits in the empty columns of that row
+ * @property {{ width: number, after: number }} [slot] the free width for the label in that row, if it fits, and that
+ *   of the columns after it
  */
 
 /** The space after a row's last value, which keeps it clear of a band's edge. In pixels. */
@@ -73,36 +74,38 @@ export function labelWidth({ text }, size) {
 }
 
 /**
- * Moves each band's label to the space after the numbered columns, or else to the empty end of one of its rows.
+ * Puts each band's label in the space after the numbered columns, or else in the empty end of one of its rows.
  * @param {Band[]} bands
  * @param {Pick<import("./model.js").Grid, "rows" | "columns" | "sideWidth" | "values">} grid
  * @param {number} size the font size
  * @returns {Band[]}
  */
 export function placeLabels(bands, { rows, columns, sideWidth, values }, size) {
-  const room = rows.map(({ cells, removed }) => {
+  const after = sum(values.map(({ width }) => width));
+  const taken = new Set();
+  const room = rows.map(({ cells }) => {
     const empty = cells.length - 1 - cells.findLastIndex(({ kind }) => kind !== "empty");
     const widths = columns.slice(columns.length - empty).map(({ width }) => width);
-    return removed?.text || values.length > 0 ? 0 : sideWidth + sum(widths);
+    return values.length > 0 ? 0 : sideWidth + sum(widths);
   });
 
   return bands.map((band) => {
     const { text, top, bottom } = band;
     if (!text) return band;
 
-    const own = rows[band.row];
-    if (!own.removed?.text && !own.group && labelWidth(band, size) <= sideWidth) {
-      own.group = text;
-      return { ...band, text: "" };
-    }
-
+    const fitsAfterColumns = labelWidth(band, size) <= sideWidth;
     const width = textWidth(text, size) * BOLD + 3 * NOTE_GAP;
-    const row = [band.row, ...rows.keys()].find(
-      (n) => n >= top && n <= bottom && !rows[n].group && room[n] >= width,
-    );
+    /** @param {number} n */
+    const hasRoom = (n) =>
+      n >= top &&
+      n <= bottom &&
+      !taken.has(n) &&
+      !rows[n].removed?.text &&
+      (fitsAfterColumns || room[n] >= width);
+    const row = [band.row, top, bottom, ...rows.keys()].find(hasRoom);
     if (row === undefined) return band;
 
-    room[row] = 0;
-    return { ...band, row, isInRow: true };
+    taken.add(row);
+    return { ...band, row, slot: { width: fitsAfterColumns ? sideWidth : room[row], after } };
   });
 }
