@@ -61,6 +61,12 @@ test("a lesson's header fits on either side of its breakpoints", async ({ page }
     await expect(page.getByRole("button", { name: "Share" }), `${width}`).toBeInViewport({ ratio: 1 });
     expect((await breadcrumb(page).boundingBox()).width, `${width}`).toBeGreaterThan(120);
   }
+
+  // The chapter is whole or left out.
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await expect(breadcrumb(page).getByRole("link")).not.toBeInViewport();
+  await page.setViewportSize({ width: 1700, height: 900 });
+  await expect(breadcrumb(page).getByRole("link")).toBeInViewport({ ratio: 1 });
 });
 
 test("a phone names a lesson above its picture", async ({ page }) => {

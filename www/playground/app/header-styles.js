@@ -5,11 +5,17 @@ import shared from "../../ui/header.css?inline";
 import { LOW, PORTRAIT } from "../../ui/media-queries.js";
 
 const liveHeader = css`
+  /* A chapter that doesn't fit next to the lesson's name wraps to a line of its own, which is out of sight. */
   header.site .path {
     display: flex;
     flex: 0 1 auto;
-    align-items: center;
+    flex-wrap: wrap-reverse;
+    place-content: flex-end;
     min-width: 0;
+    height: 1lh;
+    overflow: clip;
+    overflow-clip-margin: 5px; /* for the focus ring */
+    row-gap: 1lh;
     padding-right: var(--header-gap);
     background: linear-gradient(var(--line) 0 0) right / 1px 20px no-repeat;
     color: var(--dim);
@@ -19,13 +25,15 @@ const liveHeader = css`
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  /* The lesson's name only shrinks once the chapter has no more room to give. */
-  .path .chapter {
-    flex-shrink: 99999;
-    min-width: 2.2em;
+  header.site .path:has(:focus-visible) {
+    align-content: flex-start;
   }
-  .path .chapter + span::before {
+  header.site .path .chapter {
+    padding: 0;
+  }
+  .path .chapter::after {
     content: "›" / "";
+    display: inline-block;
     margin: 0 10px;
   }
   /* It shares the header's row of the grid, and starts where the header's text ends. */
@@ -102,9 +110,6 @@ const liveHeader = css`
     .path .chapter {
       display: none;
     }
-    .path .chapter + span::before {
-      content: none;
-    }
   }
   @media (max-width: 959.98px) {
     header.site #menu {
@@ -127,11 +132,19 @@ const liveHeader = css`
         position: absolute;
         inset: auto 16px -12px;
         display: flex;
+        justify-content: start;
         padding: 0;
         background: none;
         font-size: var(--s1);
         line-height: 1.25;
       }
+    }
+  }
+  /* The sandbox's controls would only leave room for the first letters of its name. */
+  @media (max-width: 359px) {
+    header.site:has(.setup) > .name {
+      position: absolute;
+      clip-path: inset(50%);
     }
   }
   @media (max-width: 429px) {
