@@ -49,7 +49,7 @@ test("an invalid command shows an error, and a valid one gets a response", async
   await submitCommand(page, "sett y=2");
   // A typed command has no line number.
   const field = page.getByRole("textbox", { name: "Command", exact: true });
-  await expectRefusal(field, /^Unknown operation “sett”/);
+  await expectRefusal(field, /^Unknown operation sett/);
   await submitCommand(page, "set y=2");
   await expect(field).not.toHaveAttribute("aria-invalid");
   await stepUntilVisible(page, client(page, "y=2.* saved"));

@@ -295,9 +295,15 @@ export async function frameDigest(page) {
   });
 }
 
-/** Expects a field to have the focus, to be marked as invalid and to say why. */
+/** Expects a field to have the focus, to be marked as invalid and to say why in a note above it. */
 export async function expectRefusal(field, message) {
   await expect(field).toHaveAttribute("aria-invalid", "true");
   await expect(field).toBeFocused();
-  expect(await field.evaluate(({ validationMessage }) => validationMessage)).toMatch(message);
+  await expect(field).toHaveAccessibleDescription(message instanceof RegExp ? message : new RegExp(message));
+
+  const note = field.page().getByRole("alert").and(field.page().locator(".field-error"));
+  await expect(note).toBeInViewport({ ratio: 1 });
+  await expect(note).toHaveCSS("opacity", "1");
+  const [above, below] = await Promise.all([note.boundingBox(), field.boundingBox()]);
+  expect(above.y + above.height).toBeLessThan(below.y);
 }

@@ -27,6 +27,8 @@ const NARROW_BUTTON = 28;
 const MAX_WIDE_BUTTONS = 192;
 /** A longer command gets a line of its own on a compact button. In characters. */
 const MAX_INLINE_COMMAND = 7;
+/** A longer command needs more of the toolbar than its field usually has. In characters. */
+const MAX_SHORT_COMMAND = 13;
 /** A label cuts a longer command, because the field may hold a paste of any size. In characters. */
 const MAX_LABEL = 256;
 /** Matches a write of a number, such as `set x=1` or `x=1`, and captures the number separately. */
@@ -107,7 +109,7 @@ export class Toolbar extends BaseElement {
       const target = chosen ?? this.leaderIn(frame) ?? reachableServer(frame);
       const client = clientFor(frame, target);
       const text = command ?? frame.nextRequests.write;
-      return client ? [submitCall(this.owner?.player.info, client, target, text)] : [];
+      return client ? [submitCall(this.owner?.player.info, frame.nextRequests, client, target, text)] : [];
     };
     const isDone = await this.owner?.actOn(
       decide,
@@ -144,7 +146,8 @@ export class Toolbar extends BaseElement {
     if (!frame) return nothing;
 
     const toolbar = html`
-      <div class="bar ${sizeClass(frame, this.owner?.player.info)}" role="group" aria-label="Act on the cluster" ?inert=${side !== null}>
+      <div class="bar ${sizeClass(frame, this.owner?.player.info)}" role="group" aria-label="Act on the cluster"
+        ?data-long=${!this.compact && this.command.length > MAX_SHORT_COMMAND} ?inert=${side !== null}>
         ${this.compact ? this.renderCompact(frame) : this.renderFull(frame)}
       </div>
       ${side ? this.renderChooser(frame, side) : nothing}`;
@@ -192,7 +195,7 @@ export class Toolbar extends BaseElement {
       return html`
         <button class="half" title=${title} ?disabled=${isEarly}
           @click=${() => this.submit((now) => sidesIn(now).find((one) => one.side === side)?.server)}>
-          <span>Submit to</span> <small>${side}</small>
+          <span>Submit<span class="to"> to</span></span> <small>${side}</small>
         </button>`;
     });
     const label = `Submit ${this.shortCommand}`;
