@@ -60,6 +60,23 @@ test("after a question, the keys reveal the outcome before advancing, and can go
   await expect(caption(page)).toContainText("it tries again in term 2");
 });
 
+test("a digit does nothing behind a blank screen, and the point of view that it chooses is labelled", async ({
+  page,
+}) => {
+  await present(page, 4);
+  for (const key of "b2b") await press(page, key);
+  await playToStop(page);
+  await expect(step(page)).toHaveText(/^Step 4 /);
+
+  await press(page, "2");
+  await playToStop(page);
+  await press(page, "2");
+  const label = page.getByRole("button", { name: "n2’s point of view" });
+  await expect(label.getByText("Press 0")).toBeVisible();
+  await press(page, "0");
+  await expect(label).toBeHidden();
+});
+
 test("B blanks the screen, F enters full screen, and leaving full screen ends the presentation", async ({
   page,
 }) => {

@@ -7,6 +7,7 @@ import { Sandbox } from "../sandbox/sandbox.js";
 import { mayReplay } from "./authored-story.js";
 import { kindOf } from "./run-kind.js";
 import { screenOf } from "./screens.js";
+import { statusButtons } from "./status.js";
 import { ScreenCopy } from "./stored-memory.js";
 import { renderStory } from "./template.js";
 
@@ -29,6 +30,7 @@ export class PageSandbox extends Sandbox {
         app.hasStoryBar ? renderStory(app) : (app.screen.hasSheet && app.page.modes.wants.head?.()) || null,
       exit: () => (this.canClose ? () => this.choose(false) : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
+      statuses: () => statusButtons(app.page),
       compare: () => app.page.modes.open("comparison"),
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
       scenarioText: () => app.page.scenarioText,

@@ -3,7 +3,7 @@
 
 import { css, html } from "../../../ui/element.js";
 import { menuItem } from "../../../ui/menu-item.js";
-import { keyOf, moveOf } from "../../../views/player/keys.js";
+import { keyOf, moveOf, pointOfViewKey } from "../../../views/player/keys.js";
 import { ALONE } from "../../../views/player/story/content.js";
 import { phoneLink } from "../../app/phone-link.js";
 import { renderCode } from "../../share/qr-code.js";
@@ -141,6 +141,8 @@ export class Presentation {
   handlerFor(event) {
     const key = keyOf(event).toLowerCase();
     if (this.shown && (key === "escape" || moveOf(event))) return () => this.toggleCover("");
+    // A digit would answer a question or change the point of view where nobody can see it.
+    if (this.shown && pointOfViewKey(event) !== null) return () => {};
     if (key === "b") return () => this.toggleCover("blank");
     if (key === "q" && !this.page.modes.replacingMode) return () => this.showCode();
     if (key === "f") return () => this.enterFullScreen();

@@ -223,7 +223,8 @@ export class RunMode {
     const move = moveOf(event);
     // During a story, a digit may be an early answer to the next question.
     const isPlayingStory = !story.isFree && !story.isOver && player.isPlaying;
-    const pointOfView = isPlayingStory || modes.replacingMode ? null : pointOfViewKey(event);
+    const chosen = pointOfViewKey(event);
+    const pointOfView = (isPlayingStory && chosen) || modes.replacingMode ? null : chosen;
     const isPointOfView = pointOfView === "" || player.frame?.nodes.some(({ name }) => name === pointOfView);
     if (answer < 0 && !move && !isPointOfView) return false;
 
