@@ -6,10 +6,12 @@ import { decidesOneValue } from "../../engine/terms.js";
 
 /** Matches a read, but not a write to a key that is called `get`. */
 const READ = /^get\s+[^\s=]/i;
-/** Matches a command that names no operation but `set`. */
-const WRITE = /^(set(\s|$)|[^\s=]*\s*=|$)/i;
+/** Matches the start of a write, with or without `set`, and an empty command. */
+const WRITE = /^(set(\s|$)|[^\s=]*\s*=|$)/;
 /** Matches a write with a key and a value. */
 const WHOLE_WRITE = /.=\s*\S/;
+/** Matches a quoted key or value, which counts as one word. */
+const QUOTED = /"(?:[^"\\]|\\.)*"/g;
 /** Examples of what the other operations take after their key. */
 const VALUES = new Map(Object.entries({ get: [], incr: [], sync: [], append: ["a"], cas: ["1", "2"] }));
 
@@ -19,9 +21,10 @@ const VALUES = new Map(Object.entries({ get: [], incr: [], sync: [], append: ["a
  * @param {NextRequests} next
  */
 function exampleFor(command, { write, read }) {
-  if (WRITE.test(command)) return WHOLE_WRITE.test(command) ? "" : write;
+  const outline = command.replace(QUOTED, "q").toLowerCase();
+  if (WRITE.test(outline)) return WHOLE_WRITE.test(outline) ? "" : write;
 
-  const [operation, ...parts] = command.toLowerCase().split(/\s+/);
+  const [operation, ...parts] = outline.split(/\s+/);
   const values = VALUES.get(operation);
   return values && parts.length <= values.length ? [read.replace("get", operation), ...values].join(" ") : "";
 }

@@ -23,7 +23,7 @@ test.each([
   ["SET x=", "set y=4"],
   ["x =", "set y=4"],
   ["get", "get y"],
-  ["append x", "append y a"],
+  ['append "two words"', "append y a"],
   ["cas x 1", "cas y 1 2"],
 ])("the unfinished “%s” gets the example “%s”", (command, example) => {
   expect(() => submitCall(LOG, NEXT, "c1", null, command)).toThrow(`Try \`${example}\`.`);
