@@ -64,9 +64,9 @@ test("a lesson's header fits on either side of its breakpoints", async ({ page }
 
   // The chapter is whole or left out.
   await page.setViewportSize({ width: 1440, height: 900 });
-  await expect(breadcrumb(page).getByRole("link")).not.toBeInViewport();
+  await expect(breadcrumb(page).getByRole("link")).toBeHidden();
   await page.setViewportSize({ width: 1700, height: 900 });
-  await expect(breadcrumb(page).getByRole("link")).toBeInViewport({ ratio: 1 });
+  await expect(breadcrumb(page).getByRole("link")).toBeVisible();
 });
 
 test("a phone names a lesson above its picture", async ({ page }) => {

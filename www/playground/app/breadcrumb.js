@@ -1,6 +1,7 @@
 // Works out where the user is: which of the site's sections the page is showing, and the name of the view
 // within it.
 
+import { ref } from "lit/directives/ref.js";
 import { findLesson, isBuiltIn, PUZZLES, START_TITLE } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
 import { html, nothing } from "../../ui/element.js";
@@ -42,10 +43,32 @@ export function renderBreadcrumb(page) {
   const { key, title: chapter } = (!page.sandbox.isOpen && lesson?.chapter) || {};
   const href = key === PUZZLES ? landingUrl("play", key) : courseUrl(key);
   return html`
-    <nav class="path" aria-label="Breadcrumb">
+    <nav class="path" aria-label="Breadcrumb" ${ref(fitChapter)}>
       ${chapter ? html`<a class="chapter" href=${href}>${chapter}</a>` : nothing}
       <span role="heading" aria-level="2" aria-current="page" title=${name}>${name}</span>
     </nav>`;
+}
+
+/** @type {ResizeObserver | undefined} */
+let observer;
+
+/**
+ * Leaves the chapter out of a breadcrumb whenever it would be cut off.
+ * @param {Element} [path] undefined once it has been removed
+ */
+function fitChapter(path) {
+  observer?.disconnect();
+  if (!path) return;
+
+  const fit = () => {
+    const chapter = path.querySelector("a");
+    if (!chapter) return;
+    chapter.hidden = false;
+    chapter.hidden = chapter.scrollWidth > chapter.clientWidth;
+  };
+  // An observer mustn't resize what it watches in the same frame.
+  observer = new ResizeObserver(() => requestAnimationFrame(fit));
+  for (const box of [path, document.documentElement]) observer.observe(box);
 }
 
 /**

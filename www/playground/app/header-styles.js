@@ -5,17 +5,11 @@ import shared from "../../ui/header.css?inline";
 import { LOW, PORTRAIT } from "../../ui/media-queries.js";
 
 const liveHeader = css`
-  /* A chapter that doesn't fit next to the lesson's name wraps to a line of its own, which is out of sight. */
   header.site .path {
     display: flex;
     flex: 0 1 auto;
-    flex-wrap: wrap-reverse;
-    place-content: flex-end;
+    align-items: center;
     min-width: 0;
-    height: 1lh;
-    overflow: clip;
-    overflow-clip-margin: 5px; /* for the focus ring */
-    row-gap: 1lh;
     padding-right: var(--header-gap);
     background: linear-gradient(var(--line) 0 0) right / 1px 20px no-repeat;
     color: var(--dim);
@@ -25,15 +19,12 @@ const liveHeader = css`
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  header.site .path:has(:focus-visible) {
-    align-content: flex-start;
+  /* The chapter gives up its room first, and is then left out (see breadcrumb.js). */
+  .path .chapter {
+    flex-shrink: 99999;
   }
-  header.site .path .chapter {
-    padding: 0;
-  }
-  .path .chapter::after {
+  .path .chapter:not([hidden]) + span::before {
     content: "›" / "";
-    display: inline-block;
     margin: 0 10px;
   }
   /* It shares the header's row of the grid, and starts where the header's text ends. */
@@ -110,6 +101,9 @@ const liveHeader = css`
     .path .chapter {
       display: none;
     }
+    .path .chapter:not([hidden]) + span::before {
+      content: none;
+    }
   }
   @media (max-width: 959.98px) {
     header.site #menu {
@@ -132,7 +126,6 @@ const liveHeader = css`
         position: absolute;
         inset: auto 16px -12px;
         display: flex;
-        justify-content: start;
         padding: 0;
         background: none;
         font-size: var(--s1);
