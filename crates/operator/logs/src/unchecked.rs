@@ -4,7 +4,7 @@
 //! be about Raft. In the JSON lines format, every line counts.
 
 use crate::line::Location;
-use crate::parse::Part;
+use crate::parse::{Part, locate};
 use crate::{Observed, SkippedLine};
 use files::Flaw;
 
@@ -38,8 +38,8 @@ impl Observed {
     pub(crate) fn unchecked(&self) -> Option<Unchecked<'_>> {
         let is_strict = self.own_format.is_used;
         let flaw = self.parts.iter().find_map(|part| {
-            let mut flaws = part.notes.flaws.iter();
-            let (line, flaw) = flaws.find(|(_, flaw)| is_strict || *flaw == Flaw::TruncatedGzip)?;
+            let is_cut_off = |flaw| flaw == Flaw::TruncatedGzip || (is_strict && flaw == Flaw::UnclosedList);
+            let (line, flaw) = part.notes.flaws.iter().find(|(_, flaw)| is_cut_off(*flaw))?;
             Some(Unchecked::Flaw(&part.name, *line, *flaw))
         });
 
@@ -56,10 +56,17 @@ impl Observed {
     }
 
     fn unchecked_own_lines(&self) -> Option<Unchecked<'_>> {
-        let misnamed = self.own_format.misnamed.as_ref();
-        (self.skipped.first().map(Unchecked::Skipped))
+        // A valid file may have the replacement character too.
+        let mut flaws = self.parts.iter().flat_map(|part| &part.notes.flaws);
+        let damaged = self.own_format.damaged.filter(|_| flaws.any(|(_, flaw)| *flaw == Flaw::InvalidBytes));
+
+        let damaged = damaged.map(|location| locate(&self.parts, location));
+        let misnamed = self.own_format.misnamed();
+
+        (damaged.map(|(file, line)| Unchecked::Flaw(file, line, Flaw::InvalidBytes)))
+            .or(self.skipped.first().map(Unchecked::Skipped))
             .or(self.own_format.stray.map(Unchecked::Stray))
-            .or(misnamed.map(|(location, name, field)| Unchecked::Misnamed(*location, name, field)))
+            .or(misnamed.map(|((location, name), field)| Unchecked::Misnamed(*location, name, field)))
             .or(self.verdict.has_tested_nothing().then_some(Unchecked::AllInvariants))
     }
 }

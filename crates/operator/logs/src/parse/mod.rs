@@ -492,7 +492,7 @@ impl Logs {
 
         self.count_terms(input, !lines.is_empty());
         if let (Some(Program::JsonLines), Some(fields)) = (program, &unwrapped.object) {
-            self.own_format.add(location, fields);
+            self.own_format.add(location, raw, fields);
         }
 
         if lines.is_empty() {

@@ -5,28 +5,29 @@ use super::is_truncated_json;
 use crate::line::{Location, ROLES};
 use files::Fields;
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// The fields that a line may have.
-const FIELDS: [&str; 15] = [
-    "server",
-    "at",
-    "event",
-    "currentTerm",
-    "role",
-    "votedFor",
-    "leader",
-    "entries",
-    "lastLogIndex",
-    "lastLogTerm",
-    "commitIndex",
-    "lastIncludedIndex",
-    "members",
-    "sent",
-    "received",
+/// The fields of an object, grouped by the test for their type.
+type Schema = &'static [(&'static [&'static str], fn(&Value) -> bool)];
+
+const LINE: Schema = &[
+    (&["currentTerm", "lastLogIndex", "lastLogTerm", "commitIndex", "lastIncludedIndex"], Value::is_u64),
+    (&["server", "votedFor", "leader"], Value::is_string),
+    (&["entries", "members"], Value::is_array),
+    (&["sent", "received"], Value::is_object),
+    (&["at"], |value| value.is_i64() || value.is_string()),
+    (&["event"], |value| value == "start" || value == "stop"),
+    (&["role"], is_role),
+];
+const MESSAGE: Schema = &[
+    (&["term", "matchIndex", "lastLogIndex", "lastLogTerm", "prevLogIndex", "prevLogTerm"], Value::is_u64),
+    (&["lastIncludedIndex", "lastIncludedTerm"], Value::is_u64),
+    (&["kind", "to", "from"], Value::is_string),
+    (&["voteGranted", "success"], Value::is_boolean),
+    (&["entries"], Value::is_array),
 ];
 
-/// Common short forms of those fields.
+/// Common short forms of field names.
 const SHORT_FORMS: [(&str, &str); 3] =
     [("term", "currentTerm"), ("vote", "votedFor"), ("commit", "commitIndex")];
 
@@ -43,25 +44,65 @@ pub(crate) struct OwnFormat {
     pub(crate) is_used: bool,
     /// The names of the first unknown fields.
     pub(crate) ignored: BTreeSet<String>,
-    /// The first unknown field that stands in for a missing one: its line, its name and the right name.
-    pub(crate) misnamed: Option<(Location, String, &'static str)>,
+    /// For each file and field, the first unknown field that could stand in for it, or `None` if the file has the field.
+    stand_ins: BTreeMap<(usize, &'static str), Option<(Location, String)>>,
+    /// The unknown fields of entries, by index, term and name.
+    contents: BTreeMap<([Option<u64>; 2], String), Value>,
+    /// The first line in the format with a replacement character.
+    pub(crate) damaged: Option<Location>,
     /// The first line that resembles the format, but wasn't recognised.
     pub(crate) stray: Option<Location>,
 }
 
 impl OwnFormat {
     /// Takes a line that was parsed.
-    pub(super) fn add(&mut self, location: Location, fields: &Fields) {
+    pub(super) fn add(&mut self, location: Location, text: &str, fields: &Fields) {
         self.is_used = true;
-        for (name, value) in fields.iter().filter(|(name, _)| !FIELDS.contains(&name.as_str())) {
-            if self.ignored.len() < MAX_IGNORED && !self.ignored.contains(name) {
-                self.ignored.insert(name.clone());
-            }
-            if self.misnamed.is_none() {
-                let missing = intended_field(name, value).filter(|field| !fields.contains_key(*field));
-                self.misnamed = missing.map(|field| (location, name.clone(), field));
+        self.damaged = self.damaged.or(text.contains(char::REPLACEMENT_CHARACTER).then_some(location));
+        self.add_object(location, LINE, fields);
+    }
+
+    fn add_object(&mut self, location: Location, schema: Schema, fields: &Fields) {
+        for (name, value) in fields {
+            let Some(&field) = schema.iter().flat_map(|(names, _)| *names).find(|it| *it == name) else {
+                self.add_unknown(location, name, intended_field(schema, name, value));
+                continue;
+            };
+
+            self.stand_ins.insert((location.file, field), None);
+            if let ("sent" | "received", Value::Object(message)) = (field, value) {
+                self.add_object(location, MESSAGE, message);
+            } else if let ("entries", Value::Array(entries)) = (field, value) {
+                entries.iter().filter_map(Value::as_object).for_each(|entry| self.add_entry(location, entry));
             }
         }
+    }
+
+    /// A command may have any name and type, but can only hide a violation if it differs between copies of an entry.
+    fn add_entry(&mut self, location: Location, entry: &Fields) {
+        let id = [entry["index"].as_u64(), entry["term"].as_u64()];
+        for (name, value) in entry.iter().filter(|(name, _)| !matches!(name.as_str(), "index" | "term")) {
+            if name == "command" {
+                self.stand_ins.insert((location.file, "command"), None);
+            } else {
+                let differs = self.contents.entry((id, name.clone())).or_insert(value.clone()) != value;
+                self.add_unknown(location, name, differs.then_some("command"));
+            }
+        }
+    }
+
+    fn add_unknown(&mut self, location: Location, name: &str, intended: Option<&'static str>) {
+        if self.ignored.len() < MAX_IGNORED && !self.ignored.contains(name) {
+            self.ignored.insert(name.to_owned());
+        }
+        if let Some(field) = intended {
+            self.stand_ins.entry((location.file, field)).or_insert_with(|| Some((location, name.to_owned())));
+        }
+    }
+
+    /// Returns the first unknown field that stands in for one that its file lacks: its line, its name and the right name.
+    pub(crate) fn misnamed(&self) -> Option<(&(Location, String), &'static str)> {
+        self.stand_ins.iter().filter_map(|((_, field), found)| Some((found.as_ref()?, *field))).min()
     }
 
     /// Takes a line that wasn't recognised. Most of those are unrelated output.
@@ -73,13 +114,16 @@ impl OwnFormat {
     }
 }
 
-/// Returns the field that an unknown one was evidently meant to be.
-fn intended_field(name: &str, value: &Value) -> Option<&'static str> {
+/// Returns the field that an unknown one could be, judging by its name and its type. A role's name speaks for itself.
+fn intended_field(schema: Schema, name: &str, value: &Value) -> Option<&'static str> {
     let letters = || name.bytes().filter(|c| !matches!(c, b'_' | b'-')).map(|c| c.to_ascii_lowercase());
     let is_spelling_of = |field: &str| letters().eq(field.bytes().map(|c| c.to_ascii_lowercase()));
-    let is_role = |text: &str| ROLES.iter().any(|(role, _)| text.eq_ignore_ascii_case(role));
+    let long = SHORT_FORMS.iter().find(|(short, _)| is_spelling_of(short)).map(|(_, field)| *field);
 
-    let mut spellings = FIELDS.into_iter().map(|field| (field, field)).chain(SHORT_FORMS);
-    let by_name = spellings.find(|(spelling, _)| is_spelling_of(spelling)).map(|(_, field)| field);
-    by_name.or(value.as_str().is_some_and(is_role).then_some("role"))
+    let mut fields = schema.iter().filter(|(_, has_type)| has_type(value)).flat_map(|(names, _)| *names);
+    fields.find(|field| **field == "role" || is_spelling_of(field) || long == Some(field)).copied()
+}
+
+fn is_role(value: &Value) -> bool {
+    value.as_str().is_some_and(|text| ROLES.iter().any(|(role, _)| text.eq_ignore_ascii_case(role)))
 }

@@ -41,7 +41,7 @@ impl Writer<'_> {
             }
             Unchecked::Misnamed(location, name, field) => {
                 format!(
-                    "{} has the unknown field “{name:.60}”, which should be “{field}”",
+                    "{} has the unknown field “{name:.60}”, and no line of that file has “{field}”",
                     logs.location(location)
                 )
             }

@@ -66,27 +66,43 @@ fn a_json_line_that_was_not_understood_leaves_safety_unknown() {
         (r#"{"server":"n3","currentTerm":2,"ro"#, "was skipped: invalid JSON"),
         (r#"{"ser"#, "was skipped: expected a whole JSON object"),
         (r#"{"node":"n3","currentTerm":2,"role":"Leader"}"#, "was skipped: expected a whole JSON object"),
-        (
-            r#"{"server":"n3","term":2,"role":"Leader"}"#,
-            "has the unknown field “term”, which should be “currentTerm”",
-        ),
-        (r#"{"server":"n3","current_term":2,"role":"Leader"}"#, "has the unknown field “current_term”"),
-        (
-            r#"{"server":"n3","currentTerm":2,"state":"leader"}"#,
-            "has the unknown field “state”, which should be “role”",
-        ),
     ] {
         assert_unknown(&one(&format!("{ELECTION}{line}")), &format!("log, line 4 {reason}"));
     }
 }
 
 #[test]
-fn json_lines_that_test_no_invariant_leave_safety_unknown() {
-    assert_unknown(
-        &one(&ELECTION.replace("currentTerm", "term")),
-        "log, line 2 has the unknown field “term”",
-    );
+fn a_field_is_misnamed_if_its_file_lacks_the_proper_one() {
+    let message = r#"{"server":"n1","sent":{"kind":"AppendEntries","to":"n2","prevLogIndex":0}}"#;
+    let text = format!("{ELECTION}{message}");
+    for (proper, name, line) in [
+        ("currentTerm", "term", 2),
+        ("currentTerm", "current_term", 2),
+        ("role", "state", 2),
+        ("prevLogIndex", "prev_log_index", 4),
+    ] {
+        let reason =
+            format!("line {line} has the unknown field “{name}”, and no line of that file has “{proper}”");
+        assert_unknown(&one(&text.replace(proper, name)), &format!("log, {reason}"));
+    }
 
+    let files = [("a", ELECTION), ("b", r#"{"server":"n3","term":2,"role":"Leader"}"#)];
+    assert_unknown(&read(&files).expect("the logs are recognised"), "b, line 1 has the unknown field “term”");
+}
+
+#[test]
+fn an_unknown_field_in_an_entry_may_be_its_command_if_copies_differ() {
+    let line =
+        |server, fields| format!(r#"{{"server":"{server}","entries":[{{"index":1,"term":2,{fields}}}]}}"#);
+    let both = |first, second| one(&format!("{ELECTION}{}\n{}", line("n1", first), line("n2", second)));
+
+    assert_unknown(&both(r#""cmd":"x=1""#, r#""cmd":"x=2""#), "log, line 5 has the unknown field “cmd”");
+    assert!(both(r#""type":"normal""#, r#""type":"normal""#).is_fully_checked());
+    assert!(both(r#""command":1,"offset":7"#, r#""command":1,"offset":9"#).is_fully_checked());
+}
+
+#[test]
+fn json_lines_that_test_no_invariant_leave_safety_unknown() {
     let observed = one(&ELECTION.replace("currentTerm", "epoch"));
     assert_unknown(&observed, "no invariant could be checked");
     assert_mentions(&observed.answer().headline, &["“epoch”"], &[]);
@@ -94,10 +110,14 @@ fn json_lines_that_test_no_invariant_leave_safety_unknown() {
 
 #[test]
 fn unrelated_output_and_extra_fields_do_not_matter() {
-    let extra = r#"{"server":"n2","currentTerm":2,"term":2,"state":"idle"}"#;
+    let extra = r#"{"server":"n1","term":2,"state":"Candidate","commit":"9f3c2ab"}"#;
     let report =
         one(&format!("=== RUN TestElection\n{ELECTION}{extra}\n{{\"msg\":\"done\"}}\nPASS")).report();
-    assert_mentions(&report, &[ALL_CLEAR, "Ignored fields: “state” and “term”."], &["Safety unknown"]);
+    assert_mentions(
+        &report,
+        &[ALL_CLEAR, "Ignored fields: “commit”, “state” and “term”."],
+        &["Safety unknown"],
+    );
 }
 
 #[test]
@@ -110,11 +130,12 @@ fn a_violation_counts_although_a_line_was_skipped() {
 }
 
 #[test]
-fn an_invalid_byte_is_only_tolerated_in_other_programs_logs() {
+fn an_invalid_byte_only_matters_in_a_line_of_the_json_format() {
     assert!(of_bytes(b"caf\xe9\na1 became leader at term 2").is_fully_checked());
+    assert!(of_bytes(&[ELECTION.as_bytes(), b"debug: caf\xe9"].concat()).is_fully_checked());
 
-    let own = [ELECTION.as_bytes(), b"{\"server\":\"caf\xe9\",\"currentTerm\":2}"].concat();
-    assert_unknown(&of_bytes(&own), "log, line 4 couldn't be read: it isn't valid UTF-8");
+    let own = [b"caf\xe9\n", ELECTION.as_bytes(), b"{\"server\":\"caf\xe9\",\"currentTerm\":2}"].concat();
+    assert_unknown(&of_bytes(&own), "log, line 5 couldn't be read: it isn't valid UTF-8");
 }
 
 #[test]
