@@ -2,12 +2,12 @@
 
 use crate::datum::Datum;
 use crate::entry::{self, Entry, EntryError, Ignored, Kind};
+use crate::hidden_key::Candidates;
 use crate::operation::{key_and_value, matches_invocation, misplaced_result, operation, response};
 use crate::order::Stamps;
 use crate::report::clipped;
 use crate::{Doubt, End, KeyHistory, REGISTER, Request};
-use check::history::Response;
-use protocol::Reply;
+use protocol::Op;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -63,9 +63,13 @@ pub(crate) struct Builder {
     by_sequence: BTreeMap<(usize, u64), (usize, usize)>,
     /// Whether operations have keys, and the line that established this.
     keyed: Option<(bool, usize)>,
+    pub(crate) candidates: Candidates,
     /// The line number of each entry.
     pub(crate) line_numbers: Vec<u32>,
     pub(crate) stamps: Stamps,
+    /// True once a read has returned a value. Until then, the results may be in another field.
+    pub(crate) has_results: bool,
+    pub(crate) misplaced: Option<Doubt>,
     pub(crate) operations: usize,
     pub(crate) ignored: Ignored,
     pub(crate) unparsed: Unparsed,
@@ -174,17 +178,18 @@ impl Builder {
         process: usize,
         (key, position): (usize, usize),
     ) -> Result<(), EntryError> {
-        let response = match entry.kind {
-            Kind::Ok => Some(response(&self.keys[key].operations[position], entry, &mut self.ignored)?),
-            _ => None,
-        };
-        if response == Some(Response::Reply(Reply::Value(None)))
-            && let Some(name) = misplaced_result(entry, &self.invoked_with[process]).map(clipped)
-        {
-            return Err(format!(
-                "expected the read's result in value, or null there if the key was unset; found `{name}`"
-            )
-            .into());
+        let request = &self.keys[key].operations[position];
+        let response =
+            (entry.kind == Kind::Ok).then(|| response(request, entry, &mut self.ignored)).transpose()?;
+        if response.is_some() && matches!(request.op, Op::Get { .. }) {
+            self.has_results |= entry.value.is_some();
+            if self.misplaced.is_none()
+                && let Some(name) = misplaced_result(entry, &self.invoked_with[process])
+            {
+                let why = "expected the read's result in value, or null there if the key was unset";
+                self.misplaced =
+                    Some(Doubt { line: number, why: format!("{why}; found `{}`", clipped(name)) });
+            }
         }
 
         let at = self.position(number, process, entry);
@@ -227,6 +232,10 @@ impl Builder {
         }
 
         let from = self.position(number, process, entry);
+        if entry.key.is_none() && !is_key_in_value {
+            self.candidates.add(from as usize, entry);
+        }
+
         let operations = &mut self.keys[key].operations;
         let position = operations.len();
         let process_number = u32::try_from(process).unwrap_or(u32::MAX);
@@ -249,11 +258,7 @@ impl Builder {
 
     /// Parses an invocation. Returns the key's index, the operation, and whether the key was inside the
     /// value.
-    fn parse_invocation(
-        &mut self,
-        number: usize,
-        entry: &Entry,
-    ) -> Result<(usize, protocol::Op, bool), String> {
+    fn parse_invocation(&mut self, number: usize, entry: &Entry) -> Result<(usize, Op, bool), String> {
         let f = entry.f.ok_or("expected f: set, get, append, cas, incr or sync")?;
         if entry.invalid {
             return Err("`invalid` is only allowed in an ok entry".into());

@@ -134,6 +134,12 @@ pub(crate) fn read(
     }
 }
 
+/// Returns true for an `invoke` entry, even if its operation is invalid.
+pub(crate) fn is_invocation(datum: Datum) -> bool {
+    let invoke = ("type".to_owned(), Datum::Text("invoke".to_owned()));
+    datum.has("process") && matches!(datum, Datum::Map(fields) if fields.contains(&invoke))
+}
+
 fn fields_of(fields: Vec<(String, Datum)>, ignored: &mut Ignored) -> Result<Entry, EntryError> {
     let mut kind = None;
     let mut f = None;

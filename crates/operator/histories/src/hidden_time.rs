@@ -5,7 +5,7 @@ use crate::Doubt;
 use crate::entry::{Entry, Kind};
 use crate::instant::Instant;
 use crate::report::clipped;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The ignored fields that hold numbers or times, by name.
 #[derive(Debug, Default)]
@@ -15,7 +15,7 @@ pub(crate) struct HiddenTimes(BTreeMap<String, Trend>);
 #[derive(Debug, Default)]
 struct Trend {
     by_process: BTreeMap<u32, i128>,
-    rises_for_a_client: bool,
+    rises_for: BTreeSet<u32>,
     falls_for_a_client: bool,
     /// True if a response has a value of its own. Otherwise responses only repeat their request's ID or start time, which
     /// says nothing about when they came.
@@ -43,21 +43,25 @@ impl Series {
 impl Trend {
     fn first_line_out_of_order(&self) -> Option<usize> {
         let series = if self.stamps_responses { &self.in_all_entries } else { &self.in_requests };
-        series.falls_on.filter(|_| self.rises_for_a_client && !self.falls_for_a_client)
+        // A field that only responses have is often a duration, which may rise for one client by chance.
+        let needed = if self.in_requests.latest.is_some() { 1 } else { self.by_process.len() };
+        series.falls_on.filter(|_| self.rises_for.len() >= needed && !self.falls_for_a_client)
     }
 }
 
 impl HiddenTimes {
     pub(crate) fn add(&mut self, line: usize, process: u32, entry: &Entry) {
         for (name, value) in &entry.others {
-            let Some(Instant { key, .. }) = Instant::of(value) else { continue };
+            let Some(key) = Instant::of(value).and_then(|it| it.readings.into_iter().flatten().next()) else {
+                continue;
+            };
             let trend = match self.0.get_mut(name) {
                 Some(trend) => trend,
                 None => self.0.entry(name.clone()).or_default(),
             };
 
             let own = trend.by_process.insert(process, key);
-            trend.rises_for_a_client |= own.is_some_and(|own| own < key);
+            trend.rises_for.extend(own.filter(|own| *own < key).map(|_| process));
             trend.falls_for_a_client |= own.is_some_and(|own| own > key);
 
             trend.in_all_entries.add(line, key);

@@ -1,5 +1,6 @@
 //! Parses the value of a `time` or `index` field, in the notations that programs and spreadsheets write.
 
+use crate::date::{self, Readings};
 use crate::datum::Datum;
 use files::time;
 
@@ -36,34 +37,44 @@ impl Notation {
 
 /// A sort key, and how it was written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Instant {
-    pub(crate) key: i128,
+pub(crate) struct Instant<'a> {
+    /// Only a date can have more than the first.
+    pub(crate) readings: Readings,
     pub(crate) notation: Notation,
+    /// The time zone, if its offset is unknown.
+    pub(crate) zone: Option<&'a str>,
 }
 
-impl Instant {
+impl Instant<'_> {
     /// Returns `None` if the value is neither a number nor a time.
-    pub(crate) fn of(value: &Datum) -> Option<Instant> {
+    pub(crate) fn of(value: &Datum) -> Option<Instant<'_>> {
         match value {
             Datum::Number(number) => {
-                let key = i128::from(*number) * 10_i128.pow(DECIMALS.unsigned_abs());
-                Some(Instant { key, notation: Notation::Number })
+                Some(plain(i128::from(*number) * 10_i128.pow(DECIMALS.unsigned_abs()), Notation::Number))
             }
             Datum::Real(text) => number(text, false),
-            Datum::Text(text) => number(text.trim(), true).or_else(|| date(text.trim())),
+            Datum::Text(text) if text.contains(':') => timestamp(text.trim()),
+            Datum::Text(text) => number(text.trim(), true),
             _ => None,
         }
     }
 }
 
-fn date(text: &str) -> Option<Instant> {
+fn plain(key: i128, notation: Notation) -> Instant<'static> {
+    Instant { readings: [Some(key), None, None], notation, zone: None }
+}
+
+/// Parses a date and time, or else one of the timestamps that logs have, which may lack the date or the year.
+fn timestamp(text: &str) -> Option<Instant<'_>> {
+    if let Some((readings, zone)) = date::parse(text) {
+        return Some(Instant { readings, notation: Notation::Date, zone });
+    }
     let time = time::whole(text)?;
-    let notation = if time.is_dated { Notation::Date } else { Notation::Clock };
-    Some(Instant { key: time.micros.into(), notation })
+    Some(plain(i128::from(time.micros) * 1000, if time.is_dated { Notation::Date } else { Notation::Clock }))
 }
 
 /// Parses a decimal number exactly. An `f64` can't tell nanoseconds since 1970 apart.
-fn number(text: &str, may_have_groups: bool) -> Option<Instant> {
+fn number(text: &str, may_have_groups: bool) -> Option<Instant<'static>> {
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let (whole, fraction) = mantissa.split_once(['.', ',']).unwrap_or((mantissa, ""));
     let digits: i128 = [whole, fraction].concat().parse().ok()?;
@@ -81,5 +92,5 @@ fn number(text: &str, may_have_groups: bool) -> Option<Instant> {
         Some(separator) => Notation::Decimal(separator),
         None => Notation::Number,
     };
-    Some(Instant { key, notation })
+    Some(plain(key, notation))
 }

@@ -11,8 +11,8 @@
 //!   the value type in `datum`.
 //! * `entry` interprets one entry as an invocation or a completion.
 //! * `builder` pairs invocations with completions and groups the resulting operations (`operation`) by key.
-//! * `order` works out when the entries happened, from the fields that `instant` parses. `hidden_time` watches the
-//!   ignored fields for signs that the lines are out of order.
+//! * `order` works out when the entries happened, from the fields that `instant` and `date` parse. `hidden_time` watches
+//!   the ignored fields for signs that the lines are out of order, and `hidden_key` for a key under another name.
 //! * `calls` prepares the operations for the checker, and keeps each client's own order where times are tied.
 //!
 //! The [`History`] is then checked one key at a time (`linearize`). If every observed value was written only
@@ -27,9 +27,11 @@
 
 mod builder;
 mod calls;
+mod date;
 mod datum;
 mod edn;
 mod entry;
+mod hidden_key;
 mod hidden_time;
 mod instant;
 mod linearize;
@@ -52,6 +54,7 @@ pub use writer::history_of;
 use builder::Builder;
 use calls::Calls;
 use check::history::{Call, Response};
+use hidden_key::Candidates;
 use linearize::{Attempt, KeyVerdict};
 use order::{Order, Rival, Ties};
 use protocol::Op;
@@ -178,11 +181,13 @@ impl HistoryParser {
             return Err(refusal(builder));
         }
 
+        let misplaced = builder.misplaced.take().filter(|_| !builder.has_results);
+        let candidates = std::mem::take(&mut builder.candidates);
         let Builder { mut keys, processes, line_numbers, stamps, operations, ignored, unparsed, .. } =
             self.builder;
         let notes = [notes.summary(), self.source.notes.summary()].into_iter().flatten().collect();
-        let facts = Facts { operations, ignored, unparsed, notes };
-        let order = stamps.order(&line_numbers);
+        let facts = Facts { operations, candidates, ignored, unparsed, notes };
+        let order = misplaced.map_or_else(|| stamps.order(&line_numbers), Err);
         keys.sort_by(|one, other| one.name.cmp(&other.name));
 
         let mut history = History { keys, processes, line_numbers, facts, ..History::default() };
@@ -191,10 +196,21 @@ impl HistoryParser {
                 history.rival = rival;
                 history.sort(order);
             }
-            Err(doubt) => history.disorder = Some(doubt),
+            Err(doubt) => history.obstacle = Some(doubt),
         }
         Ok(history)
     }
+}
+
+/// Returns true if the start of a file has an invocation, in any of the formats.
+pub fn is_history(text: &str) -> bool {
+    let (mut reader, mut source, mut is_found) = (files::Reader::default(), Source::default(), false);
+    let mut take = |number, line: &str| {
+        source.line(number, line, &mut |_, datum| is_found |= datum.is_ok_and(entry::is_invocation));
+    };
+    // The lines before an error still count.
+    let _ = reader.push(text.as_bytes(), &mut take).and_then(|()| reader.end(&mut take));
+    is_found
 }
 
 /// Returns the error message for a file larger than [`MAX_BYTES`].
@@ -235,6 +251,7 @@ fn refusal(builder: &Builder) -> String {
 #[derive(Clone, Debug, Default)]
 struct Facts {
     operations: usize,
+    candidates: Candidates,
     ignored: entry::Ignored,
     unparsed: builder::Unparsed,
     /// The conversions that were needed to read the file.
@@ -250,9 +267,9 @@ pub struct History {
     line_numbers: Vec<u32>,
     order: Order,
     rival: Option<Rival>,
-    /// Why the order of the entries is unknown, if it is. Nothing can be checked then.
-    disorder: Option<Doubt>,
-    /// Set if the last check had a different result in the rival order.
+    /// Why nothing can be checked: the order of the entries is unknown, or the results of the reads are.
+    obstacle: Option<Doubt>,
+    /// Set if the last check had a different result in the rival order, or if another field may be the key.
     dispute: Option<Doubt>,
     /// The tie that kept the last check from reaching a verdict, if any.
     tie: Option<Doubt>,
@@ -292,12 +309,12 @@ impl History {
     fn check_all(&mut self, initial: Option<&Arc<str>>) {
         self.initial_values = vec![initial.cloned(); self.keys.len()];
         self.verdicts = vec![KeyVerdict::Unknown; self.keys.len()];
-        if self.disorder.is_some() {
+        if self.obstacle.is_some() {
             return;
         }
 
         self.check_keys(initial);
-        self.dispute = self.check_rival(initial);
+        self.dispute = self.hidden_key().or_else(|| self.check_rival(initial));
 
         // An order of the entries that were understood says nothing about the others.
         for verdict in &mut self.verdicts {
@@ -375,7 +392,7 @@ impl History {
         self.budget / self.keys.len().max(1) as u64 + STEPS_PER_OPERATION * calls as u64
     }
 
-    /// If a response returned a value that was never written, and using it as the initial value makes the
+    /// If a response returned a value that nobody had written, and using it as the initial value makes the
     /// history linearizable, returns that value.
     fn likely_initial_value(
         &self,

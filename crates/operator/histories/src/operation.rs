@@ -79,7 +79,9 @@ pub(crate) fn matches_invocation(request: &Request, entry: &Entry) -> bool {
 /// Returns the unknown field that may hold the result of a read whose `ok` entry has no value. A field that was
 /// already in the `invoke`, such as the name of a server, can't.
 pub(crate) fn misplaced_result<'a>(entry: &'a Entry, in_invocation: &[(String, Datum)]) -> Option<&'a str> {
-    let names = entry.others.iter().map(|(name, _)| name.as_str());
+    let is_storable =
+        |value: &Datum| value.text().is_some() || !matches!(value, Datum::Flag(_) | Datum::Real(_));
+    let names = entry.others.iter().filter(|(_, value)| is_storable(value)).map(|(name, _)| name.as_str());
     let mut added = names.filter(|name| in_invocation.iter().all(|(known, _)| known != name));
     added.find(|name| !entry.has_value || RESULTS.contains(name))
 }

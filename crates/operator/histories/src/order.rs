@@ -44,7 +44,10 @@ pub(crate) struct Rival {
 /// The values of one field in all entries.
 #[derive(Debug, Default)]
 struct Column {
-    keys: Vec<i128>,
+    /// The sort keys in each way to read a date. A reading is dropped once a value doesn't fit it.
+    readings: Vec<(usize, Vec<i128>)>,
+    /// The first value's time zone, if its offset is unknown.
+    zone: Option<String>,
     /// The first line with each notation.
     notations: Vec<(Notation, usize)>,
     /// The first line without the field.
@@ -65,24 +68,33 @@ impl Column {
     }
 
     fn push(&mut self, name: &str, line: usize, value: &Datum) -> Result<(), String> {
-        let Instant { key, notation } = Instant::of(value).ok_or_else(|| {
+        let Instant { readings, notation, zone } = Instant::of(value).ok_or_else(|| {
             format!("expected {name}: a number such as 1250.5, or a time such as 2026-03-01T12:00:00Z; found {value}")
         })?;
-        if let Some((_, first)) =
-            self.notations.first().filter(|(first, _)| !first.is_comparable_to(notation))
-        {
-            return Err(format!("expected {name} in the same format as on line {first}; found {value}"));
+        if self.notations.is_empty() {
+            self.readings = (0..readings.len()).map(|reading| (reading, Vec::new())).collect();
+            self.zone = zone.map(str::to_owned);
         }
-        if notation == Notation::Rounded && self.keys.last() == Some(&key) {
+        if self.first_line(notation).is_none() {
+            self.notations.push((notation, line));
+        }
+
+        let (first_notation, first) = self.notations[0];
+        self.readings.retain_mut(|(reading, keys)| readings[*reading].map(|key| keys.push(key)).is_some());
+        let Some((_, keys)) = self.readings.first().filter(|_| first_notation.is_comparable_to(notation))
+        else {
+            return Err(format!("expected {name} in the same format as on line {first}; found {value}"));
+        };
+        if self.zone.as_deref() != zone {
+            return Err(format!(
+                "its time zone differs from that of line {first}; give every {name} an offset, such as +01:00"
+            ));
+        }
+        if notation == Notation::Rounded && matches!(keys[..], [.., before, last] if before == last) {
             return Err(format!(
                 "the {name} {value} repeats and seems to be rounded; export all of its digits"
             ));
         }
-
-        if self.first_line(notation).is_none() {
-            self.notations.push((notation, line));
-        }
-        self.keys.push(key);
         Ok(())
     }
 
@@ -91,7 +103,7 @@ impl Column {
     }
 
     /// Returns every entry's sort key, or `None` if no entry has the field.
-    fn finish(self, name: &str) -> Result<Option<Vec<i128>>, Doubt> {
+    fn finish(mut self, name: &str) -> Result<Option<Vec<i128>>, Doubt> {
         // Another number may show what a separator means. If all have the same one, both readings give the same order.
         let ambiguous = [',', '.'].into_iter().find_map(|separator| {
             let is_settled =
@@ -107,11 +119,19 @@ impl Column {
             why: format!("expected {name}, as on line {first}; add it to every entry, or remove it from all"),
         });
 
-        match self.invalid.or(missing).or(ambiguous) {
-            Some(doubt) => Err(doubt),
-            None => Ok(Some(self.keys).filter(|keys| !keys.is_empty())),
-        }
+        let keys = self.readings.pop().map(|(_, keys)| keys);
+        let is_disputed = |keys: &Vec<i128>| self.readings.iter().any(|(_, other)| !sort_alike(keys, other));
+        let disputed = self.first_line(Notation::Date).filter(|_| keys.as_ref().is_some_and(is_disputed)).map(|line| Doubt {
+            line,
+            why: "the order depends on which numbers are the day, the month and the year; write dates as 2026-03-01".to_owned(),
+        });
+
+        self.invalid.or(missing).or(ambiguous).or(disputed).map_or(Ok(keys), Err)
     }
+}
+
+fn sort_alike(one: &[i128], other: &[i128]) -> bool {
+    sorted_by(one).array_windows().all(|&[a, b]| one[a].cmp(&one[b]) == other[a].cmp(&other[b]))
 }
 
 /// Collects what the entries say about their order.

@@ -28,7 +28,7 @@ pub struct HistoryView {
     pub size: String,
     /// A description of the first line that couldn't be checked, if there is one.
     pub odd: Option<String>,
-    /// A value that was read but never written, if using it as the initial value makes its key linearizable.
+    /// A value that was read before anybody had written it, if using it as the initial value makes its key linearizable.
     pub first: Option<String>,
     /// Notes on how the file was interpreted.
     pub notes: Vec<String>,

@@ -27,7 +27,7 @@ pub struct HistoryReport {
     pub text: String,
     /// True if a larger search budget might give a result.
     pub was_given_up: bool,
-    /// A value that was read but never written, if using it as the initial value makes its key linearizable.
+    /// A value that was read before anybody had written it, if using it as the initial value makes its key linearizable.
     pub first: Option<String>,
     /// True if several keys would be linearizable with different initial values.
     pub in_use: bool,
@@ -148,7 +148,7 @@ impl History {
     /// Describes the first line that couldn't be used, if there is one.
     pub(crate) fn describe_doubt(&self) -> Option<String> {
         let unparsed = &self.facts.unparsed;
-        let doubts = [&unparsed.first, &self.disorder, &self.dispute, &self.tie];
+        let doubts = [&unparsed.first, &self.obstacle, &self.dispute, &self.tie];
         let Doubt { line, why } = doubts.into_iter().flatten().min_by_key(|doubt| doubt.line)?;
 
         let mut text = format!("line {line} couldn't be checked: {why}");
@@ -259,7 +259,10 @@ impl History {
             .likely_initial_value(&calls.calls, bad_response)
             .filter(|_| self.initial_values[*key_index].is_none())
         {
-            text += &format!("\n{} was read but never written; was it the initial value?", value(&read));
+            text += &format!(
+                "\n{} was read before anybody had written it; was it the initial value?",
+                value(&read)
+            );
             *first = Some(read.to_string());
         }
 

@@ -12,6 +12,11 @@ pub(crate) struct Header {
 impl Header {
     /// Parses a line as a header. It must have `type` and `process` columns.
     pub(crate) fn of(line: &str) -> Option<Header> {
+        // Creating a CSV reader is slow, and every line of a server's log gets here when the file is classified.
+        if !line.to_lowercase().contains("process") {
+            return None;
+        }
+
         b",;\t".iter().find_map(|delimiter| {
             let names: Vec<String> =
                 cells(line, *delimiter)?.iter().map(|name| name.trim().to_lowercase()).collect();

@@ -1,6 +1,6 @@
 //! Tests for the supported history formats. Each example writes 1 and then reads the key.
 
-use histories::{BUDGET, HistoryParser, HistoryReport, Judgement, check_history};
+use histories::{BUDGET, HistoryParser, HistoryReport, Judgement, check_history, is_history};
 
 /// The examples, with `READ` as a placeholder for the value that is read.
 const FORMS: [(&str, &str); 14] = [
@@ -144,13 +144,25 @@ fn every_format_gives_the_same_verdict() {
 }
 
 #[test]
+fn every_format_is_recognised_even_if_its_operations_are_invalid() {
+    for (name, form) in FORMS {
+        assert!(is_history(form) && is_history(&form.replace("write", "a").replace("read", "b")), "{name}");
+    }
+    assert!(is_history(r#"{"time":"2026-03-01T12:00:01Z","server":"n1","type":"invoke","process":1}"#));
+    assert!(is_history("\"type\",\"process\"\n\"invoke\",\"Ann\""));
+    for other in ["", "Dear all,", r#"{"type":"info","process":"etcd","msg":"invoke"}"#] {
+        assert!(!is_history(other), "{other}");
+    }
+}
+
+#[test]
 fn a_value_that_was_never_written_is_suggested_as_the_initial_value() {
     let text = "{:type :invoke, :f :read, :process 0}\n{:type :ok, :f :read, :value 0, :process 0}\n\
                 {:type :invoke, :f :cas, :value [0 3], :process 1}\n{:type :ok, :f :cas, :value [0 3], :process 1}";
     let report = checked(text);
     assert_eq!((report.judgement, report.first.as_deref()), (Judgement::NotLinearizable, Some("0")));
     assert!(
-        report.text.ends_with("\n0 was read but never written; was it the initial value?"),
+        report.text.ends_with("\n0 was read before anybody had written it; was it the initial value?"),
         "{}",
         report.text
     );

@@ -2,6 +2,7 @@
 
 mod blame;
 mod brute_force;
+mod dates;
 mod forms;
 mod order;
 mod picture;

@@ -128,12 +128,21 @@ fn a_clock_that_steps_back_between_operations_makes_the_order_unknown() {
 }
 
 #[test]
+fn a_field_that_only_responses_have_is_a_time_if_it_rises_for_all_clients() {
+    let rows = [(1, 3), (1, 4), (2, 1), (2, 2)]
+        .map(|(who, at)| format!("invoke,{who},set,a,\nok,{who},set,a,{at}\n"));
+    let report = check_history(&format!("type,process,f,value,ended\n{}", rows.concat()), BUDGET);
+    assert!(report.expect("it has operations").text.contains("the lines aren't in order of ended"));
+}
+
+#[test]
 fn an_ignored_field_that_does_not_behave_like_a_misplaced_time_is_harmless() {
     let rows = ["invoke,1,set,a", "invoke,2,get,", "ok,2,get,a", "ok,1,set,a", "invoke,1,get,", "ok,1,get,a"];
     for (name, values) in [
         ("timestamp", ["1", "2", "2", "3", "4", "5"]),
         ("server", ["2", "1", "1", "2", "2", "2"]),
         ("latency", ["", "", "3", "9", "", "2"]),
+        ("latency", ["", "", "9", "3", "", "4"]),
         ("request", ["1", "2", "2", "1", "3", "3"]),
     ] {
         let rows = String::from_iter(rows.iter().zip(values).map(|(row, value)| format!("{row},{value}\n")));

@@ -82,6 +82,35 @@ fn a_result_in_an_unknown_field_is_not_a_missing_value() {
 }
 
 #[test]
+fn a_field_is_not_the_result_if_any_read_has_a_value_or_its_type_is_wrong() {
+    let unset = |field: &str| READ.to_owned() + &STALE.replace("\"value\":null", field);
+    let one = READ.to_owned() + &STALE.replace("null", "1");
+    assert_eq!(judgement(unset("\"latency\":3") + WRITE + &one), Judgement::Linearizable);
+    assert_eq!(judgement(WRITE.to_owned() + &one + &unset("\"latency\":3")), Judgement::NotLinearizable);
+    assert_eq!(judgement(unset("\"seconds\":0.25,\"cached\":true")), Judgement::Linearizable);
+}
+
+#[test]
+fn keys_under_another_name_are_not_taken_for_one_register() {
+    // Each operation is its function, its value and the field's value.
+    let table = |field: &str, operations: &[&str]| {
+        let rows = operations.iter().map(|row| format!("invoke,1,{row}\nok,1,{row}\n"));
+        format!("type,process,f,value,{field}\n{}", String::from_iter(rows))
+    };
+    assert_unknown(table("cell", &["set,1,x", "set,2,y", "get,1,x"]), 2, "“cell” may be the key");
+    assert_unknown(table("k", &["set,1,x", "get,1,y"]), 2, "“k” may be the key");
+
+    for (field, operations, wanted) in [
+        ("node", ["set,1,a", "get,1,b", "get,1,a"], Judgement::Linearizable),
+        ("node", ["set,1,a", "set,2,a", "get,1,b"], Judgement::NotLinearizable),
+        ("id", ["set,1,a", "set,2,b", "get,,c"], Judgement::NotLinearizable),
+        ("k", ["set,1,x", "set,2,x", "get,1,x"], Judgement::NotLinearizable),
+    ] {
+        assert_eq!(judgement(table(field, &operations)), wanted, "{operations:?}");
+    }
+}
+
+#[test]
 fn the_first_invalid_entry_is_named_and_the_others_are_counted() {
     let delete = WRITE.replace("set", "delete");
     let text = format!("{WRITE}{delete}{{\"type\":\"inv");
@@ -103,7 +132,7 @@ fn a_violation_counts_unless_the_missing_entries_could_explain_it() {
     assert_eq!(report.judgement, Judgement::NotLinearizable);
     assert!(report.text.contains("\nline 5 couldn't be checked"), "{}", report.text);
 
-    let bad_response = format!("{READ}{{\"type\":\"ok\",\"process\":2,\"result\":1}}\n");
+    let bad_response = format!("{READ}{{\"type\":\"ok\",\"process\":2,\"value\":true}}\n");
     assert_eq!(judgement(format!("{bad_response}{WRITE}{READ}{STALE}")), Judgement::NotLinearizable);
 
     let seven = STALE.replace("null", "7");
