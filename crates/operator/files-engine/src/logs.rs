@@ -9,9 +9,8 @@ use wasm_bindgen::prelude::*;
 /// Classifies a file by its first bytes as `scenario`, `history`, `log` or `other`. Fails if it isn't text.
 #[wasm_bindgen(js_name = kindOf)]
 pub fn kind_of(name: &str, beginning: &[u8]) -> Fallible<String> {
-    let opened =
-        files::open(name, beginning, usize::MAX).map_err(|why| js_error(format!("“{name}”: {why}.")))?;
-    Ok(opened.kind.name().to_owned())
+    let opened = files::open(beginning, usize::MAX).map_err(|why| js_error(format!("“{name}”: {why}.")))?;
+    Ok(files::Kind::of(name, &opened.text, histories::is_history, logs::is_log).name().to_owned())
 }
 
 /// A streaming parser that takes log files one after another, in chunks.

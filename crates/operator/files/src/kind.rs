@@ -1,4 +1,4 @@
-//! Classifies a file as a scenario, a client history or a server log by looking at its first lines.
+//! Classifies a file as a scenario, a client history or a server log.
 
 /// The kind of content in a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -13,7 +13,26 @@ pub enum Kind {
     Other,
 }
 
+/// The number of bytes of text used to classify a file.
+const SAMPLE_SIZE: usize = 256 * 1024;
+
 impl Kind {
+    /// Classifies a file's text. The history and log parsers are asked, in that order, whether they recognise its start.
+    pub fn of(name: &str, text: &str, is_history: fn(&str) -> bool, is_log: fn(&str) -> bool) -> Kind {
+        let sample = &text[..text.floor_char_boundary(SAMPLE_SIZE)];
+        let first_line =
+            sample.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with(['#', ';']));
+
+        match () {
+            () if name.to_lowercase().ends_with(".scenario") || first_line.is_some_and(is_header) => {
+                Kind::Scenario
+            }
+            () if is_history(sample) => Kind::History,
+            () if is_log(sample) => Kind::Log,
+            () => Kind::Other,
+        }
+    }
+
     /// Returns the kind's lowercase name.
     pub fn name(self) -> &'static str {
         ["scenario", "history", "log", "other"][self as usize]
@@ -30,26 +49,6 @@ impl Kind {
     }
 }
 
-/// Classifies a file from its first lines, which must already be unwrapped.
-pub(crate) fn kind<'a>(lines: impl Iterator<Item = &'a str> + Clone) -> Kind {
-    let content = lines.map(str::trim).filter(|line| !line.is_empty() && !line.starts_with(['#', ';']));
-    if content.clone().next().is_some_and(is_header) {
-        return Kind::Scenario;
-    }
-    if content.clone().next().is_some_and(is_table_of_operations) {
-        return Kind::History;
-    }
-
-    let [histories, logs] =
-        [is_history_line, is_log_line].map(|matches| content.clone().filter(|line| matches(line)).count());
-    match () {
-        // Other records also have `type` and `process` fields, so require an invocation.
-        () if histories > logs && content.clone().any(|line| line.contains("invoke")) => Kind::History,
-        () if logs > 0 => Kind::Log,
-        () => Kind::Other,
-    }
-}
-
 /// Returns true for `consensus 1`, or for `protocol raft` in case the author left out the first line.
 fn is_header(line: &str) -> bool {
     let protocol = line.strip_prefix("protocol ").map(str::trim);
@@ -58,31 +57,4 @@ fn is_header(line: &str) -> bool {
     }
     let version = line.strip_prefix("consensus ").map(str::trim_start);
     version.is_some_and(|version| version.starts_with(|c: char| c.is_ascii_digit()))
-}
-
-/// Returns true for a history entry: a JSON or EDN map with the right fields, or a row of Jepsen's
-/// `history.txt`.
-fn is_history_line(line: &str) -> bool {
-    let has = |name: &str| line.contains(&format!("\"{name}\"")) || line.contains(&format!(":{name} "));
-    let is_map = line.starts_with(['{', '[', '(', '#']) && has("type") && (has("f") || has("process"));
-    let mut words = line.split_whitespace().skip(1);
-    is_map
-        || words.any(|word| matches!(word, ":invoke" | ":ok" | ":fail" | ":info"))
-            && words.next().is_some_and(|f| f.starts_with(':'))
-}
-
-/// Returns true for the header of a history in table form.
-fn is_table_of_operations(line: &str) -> bool {
-    let has =
-        |wanted: &str| line.split([',', ';', '\t']).any(|name| name.trim().eq_ignore_ascii_case(wanted));
-    has("type") && has("process")
-}
-
-/// Returns true if a line has a timestamp, mentions a term, or is in a format described in `docs/trace.md`.
-fn is_log_line(line: &str) -> bool {
-    let fields = ["\"server\"", "\"nid\"", "\"members\"", "\"msg\"", "\"position\"", "\"@message\""];
-    line.contains(" term ")
-        || crate::time::leading_time(line).is_some()
-        || (line.starts_with('{') && fields.iter().any(|field| line.contains(field)))
-        || (line.contains(" -> ") && line.starts_with(|c: char| c.is_ascii_digit()))
 }

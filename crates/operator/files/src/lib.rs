@@ -4,9 +4,8 @@
 //! spreadsheet. Either may be compressed, encoded as UTF-16, quoted or stored as a JSON array. Both the CLI
 //! and the page read files through this crate:
 //!
-//! * [`open`] takes a whole file and returns its text, its kind and the conversions that were applied. **Line
-//!   numbers are preserved**, so error messages point to the right line. It's used for histories and
-//!   scenarios.
+//! * [`open`] takes a whole file and returns its text. **Line numbers are preserved**, so error messages point to the
+//!   right line. It's used for scenarios and other small files, and [`Kind::of`] classifies the text.
 //! * [`Reader`] takes a file in chunks and yields one line at a time, so a log can be larger than memory.
 //!   Call [`unwrap`] on the lines that matter.
 //!
@@ -16,7 +15,6 @@
 //! * `split` splits it into lines, putting each JSON object on one line.
 //! * `wrapping` strips prefixes, quoting, colour codes and log collectors' envelopes, and [`time`] parses
 //!   timestamps.
-//! * `kind` classifies it.
 //! * `notes` summarizes the conversions for the user.
 //!
 //! [`original_name`] tells which files may be rotated parts of one log.
@@ -56,21 +54,14 @@ impl fmt::Display for Refused {
 /// A decoded file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Opened {
-    /// The kind of file.
-    pub kind: Kind,
-    /// The text. Histories are unwrapped, scenarios have any quote markers removed, and logs are left
-    /// unchanged.
+    /// The text, without any quote markers or code fence around it.
     pub text: String,
-    /// A one-line summary of the conversions applied, if there were any.
-    pub notes: Option<String>,
     /// The line and column (both from 1) of the first character that couldn't be decoded.
     pub damage: Option<(usize, usize)>,
     /// True if the file is compressed, and ends early or is corrupt.
     pub is_truncated: bool,
 }
 
-/// The number of bytes of text used to classify a file.
-const SAMPLE_SIZE: usize = 64 * 1024;
 /// Log lines longer than this are truncated. They're unlikely to be about Raft.
 const MAX_LINE: usize = 1_000_000;
 
@@ -78,13 +69,13 @@ const MAX_LINE: usize = 1_000_000;
 ///
 /// # Errors
 /// Fails if the file isn't text or is too large.
-pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refused> {
+pub fn open(bytes: &[u8], max_bytes: usize) -> Result<Opened, Refused> {
     let too_large =
         || Refused(format!("more than {} MB of text, which is too much to open here", max_bytes / 1_000_000));
 
     let mut decoder = Decoder::default();
     let mut text = String::new();
-    for chunk in bytes.chunks(SAMPLE_SIZE) {
+    for chunk in bytes.chunks(CHUNK_SIZE) {
         decoder.push(chunk, &mut text)?;
         if text.len() > max_bytes {
             return Err(too_large());
@@ -92,22 +83,13 @@ pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refuse
     }
     decoder.end(&mut text)?;
 
-    let mut notes = Notes { whole: conversions(&decoder), ..Notes::default() };
     let damage = decoder.damage.map(|offset| {
         let before = &text[..offset];
         let line = before.rsplit('\n').next().unwrap_or_default();
         (before.split('\n').count(), line.chars().count() + 1)
     });
 
-    let kind = kind_of(name, &text);
-    if kind == Kind::History {
-        text = unwrapped(&text, &mut notes);
-    } else if let Some(inside) = unquoted(&text) {
-        text = inside;
-        notes.count(Wrapping::Quote);
-    }
-
-    Ok(Opened { kind, text, notes: notes.summary(), damage, is_truncated: decoder.is_truncated })
+    Ok(Opened { text: unquoted(&text).unwrap_or(text), damage, is_truncated: decoder.is_truncated })
 }
 
 /// Describes the conversions applied while decoding.
@@ -120,77 +102,12 @@ fn conversions(decoder: &Decoder) -> Vec<&'static str> {
     all.into_iter().filter(|(applies, _)| *applies).map(|(_, description)| description).collect()
 }
 
-/// Returns true if a JSON object is a history entry, whatever other fields it has.
-fn is_operation(fields: &Fields) -> bool {
-    fields.contains_key("type") && (fields.contains_key("f") || fields.contains_key("process"))
-}
-
 /// Returns true for a Markdown code fence.
 fn is_fence(line: &str) -> bool {
     line.trim_start_matches(['>', ' ']).starts_with("```")
 }
 
-fn kind_of(name: &str, text: &str) -> Kind {
-    let is_scenario =
-        name.rsplit_once('.').is_some_and(|(_, ending)| ending.eq_ignore_ascii_case("scenario"));
-    if is_scenario {
-        return Kind::Scenario;
-    }
-
-    let lines = beginning(text);
-    let is_payload = |fields: &Fields| is_operation(fields) || fields.contains_key("server");
-    let inside = |line: &String| unwrap(line, &is_payload, &mut |_| {}).text.into_owned();
-    let inside: Vec<String> = lines.iter().map(inside).collect();
-    kind::kind(inside.iter().map(String::as_str))
-}
-
-/// Returns the first lines of a file.
-fn beginning(text: &str) -> Vec<String> {
-    let mut lines = Vec::new();
-    let mut splitter = Splitter::new(MAX_LINE);
-    let mut take = |_: usize, line: &str| {
-        if !is_fence(line) {
-            lines.push(line.to_owned());
-        }
-    };
-    splitter.push(&text[..text.floor_char_boundary(SAMPLE_SIZE)], &mut take);
-    splitter.end(&mut take);
-    lines
-}
-
-/// Unwraps a history, keeping its line numbers. Objects that share a line are written on consecutive lines.
-fn unwrapped(text: &str, notes: &mut Notes) -> String {
-    let strip = |line: &str, notes: &mut Notes| {
-        let inside = unwrap(line, &is_operation, &mut |wrapping| notes.count(wrapping)).text;
-        inside.into_owned()
-    };
-    // Most files have no wrapping, so avoid parsing their lines twice.
-    let is_wrapped = beginning(text).iter().any(|line| strip(line, &mut Notes::default()) != *line);
-
-    let mut lines = String::with_capacity(text.len());
-    let mut written = 0;
-    let mut splitter = Splitter::new(usize::MAX);
-    let mut take = |number: usize, line: &str| {
-        while written + 1 < number {
-            lines.push('\n');
-            written += 1;
-        }
-        match () {
-            () if is_fence(line) => {}
-            () if is_wrapped => lines.push_str(&strip(line, notes)),
-            () => lines.push_str(line),
-        }
-        lines.push('\n');
-        written += 1;
-    };
-    splitter.push(text, &mut take);
-    splitter.end(&mut take);
-
-    notes.whole.extend(splitter.conversions());
-    lines
-}
-
-/// Strips a code fence or quote markers from a scenario. Returns `None` if it has neither.
+/// Strips a code fence or quote markers. Returns `None` if the text has neither.
 fn unquoted(text: &str) -> Option<String> {
     let content = || text.lines().filter(|line| !line.trim().is_empty());
     let is_quoted = content().next().is_some() && content().all(|line| line.starts_with('>'));

@@ -4,67 +4,43 @@ use files::{Flaw, Kind, Notes, Reader, open, unwrap};
 
 const OPERATION: &str = r#"{"type":"invoke","process":0,"f":"read","key":"x"}"#;
 
-fn opened(text: &str) -> (Kind, String, Option<String>) {
-    let opened = open("a file", text.as_bytes(), 1_000_000).expect("it is text");
-    (opened.kind, opened.text, opened.notes)
+fn opened(text: &str) -> String {
+    open(text.as_bytes(), 1_000_000).expect("it is text").text
 }
 
 #[test]
-fn files_are_classified_by_their_first_lines() {
-    for (text, kind) in [
-        ("# mine\n\nconsensus 1\nprotocol raft\ncaption \"at term 3\"\n", Kind::Scenario),
+fn a_scenario_is_recognised_first_and_a_log_last() {
+    let kind =
+        |name, text| Kind::of(name, text, |text| text.contains("invoke"), |text| text.contains("term"));
+    for (text, wanted) in [
+        ("# mine\n\nconsensus 1\ncaption \"invoke at term 3\"\n", Kind::Scenario),
         ("protocol raft\ncaption \"n1 leads at term 1\"", Kind::Scenario),
-        ("{:type :invoke, :f :read, :process 0}", Kind::History),
-        ("0\t:invoke\t:read\tnil\n", Kind::History),
-        ("INFO  jepsen.util - 0\t:invoke\t:read\tnil\n", Kind::History),
-        ("time;process;Type;f\n1;0;invoke;read\n", Kind::History),
-        (OPERATION, Kind::History),
-        ("12:00:00 a1 became leader at term 3\n", Kind::Log),
-        (r#"{"server":"n1","currentTerm":3}"#, Kind::Log),
-        (r#"{"log":"{\"msg\":\"a1 became leader at term 3\"}\n","stream":"stderr"}"#, Kind::Log),
-        ("Dear all,\nhello", Kind::Other),
+        ("invoke at term 3", Kind::History),
+        ("term 3", Kind::Log),
         ("", Kind::Other),
     ] {
-        assert_eq!(opened(text).0, kind, "{text}");
+        assert_eq!(kind("a file", text), wanted, "{text}");
     }
-    assert_eq!(open("a.scenario", b"", 10).map(|opened| opened.kind), Ok(Kind::Scenario));
+    assert_eq!(kind("a.Scenario", "term 3"), Kind::Scenario);
     let suggestion = Kind::History.wrong_kind_message("h.edn");
     assert_eq!(suggestion.as_deref(), Some("this is a client history; try: consensus history h.edn"));
 }
 
 #[test]
-fn a_history_is_unwrapped_and_keeps_its_line_numbers() {
-    let plain = format!("{OPERATION}\n\n{OPERATION}\n");
-    assert_eq!(opened(&plain), (Kind::History, plain.clone(), None));
-    for (text, note) in [
-        (format!("[{OPERATION},\n\n{OPERATION}]"), "Read as a JSON array."),
-        (format!("> {OPERATION}\n>\n> {OPERATION}"), "Removed quote markers from 3 lines."),
-        (
-            format!("worker-1  | {OPERATION}\n\nworker-1  | {OPERATION}"),
-            "Removed container names from 2 lines.",
-        ),
-    ] {
-        assert_eq!(opened(&text), (Kind::History, plain.clone(), Some(note.to_owned())), "{text}");
-    }
-    let fenced = opened(&format!("```json\n{OPERATION}\n```"));
-    assert_eq!((fenced.0, fenced.1), (Kind::History, format!("\n{OPERATION}\n\n")));
-}
-
-#[test]
 fn a_scenario_only_loses_its_quote_markers() {
     let text = "consensus 1\n  # two  spaces\n";
-    assert_eq!(opened(text), (Kind::Scenario, text.to_owned(), None));
-    assert_eq!(opened("> consensus 1\n>   # two  spaces\n").1, text);
-    assert_eq!(opened(&format!("```\n{text}```\n")).1, format!("\n{text}\n"));
+    assert_eq!(opened(text), text);
+    assert_eq!(opened("> consensus 1\n>   # two  spaces\n"), text);
+    assert_eq!(opened(&format!("```\n{text}```\n")), format!("\n{text}\n"));
 }
 
 #[test]
 fn invalid_bytes_and_oversized_files_are_reported() {
-    let opened = open("x", b"consensus 1\ncaption \"\xe9\"\n", 100).expect("most of it is text");
+    let opened = open(b"consensus 1\ncaption \"\xe9\"\n", 100).expect("most of it is text");
     assert_eq!(opened.damage, Some((2, 10)));
-    let valid = open("x", "caption \"\u{fffd}\"".as_bytes(), 100).expect("it is text");
+    let valid = open("caption \"\u{fffd}\"".as_bytes(), 100).expect("it is text");
     assert_eq!(valid.damage, None, "a file may contain the replacement character itself");
-    let refused = open("x", &[b'a'; 2_000_001], 2_000_000).expect_err("it is too large");
+    let refused = open(&[b'a'; 2_000_001], 2_000_000).expect_err("it is too large");
     assert_eq!(refused.0, "more than 2 MB of text, which is too much to open here");
 }
 

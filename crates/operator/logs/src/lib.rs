@@ -81,6 +81,15 @@ pub struct File<'a> {
     pub text: &'a str,
 }
 
+/// Returns true if the start of a file has an event, a faulty attempt at one, or the marks of a known program.
+pub fn is_log(text: &str) -> bool {
+    let mut logs = Logs::new(None);
+    logs.begin("");
+    let _ = logs.push(text.as_bytes()).and_then(|()| logs.end()); // the lines before an error still count
+    let has_events = logs.groups.values().flat_map(|group| &group.files).any(|lines| !lines.is_empty());
+    has_events || logs.skipped_count > 0 || logs.recogniser.program().is_some()
+}
+
 /// The analysed logs of one cluster.
 #[derive(Debug)]
 pub struct Observed {

@@ -319,3 +319,17 @@ fn timestamps_in_whole_seconds_are_not_mistaken_for_clock_skew() {
     let observed = read(&[("a1", leader), ("b2", follower)]).expect("both files parse");
     assert_eq!((observed.lines.len(), observed.clock_shifts), (2, vec![0, 0]));
 }
+
+#[test]
+fn a_log_is_recognised_by_an_event_or_by_its_program() {
+    for log in [
+        "12:00:00 a1 became leader at term 3",
+        r#"{"server":"n1","currentTerm":"three"}"#,
+        "2026-03-01 12:00:00.000000 I | etcdmain: etcd Version: 3.4.16",
+    ] {
+        assert!(logs::is_log(log), "{log}");
+    }
+    for other in ["", "Dear all,", "2026-03-01 12:00:00,Ann", "servers 3\ncaption \"n1 leads in term 1\""] {
+        assert!(!logs::is_log(other), "{other}");
+    }
+}
