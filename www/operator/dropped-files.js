@@ -8,7 +8,7 @@ import { encodingOf } from "../views/panel/editor/decode-text.js";
 /** @import { FileKind } from "../engine/types" */
 
 /** How many bytes at the start of a file are used to classify it. */
-const BEGINNING = 64 * 1024;
+const BEGINNING = 256 * 1024;
 
 /** Matches file names that are treated as logs when their content isn't recognised. */
 const LOGS = /\.(log|jsonl|ndjson|trace|out)(\.gz)?$/i;
@@ -29,15 +29,18 @@ const VIEWS = ["logs", "history"];
  * @param {import("../playground/app/router.js").Navigation} to
  */
 export async function openLogsOrHistory({ modes }, files, to) {
-  const kinds = await Promise.all(files.map(kindOf));
-  rejectMixture(files, kinds);
-
   const openView = VIEWS.find((name) => modes.loaded.get(name)?.isOpen);
-  const mode = files.length > 1 ? "logs" : modeOf(files[0], kinds[0], openView);
-  if (!mode) return false;
+  try {
+    const kinds = await Promise.all(files.map(kindOf));
+    rejectMixture(files, kinds);
 
-  await modes.enter(to, mode, files);
-  return true;
+    const mode = files.length > 1 ? "logs" : modeOf(files[0], kinds[0], openView);
+    if (mode) await modes.enter(to, mode, files);
+    return Boolean(mode);
+  } catch (error) {
+    if (openView) await modes.enter(to, openView); // or the last verdict would seem to be about these files
+    throw error;
+  }
 }
 
 /**
@@ -84,6 +87,8 @@ function rejectMixture(files, kinds) {
 function modeOf(file, kind, openView) {
   if (kind === "history") return "history";
   if (kind === "log") return "logs";
-  if (kind === "other") return LOGS.test(file.name) ? "logs" : openView;
-  return undefined;
+  if (kind === "scenario") return undefined;
+
+  // A log may go on for a long time before its first line about Raft.
+  return openView ?? (LOGS.test(file.name) || file.size > BEGINNING ? "logs" : undefined);
 }

@@ -54,3 +54,18 @@ test("an unsupported history is rejected with a line number", async ({ page }) =
   await drop(page, [{ name: "counter.json", text }]);
   await expect(page.getByRole("alert")).toContainText("Line 1: this operation involves a set or a counter");
 });
+
+test("a file that can't be checked doesn't leave the previous verdict on screen", async ({ page }) => {
+  await open(page);
+  for (const [text, error] of [
+    ["", "contains no client operations"],
+    ["%PDF-1.7", "this is a PDF"],
+  ]) {
+    await drop(page, [{ name: "history.jsonl", text: lines("Ann", "write", 7) }]);
+    await expect(caption(page)).toContainText("Linearizable.");
+    await drop(page, [{ name: "next.jsonl", text }]);
+    await expect(page.getByRole("alert")).toContainText(error);
+    await expect(bar(page).getByRole("button", { name: "Choose a file" })).toBeVisible();
+    await expect(bar(page).getByRole("button", { name: "Back to your run" })).toBeVisible();
+  }
+});

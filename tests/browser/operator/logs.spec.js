@@ -148,4 +148,5 @@ test("a drop that can't be opened is reported in every mode", async ({ page }) =
   await expect(lines(page).locator(".first .what")).toHaveText(VIOLATION);
   await dropFolder(page, resolve(FOLDER));
   await expect(alert).toContainText("can't be read");
+  await expect(lines(page).locator(".first .what")).toHaveCount(0);
 });

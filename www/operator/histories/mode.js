@@ -99,9 +99,10 @@ export class HistoryMode {
    * @param {File[]} [files] omitted if the user still has to choose a file
    */
   async enter(to, [file] = []) {
-    const { modes, reportErrors } = this.page;
+    const { modes, reportErrors, router } = this.page;
     const enter = () => this.set({ session: new Remote(startHistoryWorker, checkOnMainThread) });
-    if (!file || !this.isOpen) await to.show(null, { enter, returnTo: file && modes.usersRun });
+    if (!file || !this.isOpen)
+      await to.show(null, { enter, returnTo: file ? modes.usersRun : router.returnTo });
     if (file) reportErrors(this.read(file));
     else if (to.memory.isExample) await this.read(EXAMPLE).then(() => this.set({ step: to.memory.step }));
   }
@@ -189,7 +190,7 @@ export class HistoryMode {
 
     const { first } = history;
     const initialValueLinks = first === null ? [] : [{ kind: "first", words: `Yes, start with ${first}` }];
-    const question = first === null ? "" : `${first} was read but never written. Was it the initial value?`;
+    const question = first === null ? "" : `Was ${first} the initial value?`;
     const [headline, text, caveat] = describeVerdict(history, shown?.why ?? null);
     const hasOrder = shown && countSteps(shown) > 0;
 
