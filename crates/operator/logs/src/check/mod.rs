@@ -76,7 +76,7 @@ pub(crate) fn check(lines: &[Line], servers: usize, members: Option<&Members>) -
 /// Which servers log which replies at all. For the others, a missing reply means nothing.
 #[derive(Clone, Debug, Default)]
 struct Coverage {
-    /// The servers that log the votes they receive.
+    /// The servers that log the term and the answer of every vote reply.
     votes: BTreeSet<NodeId>,
     /// The servers that log the match index of every acknowledgement.
     acknowledgements: BTreeSet<NodeId>,
@@ -85,9 +85,14 @@ struct Coverage {
 impl Coverage {
     fn of(lines: &[Line]) -> Coverage {
         let mut coverage = Coverage::default();
+        let mut omit_vote = BTreeSet::new();
         let mut omit_match_index = BTreeSet::new();
         for message in lines.iter().filter_map(Line::received).filter(|message| message.from != message.to) {
             match (message.kind, message.granted, message.match_index) {
+                (Kind::RequestVoteReply, None, _) => omit_vote.insert(message.to),
+                (Kind::RequestVoteReply, Some(true), _) if message.term.is_none() => {
+                    omit_vote.insert(message.to)
+                }
                 (Kind::RequestVoteReply, ..) => coverage.votes.insert(message.to),
                 (Kind::AppendEntriesReply, Some(true), None) => omit_match_index.insert(message.to),
                 (Kind::AppendEntriesReply, Some(_), _) => coverage.acknowledgements.insert(message.to),
@@ -95,6 +100,7 @@ impl Coverage {
             };
         }
 
+        coverage.votes.retain(|server| !omit_vote.contains(server));
         coverage.acknowledgements.retain(|server| !omit_match_index.contains(server));
         coverage
     }

@@ -125,6 +125,11 @@ fn a_leader_has_a_majority() {
         [""; 0],
         "the log begins after the election, so nothing is proved"
     );
+
+    for field in ["voteGranted", "term"] {
+        let misnamed = answer(true).replace(field, "other");
+        assert_eq!(violations(&[starts_election, &misnamed, leads]).0, [""; 0], "{field} may hide a vote");
+    }
 }
 
 #[test]
