@@ -38,6 +38,12 @@ pub(crate) fn parse(text: &str) -> Option<(Readings, Option<&str>)> {
     readings.iter().any(Option::is_some).then_some((readings, offset.is_none().then_some(zone)))
 }
 
+/// Returns the nanoseconds since midnight, if the text is only a time of day.
+pub(crate) fn since_midnight(text: &str) -> Option<i128> {
+    let (time, rest) = time_of_day(text)?;
+    rest.is_empty().then(|| time.duration_since(Time::midnight()).as_nanos())
+}
+
 fn civil_date([year, month, day]: [&str; 3]) -> Option<Date> {
     let century = [(2, 2000), (4, 0)].into_iter().find(|(digits, _)| year.len() == *digits)?.1;
     let month = month.parse().ok().or_else(|| strtime::parse("%b", month.get(..3)?).ok()?.month())?;

@@ -69,6 +69,10 @@ fn timestamp(text: &str) -> Option<Instant<'_>> {
     if let Some((readings, zone)) = date::parse(text) {
         return Some(Instant { readings, notation: Notation::Date, zone });
     }
+    if let Some(nanos) = date::since_midnight(text) {
+        return Some(plain(nanos, Notation::Clock));
+    }
+
     let time = time::whole(text)?;
     Some(plain(i128::from(time.micros) * 1000, if time.is_dated { Notation::Date } else { Notation::Clock }))
 }

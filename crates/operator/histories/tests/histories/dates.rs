@@ -39,6 +39,14 @@ fn dates_are_read_as_programs_and_spreadsheets_write_them() {
 }
 
 #[test]
+fn a_time_without_a_date_is_read_as_spreadsheets_write_it() {
+    for (earlier, later) in [("9:59:58", "10:00:00.5"), ("11:59:58 AM", "1:00:00 PM")] {
+        assert_eq!(checked(earlier, later).judgement, Judgement::Linearizable, "{earlier}");
+        assert_eq!(checked(later, earlier).judgement, Judgement::Unknown, "it may be on the next day");
+    }
+}
+
+#[test]
 fn dates_that_could_be_in_either_order_are_not_guessed() {
     for (one, other, line, why) in [
         ("1/2/2026 12:00:01", "2/1/2026 12:00:01", 2, "the order depends on which numbers are the day"),
