@@ -23,7 +23,7 @@ const WAYS = [
   [LESSON, ["#plan"], "report"],
   [LESSON, [dropScenario], "sandbox"],
   [`${LESSON}/7`, ["Next lesson"], "lesson"],
-  ["#first-story/6/off", ["Switch off another rule"], "page"],
+  ["#first-story/6/off", ["Switch off another rule"], "cards"],
   ["#six-rules", ["Elect anyone"], "rule story"],
   [ANSWER, ["Next rule"], "rule story"],
   [ANSWER, ["Break it yourself"], "sandbox"],

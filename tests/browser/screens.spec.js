@@ -42,7 +42,8 @@ const inSandbox = (page) => [
 const EXAMPLES = {
   game: [{ address: "#build-raft", controls: (page) => [storyButton(page)] }],
   report: [{ address: "#plan", controls: (page) => [storyButton(page), page.getByLabel("System")] }],
-  page: [{ address: "?play=drop", controls: (page) => [storyButton(page), button(page, "Show all rules")] }],
+  cards: [{ address: "?play=drop", controls: (page) => [storyButton(page), button(page, "Show all rules")] }],
+  page: [{ address: "?play=logs", controls: (page) => [storyButton(page)] }],
   comparison: [
     {
       address: "#same-failure-three-protocols-the-entry-dies",

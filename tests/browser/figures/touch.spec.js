@@ -193,13 +193,13 @@ test("a cut may start in the blank space above the ring, but a long headline the
   await swipeFromAboveRing(220);
   await expect(cuts).not.toHaveCount(0);
 
-  const caption = `A long caption. ${"It fills the slot above the ring. ".repeat(8)}`;
+  const caption = `A long caption. ${"It fills the slot above the ring. ".repeat(14)}`;
   const text = page.locator("playground-headline .text");
   await halt(page);
   await page.locator("playground-headline").evaluate((headline, long) => (headline.caption = long), caption);
   await expect(text).toContainText("A long caption.");
   await swipeFromAboveRing(-70);
-  await expect(text).toHaveAttribute("data-scrolled");
+  await expect.poll(() => text.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
 });
 
 test("a mistyped command's field and Send stay in view", async ({ page }) => {

@@ -1,5 +1,7 @@
 // A story has one picture and one set of controls, on a phone as on a laptop.
 
+import { readFileSync } from "node:fs";
+import { clippedTexts } from "../support/clipped-text.js";
 import { bar, open } from "../support/cluster.js";
 import { settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
@@ -39,24 +41,57 @@ for (const [name, path, size, minHeight] of [
     expect(after).toEqual(before);
   });
 
-test("on a laptop, every kind of story has its main button and Back in the same places", async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
+const EXPERIMENT = new URL(
+  "../../../www/playground/sandbox/experiments/raft/5-figure-8.scenario",
+  import.meta.url,
+);
+
+/** Every kind of story, mostly at a step with a long text. */
+const STORIES = {
+  lesson: `${PARTITION}/9`,
+  question: `${PARTITION}/6`,
+  "shared story": SHARED,
+  "rule story": "#rules/raft/one-vote-per-term/answer",
+  "six rules": "?play=drop",
+  game: "#build-raft",
+  quiz: "?play=quiz",
+  comparison: "#same-failure-three-protocols-the-entry-dies/12",
+  experiment: `#text=${encodeURIComponent(readFileSync(EXPERIMENT, "utf8"))}`,
+  "question in the sandbox": `?sandbox${PARTITION}/6`,
+  "puzzle in the sandbox": "?sandbox#leave-a-hole-in-a-log",
+};
+
+/** Each window, with the main button's box. */
+const WINDOWS = [
+  { size: { width: 1366, height: 650 }, main: { x: 34, y: 594, width: 195.5, height: 44 } },
+  { size: { width: 1280, height: 800 }, main: { x: 34, y: 744, width: 195.5, height: 44 } },
+  { size: PHONE, main: { x: 12, y: 613, width: 179, height: 44 } },
+];
+
+for (const [name, address] of Object.entries(STORIES))
+  test(`${name}: the main button is at the bottom left, and nothing is hidden`, async ({ page }) => {
+    await open(page, address);
+    const button = page.locator("playground-story .go, .experiment button");
+
+    for (const { size, main } of WINDOWS) {
+      await page.setViewportSize(size);
+      await settled(page);
+      expect(await button.boundingBox(), `at ${size.width}`).toEqual(main);
+      await button.click({ trial: true });
+      // The breadcrumb ends in an ellipsis on purpose.
+      expect(await clippedTexts(page, "header.site"), `at ${size.width}`).toEqual([]);
+    }
+  });
+
+test("on a laptop, a lesson and a rule's story have Back in the same place", async ({ page }) => {
+  await page.setViewportSize(WINDOWS[0].size);
 
   const places = [];
-  for (const hash of [
-    "#rules/raft/one-vote-per-term",
-    PARTITION,
-    `${PARTITION}/2`,
-    `${PARTITION}/9`,
-    SHARED,
-  ]) {
+  for (const hash of ["#rules/raft/one-vote-per-term", PARTITION, `${PARTITION}/9`, SHARED]) {
     await page.goto("about:blank");
     await open(page, hash);
-    const back = await bar(page).locator(".back").boundingBox();
-    places.push({
-      main: await bar(page).locator(".go").boundingBox(),
-      back: [back.x, back.y + back.height / 2],
-    });
+    const { x, y, height } = await bar(page).locator(".back").boundingBox();
+    places.push([x, y + height / 2]);
   }
   for (const place of places.slice(1)) expect(place).toEqual(places[0]);
 });

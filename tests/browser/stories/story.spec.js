@@ -53,7 +53,7 @@ test("the first screen plays automatically, and opening a menu pauses it", async
 });
 
 test("a long caption is refitted when the window is resized", async ({ page }) => {
-  const text = `Elections. ${"A candidate needs the votes of a majority. ".repeat(8)}`;
+  const text = `Elections. ${"A candidate needs the votes of a majority. ".repeat(11)}`;
   const fontSizeAt = async (width, height) => {
     await page.setViewportSize({ width, height });
     await settled(page);

@@ -179,9 +179,9 @@ function appearanceOfStop() {
   // A link that shows the puzzle's solution.
   const shows = content.links.some(({ kind }) => kind === "proceed");
   const lit = answers.length ? answers : [...root.querySelectorAll(shows ? ".link" : ".go:is(.first, .lit)")];
-  // On a phone, the button is in the corner, and grows to the left.
+  // In a narrow figure, the button is in the right corner, and grows to the left.
   const { left, right, y } = go.getBoundingClientRect();
-  const x = window.innerWidth < 520 ? right : left;
+  const x = found.figure && window.innerWidth < 520 ? right : left;
   return {
     shows,
     step: `step ${content.now + 1}`,

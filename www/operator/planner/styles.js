@@ -2,6 +2,7 @@
 
 import { css, media } from "../../ui/element.js";
 import { PORTRAIT } from "../../ui/media-queries.js";
+import { scrolling } from "../../ui/styles.js";
 
 /** Styles for what the planner adds to the story bar. */
 export const barStyles = css`
@@ -109,7 +110,7 @@ const anySize = css`
     padding: 0 34px 18px 8px;
     min-width: 0;
     min-height: 0;
-    overflow-y: auto;
+    ${scrolling}
   }
   select {
     border: 0;

@@ -56,6 +56,7 @@ const TABLE = [
   ["comparison told low",         "comparison",  "steady",   "mode",    "none",     false, true],
   ["comparison commentary low",   "comparison",  "steady",   "mode",    "lanes",    false, true],
   ["none game",                   "game",        "steady",   "mode",    "none",     false, true],
+  ["none cards",                  "cards",       "steady",   "mode",    "none",     false, true],
   ["comparison report",           "report",      "story",    "mode",    "none",     false, true],
 ];
 

@@ -1,8 +1,8 @@
-// Places a story's main button, Back and its steps. On a wide screen, they share the bottom bar, as the sandbox's
-// controls do. On a phone, the main button is at the bottom right, and a lesson's steps are in the header.
+// The bottom bar. After the front page, every story's main button is at the bottom left, at one size, and the rest of the
+// bar makes room for it. Without a story, the sandbox's Step is there. On a phone, a lesson's steps are in the header.
 
 import { css, media } from "../../ui/element.js";
-import { PORTRAIT, SIDE_BY_SIDE } from "../../ui/media-queries.js";
+import { LOW, PORTRAIT, SIDE_BY_SIDE } from "../../ui/media-queries.js";
 
 const anySize = css`
   .steps {
@@ -34,38 +34,38 @@ const anySize = css`
     }
   }
   :host {
-    --main-button: calc(11.5 * (var(--s2) + var(--growth, 0px)));
-    --buttons: calc(34px + 1.3 * var(--main-button));
+    --main-type: calc(var(--s2) + var(--growth, 0px));
+    --main-button: calc(11.5 * var(--main-type));
+    --main-left: 34px;
+    --main-bottom: 12px;
+    --main-right: calc(var(--main-left) + var(--main-button));
+    --buttons: calc(var(--main-right) + 0.3 * var(--main-button));
   }
-  :where(.rule-story > *, :has(~ .steps), :has(> .steps) ~ *)::part(go) {
+  /* The button stays with its text in the markup, so that the keyboard reaches it straight after. */
+  :host([docked]) playground-story::part(go),
+  :host([docked]) .sandbox .experiment button {
+    position: absolute;
+    inset: auto auto var(--main-bottom) var(--main-left);
     flex: none;
     gap: 8px;
+    width: var(--main-button);
+    max-width: none;
     min-height: 44px;
     padding: 0 10px;
-    font-size: var(--s2);
+    border: 1px solid var(--edge);
+    border-radius: 12px;
+    font-size: var(--main-type);
+    line-height: 1.15;
     text-align: center;
+    text-decoration-line: none;
   }
 `;
 
 const sideBySide = css`
-  :where(.rule-story > *, :has(~ .steps))::part(go) {
-    width: var(--main-button);
-  }
   :host > .steps {
     padding-left: var(--buttons);
   }
-  /* The buttons stay in the story bar, so that the keyboard reaches them straight after the text. */
-  :host > playground-story:has(~ .steps) {
-    &::part(go),
-    &::part(back) {
-      position: absolute;
-      inset: auto auto 12px 34px;
-      min-height: 44px;
-    }
-    &::part(back) {
-      margin-left: calc(var(--main-button) + 16px);
-      font-size: var(--s1);
-    }
+  :host([docked]) > playground-story {
     &::part(links) {
       display: flex;
       flex-wrap: wrap;
@@ -74,24 +74,71 @@ const sideBySide = css`
       padding-bottom: 8px;
     }
     &::part(controls) {
+      align-content: safe end;
+    }
+    &[asks]::part(controls) {
       align-content: space-between;
+    }
+    &::part(back) {
+      position: absolute;
+      inset: auto auto var(--main-bottom) calc(var(--main-right) + 16px);
+      min-height: 44px;
+      font-size: var(--s1);
+    }
+  }
+  /* Without a bar across the page, the text and “Why?” end above the button. */
+  :host([docked]) > playground-story:not(:has(~ .steps)) {
+    border-bottom: calc(48px + var(--main-bottom)) solid #0000;
+
+    & ~ playground-why {
+      margin-bottom: calc(52px + var(--main-bottom));
     }
   }
 `;
 
+const low = css`
+  :host {
+    --main-type: 15px;
+    --main-left: 14px;
+    --main-bottom: 6px;
+  }
+`;
+
+/** The links share the button's row, in as many lines as they need. */
 const portrait = css`
-  :host(:is([screen="lesson"], [screen="comparison"])) playground-story {
+  :host {
+    --main-type: calc(15px + var(--growth, 0px));
+    --main-button: min(50vw - 16px, 260px);
+    --main-left: 12px;
+    --main-bottom: 7px;
+  }
+  :host([docked]) playground-story:not(.head > *) {
+    padding-inline: var(--main-left);
+    padding-bottom: env(safe-area-inset-bottom);
+
     &::part(controls) {
-      flex-flow: row-reverse wrap-reverse;
-      gap: 0 8px;
-      padding-bottom: 6px;
+      flex-flow: row wrap-reverse;
+      align-items: end;
+      gap: 6px 12px;
+      padding-bottom: var(--main-bottom);
+    }
+    &::part(answers) {
+      order: 1; /* the rows wrap upwards */
     }
     &::part(go) {
-      flex: 1 1 auto;
-      min-width: 46%;
+      position: static;
     }
     &::part(links) {
-      flex: 999 1 auto;
+      --link-height: 24px;
+      flex: 1 1 0;
+      flex-wrap: wrap;
+      align-items: stretch;
+      gap: 0 14px;
+      min-height: 48px;
+      margin-block: -2px;
+      overflow: visible;
+      mask: none;
+      font-size: var(--s1);
     }
   }
   .steps {
@@ -128,4 +175,65 @@ const portrait = css`
   }
 `;
 
-export const transportStyles = [anySize, media(SIDE_BY_SIDE, sideBySide), media(PORTRAIT, portrait)];
+/** The sandbox with a story or an experiment. An embedded one has no such bar, and keeps the button in its headline. */
+const inSandbox = css`
+  /* The head can't be the story's container here, because the button couldn't leave it. */
+  .sandbox-room:has(.head > playground-story) {
+    container-name: headline;
+  }
+  :host .sandbox:has(> .head > playground-story, .experiment) {
+    --playback: 164px;
+    --before-playback: calc(var(--main-right) + 12px - var(--margin));
+    position: relative;
+
+    & > .head {
+      container: none;
+    }
+    & playground-headline {
+      position: static;
+    }
+    & > .playback > .first {
+      border-color: var(--line);
+      background: var(--raised);
+      color: inherit;
+    }
+    &:is([data-size="short"], [data-size="stack"]) {
+      --playback: 116px;
+
+      & > .playback > button {
+        flex-basis: 30px;
+        font-size: var(--s1);
+      }
+      & > .playback > .first {
+        flex-basis: 44px;
+      }
+    }
+    &[data-size="stack"] {
+      --before-playback: 0px;
+
+      & > .playback {
+        align-self: start;
+        width: var(--playback);
+        margin-top: 4px;
+      }
+      & > .playback > button {
+        height: 32px;
+      }
+      & > .time {
+        gap: 0;
+        margin-left: calc(var(--playback) + 12px);
+      }
+      & .speed {
+        display: none;
+      }
+    }
+  }
+`;
+
+export const transportStyles = [
+  anySize,
+  inSandbox,
+  media(SIDE_BY_SIDE, sideBySide),
+  media(LOW, low),
+  media(PORTRAIT, portrait),
+];

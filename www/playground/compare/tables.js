@@ -2,7 +2,7 @@
 // protocol's terms for the same concepts.
 
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
-import { base } from "../../ui/styles.js";
+import { base, scrolling } from "../../ui/styles.js";
 
 /** @import { Comparison } from "../../engine/types" */
 
@@ -16,7 +16,7 @@ export class ComparisonTables extends BaseElement {
     css`
       :host {
         padding: 8px 34px 24px 16px;
-        overflow-y: auto;
+        ${scrolling}
         font-size: var(--s1);
         line-height: 1.4;
       }

@@ -1,4 +1,5 @@
-// Renders the ways to start an experiment, and the button beside the headline that leads through one.
+// Renders the ways to start an experiment, and the button that leads through one. It's beside the headline, unless the
+// page moves it to its bottom bar.
 
 import { css, html, nothing } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
@@ -74,8 +75,7 @@ function offerOf(sandbox, info) {
 
   const go = (/** @type {string} */ kind) => () => owner.reportErrors(performOffer(player, kind));
   if (!story.onStory) return { label: "Back to the experiment", press: go("return") };
-  if (!story.isOver)
-    return story.pause ? { label: "Next", press: go("proceed") } : { label: "Skip", press: go("skip") };
+  if (!story.isOver) return { label: "Next", press: go(story.pause ? "proceed" : "skip") };
   const next = experimentAfter(info);
   if (next) return { label: `Next: ${next.name}`, press: () => start(sandbox, next) };
   return {

@@ -1,6 +1,7 @@
 // Styles for the tabs that are loaded on demand.
 
 import { css } from "../../ui/element.js";
+import { scrolling } from "../../ui/styles.js";
 
 export const tabStyles = css`
   h2 {
@@ -336,7 +337,8 @@ export const tabStyles = css`
   }
   .switched-rules {
     max-height: 50cqh;
-    overflow: hidden auto;
+    overflow-x: hidden;
+    ${scrolling}
     padding: 6px var(--inset);
     border-top: 1px solid var(--line);
   }

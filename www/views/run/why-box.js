@@ -9,7 +9,7 @@ import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { counted, formatMoment } from "../../ui/format.js";
 import { isCramped } from "../../ui/media-queries.js";
 import { templateWithNames } from "../../ui/names.js";
-import { base, controls } from "../../ui/styles.js";
+import { base, controls, scrolling } from "../../ui/styles.js";
 import { chipStyles, withChips } from "../player/chips.js";
 import { commandStates } from "../player/commands.js";
 import { VIOLATION } from "../player/story/content.js";
@@ -37,7 +37,7 @@ export class WhyBox extends BaseElement {
       :host {
         padding: 0 12px 12px 34px;
         background: var(--ground);
-        overflow: auto;
+        ${scrolling}
         font-size: var(--s1);
         line-height: 1.45;
       }
@@ -283,7 +283,11 @@ export class WhyBox extends BaseElement {
     if (!changed.has("why")) return;
 
     this.scrollTop = 0;
-    if (isCramped()) this.scrollIntoView({ block: "nearest" }); // the box opens below the window's edge
+    if (!isCramped()) return;
+
+    // The box opens below the window's edge, and may be higher than the window.
+    this.scrollIntoView({ block: "nearest" });
+    this.renderRoot.querySelector("header")?.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {Why} why */

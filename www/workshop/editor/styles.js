@@ -2,6 +2,7 @@
 // the two take turns, and the task stays in view with either.
 
 import { css } from "../../ui/element.js";
+import { scrolling } from "../../ui/styles.js";
 
 export const pageStyles = css`
   :host {
@@ -118,11 +119,11 @@ export const pageStyles = css`
     flex: 0 1 42%;
     min-height: 0;
     padding: 10px 14px;
-    overflow: hidden auto;
+    overflow-x: hidden;
     border-top: 1px solid var(--line);
     outline-offset: -3px;
     background: var(--ground);
-    scrollbar-width: thin;
+    ${scrolling}
   }
   .reference > p {
     margin-bottom: 8px;
@@ -226,13 +227,14 @@ export const pageStyles = css`
       grid-area: task;
       margin: 0 var(--margin) 12px 12px;
       padding: 12px 14px;
-      overflow: hidden auto;
+      overflow-x: hidden;
       border: 1px solid var(--line);
       border-radius: 12px;
       outline-offset: -3px;
       background: var(--raised);
+      --paper: var(--raised);
       container-type: inline-size;
-      scrollbar-width: thin;
+      ${scrolling}
     }
     .actions {
       padding-right: var(--margin);

@@ -57,7 +57,6 @@ const small = css`
     z-index: 8;
     width: auto;
     border-radius: 16px 16px 0 0;
-    background: var(--ground);
     box-shadow: 0 -6px 24px rgb(0 0 0 / 18%);
     height: auto;
     max-height: 54cqh;

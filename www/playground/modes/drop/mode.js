@@ -120,7 +120,7 @@ export class RuleCardsMode {
 
   /** @returns {import("../types").Wants} */
   get wants() {
-    return { screen: "page", link: { here: LINK, whole: LINK }, picture: () => this.renderCards() };
+    return { screen: "cards", link: { here: LINK, whole: LINK }, picture: () => this.renderCards() };
   }
 
   renderCards() {

@@ -5,6 +5,7 @@ import { renderCitation } from "../../../content/citations.js";
 import { questionOf } from "../../../content/rule-stories.js";
 import { css, html, media, nothing } from "../../../ui/element.js";
 import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
+import { scrolling } from "../../../ui/styles.js";
 import { withVariables } from "../../../views/player/story/struck.js";
 import { ruleAnswer } from "./answer-content.js";
 import { nextRule, renderLink } from "./bar-content.js";
@@ -85,10 +86,11 @@ const anySize = css`
     gap: 20px;
     margin-bottom: var(--gap);
     padding: 24px 3.2cqw 6px;
-    overflow-y: auto;
+    --paper: var(--raised);
     border: 1px solid var(--line);
     border-radius: 14px;
     background: var(--raised);
+    ${scrolling}
     line-height: 1.45;
 
     & article {

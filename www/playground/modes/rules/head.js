@@ -5,6 +5,7 @@ import { renderCitation } from "../../../content/citations.js";
 import { questionOf } from "../../../content/rule-stories.js";
 import { css, html, nothing, unsafeCSS } from "../../../ui/element.js";
 import { withNames } from "../../../ui/names.js";
+import { scrolling } from "../../../ui/styles.js";
 import { courseUrl } from "../../../ui/urls.js";
 import { CAN_POINT } from "../../../views/panel/sheet/layouts.js";
 import { lineText, withVariables } from "../../../views/player/story/struck.js";
@@ -62,7 +63,8 @@ export const headStyles = css`
     grid-area: words;
     min-height: 0;
     padding: 0 clamp(16px, 3vw, 34px) 4px;
-    overflow: hidden auto;
+    overflow-x: hidden;
+    ${scrolling}
   }
   @media ${unsafeCSS(CAN_POINT)} {
     main.rules-head {

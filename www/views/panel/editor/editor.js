@@ -8,7 +8,7 @@
 import { BaseElement, css, define, html, nothing, stopKeysExceptEscape } from "../../../ui/element.js";
 import { errorMessage } from "../../../ui/failure.js";
 import { delay } from "../../../ui/pending.js";
-import { base, controls } from "../../../ui/styles.js";
+import { base, controls, scrolling } from "../../../ui/styles.js";
 import { keyOf } from "../../player/keys.js";
 import { Author } from "./author.js";
 import { codeStyles } from "./code-styles.js";
@@ -92,10 +92,11 @@ const styles = css`
     cursor: pointer;
   }
   .aside ul {
-    max-height: 9em;
+    --paper: var(--press);
+    max-height: min(9em, 16cqh);
     margin: 6px 0 0;
     padding: 0;
-    overflow-y: auto;
+    ${scrolling}
     list-style: none;
   }
   .aside span {

@@ -1,14 +1,15 @@
 // The sheet's styles. Lighting or switching a rule only changes colours and signs, so nothing moves.
 
 import { css } from "../../../ui/element.js";
+import { scrolling } from "../../../ui/styles.js";
 
 export const sheetStyles = css`
   :host {
     --on: var(--now);
     container-type: inline-size;
-    overflow: hidden auto;
+    overflow-x: hidden;
     overscroll-behavior: var(--overscroll, contain);
-    scrollbar-width: thin;
+    ${scrolling}
     font-size: var(--sheet-type, var(--s1));
   }
   .box {

@@ -2,6 +2,7 @@
 // and scrolls if it must. The main button and the links are on the right, or below it in a tall slot.
 
 import { css } from "../../../ui/element.js";
+import { scrolling } from "../../../ui/styles.js";
 
 export const slotStyles = css`
   @container headline (height > 0) {
@@ -22,7 +23,6 @@ export const slotStyles = css`
       min-height: 0;
       max-height: none;
       padding: 0;
-      scrollbar-width: thin;
     }
     .narration .text b {
       --s3: 20px;
@@ -43,7 +43,6 @@ export const slotStyles = css`
       justify-content: end;
       gap: 0 12px;
       margin: 0 -5px;
-      scrollbar-width: thin;
     }
     .controls .go:not(.plain) {
       flex: none;
@@ -69,11 +68,12 @@ export const slotStyles = css`
     /* Answers need the full width, so they follow the question. */
     :host([asks]) {
       display: block;
-      overflow: hidden auto;
-      scrollbar-width: thin;
+      overflow-x: hidden;
+      ${scrolling}
     }
-    :host([asks]) .controls {
+    :host([asks]) :is(.narration, .controls) {
       justify-content: start;
+      background: none; /* it would cover the bar's own shadow */
     }
     .answers {
       flex: initial;
