@@ -54,6 +54,7 @@ test("a lesson plays to the end and is marked as done in the course", async ({ b
   await expect(step(page)).toHaveText(/^Step 6 /);
   await proceed(page);
   await playToOffer(page, "Next lesson");
+  await page.setViewportSize({ width: 1600, height: 900 }); // room for the chapter in the breadcrumb
   await page.getByRole("link", { name: "Leader election" }).click();
   await expect(page.getByRole("heading", { name: "All lessons" })).toBeVisible();
   const done = page.getByRole("link", { name: /A split vote/ });
