@@ -116,14 +116,14 @@ test("a slow open is cancelled for a newer one, and the previous run is restored
 
 test("a run whose replay crashes the engine is restored at its start", async () => {
   class CrashesOnSeek extends SampleRun {
-    seekTime(at) {
+    seekBookmark(at, ...rest) {
       if (at > 100_000) throw new WebAssembly.RuntimeError("unreachable");
-      super.seekTime(at);
+      super.seekBookmark(at, ...rest);
     }
   }
   const engine = new Engine(() => new MainThreadHost(CrashesOnSeek));
   await engine.open({ text: SAMPLE });
   await engine.all([["run", [200_000]], ["frame"]]);
-  await expect(engine.do("seekTime", 300_000)).rejects.toThrow("ran out of memory");
+  await expect(engine.do("seekBookmark", 300_000, 99, 0, false)).rejects.toThrow("ran out of memory");
   expect((await engine.do("frame")).at).toBe(0);
 });

@@ -34,8 +34,7 @@ pub(crate) struct TextArguments {
 pub(crate) fn link(arguments: &LinkArguments) -> Result<bool, String> {
     let mut opened = open(&arguments.file)?;
     // The link opens at the scenario's own `open at` position.
-    let scenario = opened.run.scenario();
-    let opens = scenario.open_at.map(|moment| (moment, scenario.passed));
+    let opens = opened.run.scenario().open_at;
     print(&on_page(&arguments.page, &opened.run.link_to(opens)?));
     Ok(true)
 }

@@ -71,6 +71,16 @@ async function playLesson(page) {
   await playToStop(page);
 }
 
+test("a story with two endings plays its first ending first", async ({ page }) => {
+  const guide = await readFile(new URL("../../../docs/author.md", import.meta.url), "utf8");
+  await openInEditor(page);
+  await fill(page, /### Before and after.*?```scenario\n(.*?)```/s.exec(guide)[1]);
+  await run(page).click();
+  await playToStop(page);
+  await expect(page.locator("playground-story")).toContainText("eu-b is cut off");
+  await expect(page.locator("playground-story")).toContainText("Step 1 of 3");
+});
+
 const asksToLeave = (page) =>
   page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
 

@@ -1,6 +1,8 @@
 // Tests stories with two endings, in a figure and as somebody's own link.
 
 import { globSync } from "node:fs";
+import { bookmarkOf } from "../../../www/engine/bookmark.js";
+import { Run } from "../../javascript/engines.js";
 import { violations } from "../support/axe.js";
 import { open, share, stepToOffer } from "../support/cluster.js";
 import { settled } from "../support/playback.js";
@@ -55,6 +57,25 @@ test("a narrow figure switches between its endings, and any move switches back",
   await callFigure(page, "goToStep", 2);
   await callFigure(page, "goToStep", 3);
   await expect(ending(page, "reads read-index")).toContainText(FIX);
+});
+
+test("a figure's link opens the ending that is on screen", async ({ page, show }) => {
+  const linked = async () => {
+    await settled(page);
+    const href = await page.getByRole("link", { name: "Open in the playground" }).getAttribute("href");
+    return bookmarkOf(Run.fromLink(href).frame());
+  };
+  await show(sized(STALE_READ, 366, 480));
+  await callFigure(page, "goToStep", 2);
+  const failure = await linked();
+
+  await callFigure(page, "goToStep", 3);
+  expect(await linked()).toMatchObject({ inEnding: true });
+  await page.getByRole("button", { name: "reads local" }).click();
+  expect(await linked()).toEqual(failure);
+
+  await callFigure(page, "stepBack");
+  expect(await linked()).toEqual(bookmarkOf(await callFigure(page, "frame")));
 });
 
 test("a question in a second ending has room in its column", async ({ page, show }) => {

@@ -232,6 +232,17 @@ export class ComparisonRun {
   }
 
   /**
+   * Jumps to a time, and passes the story's pauses there that are before a line.
+   * @param {number} at
+   * @param {number} _position the same as the time
+   * @param {number} waitsFrom
+   */
+  seekBookmark(at, _position, waitsFrom) {
+    this.seekTime(at);
+    while (this.pause && this.pause.line < waitsFrom) this.passPause();
+  }
+
+  /**
    * Jumps to the first story step at or after a line, or to the end if there is none.
    * @param {number} line
    */

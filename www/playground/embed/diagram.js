@@ -13,14 +13,13 @@ import { visit } from "../../views/player/story/preview.js";
  * @param {import("../../views/player/cursor.js").Cursor} cursor
  * @returns {Promise<import("../../views/pictures/story.js").Appearance["diagram"]>}
  */
-export async function printedDiagram({ survey, renderRoot, isPreparingRun }, cursor) {
+export async function printedDiagram({ survey, renderRoot }, cursor) {
   const { info, frame, run } = cursor;
   if (info.comparison) return undefined;
 
   const visitor = { all: (/** @type {Call[]} */ calls) => visit(cursor, calls) };
   const steps = survey?.steps.map((step) => ({ moment: { frame: step.frame, info } })) ?? [];
-  const canVisit =
-    steps.length > 0 && frame.onStory && (!info.struck || isPreparingRun || frame.pause !== null);
+  const canVisit = steps.length > 0 && frame.onStory;
   const { diagram } = await withDiagram({ messages: canVisit }, info.struck ? visitor : run, steps);
 
   return (moment, box) => {

@@ -1,10 +1,12 @@
 // The link from a figure to its run in the playground.
 
+import { bookmarkOf, seekCall } from "../../engine/bookmark.js";
 import { Superseded } from "../../engine/errors.js";
 import { html, nothing } from "../../ui/element.js";
 import { Saver } from "../../ui/saver.js";
 import { onSite } from "../../ui/site-root.js";
 import { playgroundUrl } from "../../ui/urls.js";
+import { visit } from "../../views/player/story/preview.js";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -59,14 +61,20 @@ export class PlaygroundLink {
 
   /** Makes the link open at the moment on screen. A run that is too long for a link has none. */
   async #refresh() {
-    const { run, player, program, shown, isRemoved } = this.figure;
-    const moment = [run.revision, run.at, run.frame?.position].join();
+    const { run, player, program, shown, pair, isRemoved } = this.figure;
+    const { frame } = run;
+    // A narrow figure's switch may be showing the first ending, while its run stays in the second.
+    const earlier = pair?.view === "earlier" ? pair.shown?.frame : null;
+    const moment = JSON.stringify([run.revision, frame && bookmarkOf(earlier ?? frame)]);
     const isShown = !isRemoved && (shown.parts.has("link") || program);
     // A move that is still being made will end with another change.
     if (!isShown || player.isBusy || moment === this.#moment) return false;
 
     try {
-      const [link] = await run.all([["toLink", player.isFixed ? [] : [true]]]);
+      /** @type {import("../../engine/worker-host.js").Call} */
+      const toLink = ["toLink", player.isFixed ? [] : [true]];
+      const calls = earlier ? [seekCall(bookmarkOf(earlier)), toLink] : [toLink];
+      const link = (await (earlier && frame ? visit({ frame, run }, calls) : run.all(calls))).at(-1);
       this.fragment = program ? "" : String(link);
       if (program) program.link = program.withProgram("toLink", link);
     } catch (error) {

@@ -51,13 +51,11 @@ export class FigureRemoval {
   /** @param {boolean} wasAutoplaying */
   #resume(wasAutoplaying) {
     const { figure } = this;
-    const { pause, outcome } = figure.player.frame ?? {};
+    const { outcome } = figure.player.frame ?? {};
     figure.run.resume();
 
     figure.redrawAfter(async (cursor) => {
-      // A new engine only restores the time, which several of a story's steps may share.
       await (outcome ? cursor.go(["narrate"]) : cursor.go());
-      if (pause && cursor.frame.pause?.line !== pause.line) await cursor.go(["seekLine", [pause.line]]);
       if (wasAutoplaying) figure.followAutoplay();
     });
     figure.opener.onContent();

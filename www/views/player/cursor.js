@@ -1,8 +1,9 @@
 // The moves through a run. The only way to get a cursor is to take a turn in the player's queue (`Player.move`), so
 // two moves never overlap, however many calls each one takes.
 
+import { seekCall } from "../../engine/bookmark.js";
 import { openingCall } from "../../engine/remote-run.js";
-import { previewLines } from "./story/preview.js";
+import { previewLines, visit } from "./story/preview.js";
 import { linesAfter } from "./time/story-pace.js";
 
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -66,11 +67,8 @@ export class Cursor {
    * @param {number} time
    */
   async showFuture(time) {
-    const { position, at } = this.frame;
-    const [, end, , back] = /** @type {Frame[]} */ (
-      await this.run.all([["seekTime", [Math.max(at, time)]], ["frame"], ["seekTime", [at]], ["frame"]])
-    );
-    if (back.position > position) await this.run.all([["seek", [position]]]); // later events share this time
+    const until = Math.max(this.frame.at, time);
+    const [, end] = /** @type {Frame[]} */ (await visit(this, [["seekTime", [until]], ["frame"]]));
     await this.run.setVisited({ time: end.at, steps: end.position });
   }
 
@@ -110,13 +108,14 @@ export class Cursor {
     return this.go(["seekTime", [at]]);
   }
 
-  /**
-   * Seeks to a time, then steps back to `position` if later events share that time.
-   * @param {Moment} moment
-   */
-  async seekMoment({ at, position }) {
-    await this.seekTime(at);
-    if (this.frame.position > position) await this.seek(position);
+  /** @param {import("../../engine/bookmark.js").Bookmark} bookmark */
+  seekBookmark(bookmark) {
+    return this.go(seekCall(bookmark));
+  }
+
+  /** @param {Moment} moment in the ending that is on screen */
+  seekMoment({ at, position }) {
+    return this.seekBookmark({ at, position, inEnding: this.frame.inEnding });
   }
 
   /** @param {number} line a line of the story */

@@ -2,8 +2,10 @@
 // branches, and how far the user has been. It is restored on top of the scenario that the run was opened from, so the
 // run keeps its story and its name.
 
+import { bookmarkOf } from "../../engine/bookmark.js";
+
+/** @import { Bookmark } from "../../engine/bookmark.js" */
 /** @import { Source } from "../../engine/remote-run.js" */
-/** @import { Frame } from "../../engine/types" */
 /** @import { Cursor } from "./cursor.js" */
 /** @import { OpenRun } from "./open-run.js" */
 /** @import { Player } from "./player.js" */
@@ -11,7 +13,7 @@
 /**
  * A read-only run has no `branches`, so it is restored from `moment`.
  * @typedef {Pick<OpenRun, "visited" | "storyPausedAt" | "scale" | "seenAs" | "isWhatIf"> & {
- *   source: Source, branches?: string, moment: Pick<Frame, "at" | "line"> & { pause?: number },
+ *   source: Source, branches?: string, moment: Bookmark,
  *   losses: [string, import("./losses.js").Loss][], state: Player["state"] }} SavedRun
  */
 
@@ -26,7 +28,7 @@ export async function saveRun({ run, state }) {
 
   return {
     source,
-    moment: { at: frame.at, line: frame.line, pause: frame.pause?.line },
+    moment: bookmarkOf(frame),
     visited: { ...visited },
     storyPausedAt,
     scale,
@@ -56,20 +58,10 @@ export async function restoreRun(cursor, saved) {
   const { run } = cursor;
   const { branches, moment, visited, storyPausedAt, scale, seenAs, isWhatIf, losses } = saved;
   if (branches !== undefined) await cursor.replace(["restoreBranches", [branches]]);
-  else if (moment.pause !== undefined) await cursor.seekLine(moment.pause);
-  else await seekPastPauses(cursor, moment);
+  else await cursor.seekBookmark(moment);
 
   Object.assign(run, { visited: { ...visited }, storyPausedAt, scale, seenAs, isWhatIf });
   run.losses.forget();
   run.losses.known = new Map(losses);
   await cursor.go();
-}
-
-/**
- * @param {Cursor} cursor
- * @param {SavedRun["moment"]} moment
- */
-async function seekPastPauses(cursor, { at, line }) {
-  await cursor.seekTime(at);
-  while (cursor.frame.pause && cursor.frame.pause.line < line) await cursor.proceed();
 }

@@ -4,6 +4,7 @@
 // A violation is explained all at once instead, in a few sentences that each lead to their moment.
 
 import { renderCitation } from "../../content/citations.js";
+import { bookmarkOf } from "../../engine/bookmark.js";
 import { ignoreSuperseded } from "../../engine/errors.js";
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { counted, formatMoment } from "../../ui/format.js";
@@ -172,17 +173,18 @@ export class WhyBox extends BaseElement {
      * @type {Explanation | null}
      */
     this.said = null;
-    /** The playhead's position, and where it was when the user asked. */
+    /** The playhead's position. */
     this.position = 0;
+    /** @type {import("../../engine/bookmark.js").Bookmark} where the user asked */
     this.askedAt = { at: 0, position: 0 };
     this.page = page;
   }
 
   /** @param {string} about such as "n1.term", "leader", "event 12" or "violation" */
   async ask(about) {
-    const { at = 0, position = 0 } = this.page.player.frame ?? {};
+    const { frame } = this.page.player;
     this.why = await this.page.run.do("why", about);
-    this.askedAt = { at, position };
+    if (frame) this.askedAt = bookmarkOf(frame);
     await this.select(isViolation(this.why) ? -1 : 0);
   }
 
@@ -328,7 +330,7 @@ export class WhyBox extends BaseElement {
    */
   async goBack() {
     /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("li:last-child button"))?.focus();
-    await this.page.player.move((cursor) => cursor.seekMoment(this.askedAt)).catch(ignoreSuperseded);
+    await this.page.player.move((cursor) => cursor.seekBookmark(this.askedAt)).catch(ignoreSuperseded);
     this.selected = -1;
   }
 

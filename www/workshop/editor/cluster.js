@@ -1,6 +1,7 @@
 // <program-cluster> shows a user's program running in the sandbox. It opens runs, replays them when the
 // program changes, and reports what the program did in the event on screen.
 
+import { bookmarkOf, LAST_POSITION } from "../../engine/bookmark.js";
 import { adoptStyles, renderChecks } from "../../playground/sandbox/screen.js";
 import { css, define, html, nothing } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
@@ -113,13 +114,13 @@ export class ProgramCluster extends RunElement {
     const source = { program, ...(start ?? { text: freshProgramCluster(program.stage) }) };
 
     const review = await this.withNewRun(source, async (run) => {
-      const [info, { at, position }] = /** @type {[Info, Frame]} */ (await run.all([["info"], ["frame"]]));
+      const [info, frame] = /** @type {[Info, Frame]} */ (await run.all([["info"], ["frame"]]));
 
       const review = start && "link" in start && stepsOf(info).length === 0 ? await reviewRun(run) : null;
       if (review) await run.do("seek", 0);
 
       await this.show(run, (isFailure ?? review?.violation) ? review : null, async (cursor) => {
-        if (info.openAt) await cursor.seekMoment({ at, position });
+        if (info.openAt) await cursor.seekBookmark(bookmarkOf(frame));
         else if (review?.violation) await cursor.seekMoment(review.lastWorking ?? review.sign ?? review.end);
         else await toFirstStep(cursor);
         await sandbox.onRunOpened(cursor);
@@ -154,7 +155,7 @@ export class ProgramCluster extends RunElement {
     const { player, story } = this;
     const { at = 0, position = 0, pause = null } = player.frame ?? {};
     // The new code may send more or fewer messages, so positions only matter where time doesn't pass.
-    const moment = { at, position: at === 0 || player.scale === "steps" ? position : Infinity };
+    const moment = { at, position: at === 0 || player.scale === "steps" ? position : LAST_POSITION };
     const stepNumber = pause ? story.now : -1;
     const wasPlaying = player.state === "started" || position === this.interruptedAt;
 

@@ -53,6 +53,12 @@ macro_rules! bind_playback {
                 self.run.seek_time($crate::views::micros(at));
             }
 
+            #[wasm_bindgen(js_name = seekBookmark)]
+            pub fn seek_bookmark(&mut self, at: f64, position: u32, waits_from: usize, in_ending: bool) {
+                let at = $crate::views::micros(at);
+                self.run.seek_bookmark(playground::Bookmark { in_ending, position, at, waits_from });
+            }
+
             pub fn window(
                 &mut self,
                 from: f64,

@@ -20,10 +20,8 @@ pub struct Scenario {
     pub config: Config,
     /// The script's lines, in order.
     pub lines: Vec<Line>,
-    /// The moment at which the run opens, if it isn't the start.
-    pub open_at: Option<Moment>,
-    /// The number of stops at `open_at` that the user has already passed.
-    pub passed: u16,
+    /// Where the run opens, if not at the start.
+    pub open_at: Option<Opening>,
     /// The index of the line at which the user left the story. From there on, the lines are the user's own.
     pub left: Option<usize>,
     /// A second run to compare with this one. It uses the same protocol and can't have a rival itself.
@@ -37,6 +35,17 @@ pub struct Moment {
     pub at: Time,
     /// The number of events that have already happened at that time.
     pub n: u32,
+}
+
+/// Where a run opens.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Opening {
+    /// The moment.
+    pub moment: Moment,
+    /// The number of stops at that moment that the user has already passed.
+    pub passed: u16,
+    /// True if the moment is in the second of a story's two endings.
+    pub in_ending: bool,
 }
 
 /// A line of the script. Links encode variants by number, so new ones must be added at the end.

@@ -119,7 +119,6 @@ fn failure(Schedule { config, steps, violation, .. }: &Schedule) -> Failure {
         config: config.clone(),
         lines: steps.iter().map(line).chain([Line::ExpectViolation(violation.promise.to_owned())]).collect(),
         open_at: None,
-        passed: 0,
         left: None,
         rival: None,
     };

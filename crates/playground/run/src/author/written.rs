@@ -29,7 +29,7 @@ pub(super) fn written(
     own: Option<Source>,
     run: &Scenario,
 ) -> Result<String, Error> {
-    let run = &Scenario { left: None, open_at: None, passed: 0, ..run.clone() };
+    let run = &Scenario { left: None, open_at: None, ..run.clone() };
     let own = own.filter(|own| has_same_settings(&own.scenario, run));
     let lines = own.as_ref().map_or(&[][..], |own| &own.scenario.lines);
 
@@ -73,13 +73,8 @@ fn up_to(source: &str, line: Option<u32>, is_header: bool) -> String {
 
 /// Returns true if two scenarios have the same settings.
 fn has_same_settings(one: &Scenario, other: &Scenario) -> bool {
-    let settings = |scenario: &Scenario| Scenario {
-        lines: Vec::new(),
-        left: None,
-        open_at: None,
-        passed: 0,
-        ..scenario.clone()
-    };
+    let settings =
+        |scenario: &Scenario| Scenario { lines: Vec::new(), left: None, open_at: None, ..scenario.clone() };
     settings(one) == settings(other)
 }
 

@@ -56,7 +56,6 @@ impl Writer {
             config,
             lines,
             open_at: None,
-            passed: 0,
             left: None,
             title: scenario.title.clone(),
             rival: None,

@@ -155,8 +155,8 @@ pub(super) fn comparison(
     Comparison {
         title: scenario.title.clone(),
         until: until.0,
-        open_at: scenario.open_at.map(|moment| moment.at.0),
-        passed: 0,
+        open_at: scenario.open_at.map(|opening| opening.moment.at.0),
+        passed: scenario.open_at.map_or(0, |opening| opening.passed),
         story: StoryView::default(),
         inequality,
         sentence: verdict::sentence(specs, tallies, until, is_equal),

@@ -25,8 +25,8 @@ pub(crate) fn difference(session: &RunSession, other: &str) -> Result<Difference
     let (run, [own_name, other_name], has_times) = match story.filter(|_| other.is_empty()) {
         Some(story) => {
             let mut run = session.for_scenario(story.scenario.clone());
-            run.seek(story.position);
-            let fork = story.position;
+            run.seek(story.bookmark.position);
+            let fork = story.bookmark.position;
             if fork < session.position() && session.trace.fingerprint(fork) == run.trace.fingerprint(fork) {
                 return Ok(DifferenceView { at: 0, text: unanswered(session) });
             }

@@ -7,7 +7,7 @@ use crate::play::schedule::{action_of, keep_times, times};
 use crate::play::script::{ScriptRunner, waits};
 use crate::play::session::RunSession;
 use protocol::{RuleSet, Time};
-use scenario::{Invitation, Line, Moment, OptionValue, Scenario};
+use scenario::{Invitation, Line, OptionValue, Scenario};
 use std::rc::Rc;
 
 /// A story with a restored ending, and the half of it that a session is playing.
@@ -25,6 +25,17 @@ impl TwoRunStory {
     /// Returns the half that is playing.
     pub(super) fn half(&self) -> &Scenario {
         if self.is_restored { &self.runs.restored } else { &self.runs.broken }
+    }
+
+    /// Converts a line of the half that is playing to a line of the whole story.
+    pub(super) fn story_line(&self, line: usize) -> usize {
+        let Runs { whole, story_lines, .. } = &*self.runs;
+        if self.is_restored { story_lines.get(line).copied().unwrap_or(whole.lines.len()) } else { line }
+    }
+
+    /// Returns the first line of the half that is playing which isn't before a line of the whole story.
+    pub(super) fn own_line(&self, line: usize) -> usize {
+        if self.is_restored { self.runs.story_lines.partition_point(|other| *other < line) } else { line }
     }
 }
 
@@ -48,7 +59,7 @@ impl Runs {
         let steps: Vec<usize> = captions.map(|(index, _)| index).collect();
 
         // The schedule keeps its timing as a whole, before the ending's own lines are put between its parts.
-        let mut restored = Scenario { open_at: None, passed: 0, lines: Vec::new(), ..whole.clone() };
+        let mut restored = Scenario { open_at: None, lines: Vec::new(), ..whole.clone() };
         match whole.ending_option() {
             Some(OptionValue { index, value }) => restored.config.options[index] = value,
             None => (restored.config.off, restored.config.extra) = (RuleSet::default(), RuleSet::default()),
@@ -110,6 +121,13 @@ impl RunSession {
         self.ahead_to_script_end();
     }
 
+    /// Switches to the start of a story's second ending or of its first, unless that one is playing already.
+    pub(super) fn play_ending(&mut self, is_restored: bool) {
+        if let Some(story) = self.two_runs.clone().filter(|story| story.is_restored != is_restored) {
+            self.play_half(TwoRunStory { is_restored, ..story });
+        }
+    }
+
     /// Returns the scenario with both of its halves, if it has two.
     pub(crate) fn whole(&self) -> &Scenario {
         self.two_runs.as_ref().map_or(&self.scenario, TwoRunStory::whole)
@@ -125,8 +143,7 @@ impl RunSession {
 
     /// Converts a line of the run that is playing to a line of the whole story.
     pub(crate) fn story_line(&self, line: usize) -> usize {
-        let Some(runs) = self.restored() else { return line };
-        runs.story_lines.get(line).copied().unwrap_or(runs.whole.lines.len())
+        self.two_runs.as_ref().map_or(line, |story| story.story_line(line))
     }
 
     /// Moves the cursor to a line of the whole story, switching to the half that it belongs to.
@@ -135,9 +152,7 @@ impl RunSession {
         let is_restored = line >= story.runs.broken.lines.len();
         let in_ending = story.runs.story_lines.partition_point(|other| *other <= line).saturating_sub(1);
 
-        if is_restored != story.is_restored {
-            self.play_half(TwoRunStory { is_restored, ..story });
-        }
+        self.play_ending(is_restored);
         self.seek_line(if is_restored { in_ending } else { line });
     }
 
@@ -154,18 +169,6 @@ impl RunSession {
         let next = (here + 1..lines.len()).find(|line| waits(&lines[*line]));
         let last = (!story.is_restored).then(|| lines.len() - 1);
         next.or(last).map(|line| self.seek_story_line(line)).is_some()
-    }
-
-    /// In a restored ending, returns where a link to the cursor opens: at the end of the first half, and then past a
-    /// number of waiting lines.
-    pub(crate) fn opening_in_ending(&self) -> Option<(Moment, u16)> {
-        let runs = self.restored()?;
-        let mut broken = self.for_scenario(runs.broken.clone());
-        broken.seek_line(runs.broken.lines.len() - 1);
-
-        let passed = self.scenario.lines[..self.cursor.line].iter().filter(|line| waits(line)).count();
-        let passed = u16::try_from(passed + 1).unwrap_or(u16::MAX);
-        Some((broken.moment(), broken.passed().saturating_add(passed)))
     }
 
     /// Returns the fingerprint that a link carries. It only covers the first run in the scenario.

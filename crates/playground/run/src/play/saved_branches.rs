@@ -3,6 +3,7 @@
 //! Each branch is one line: the user's place in it, then its scenario as a link. Browsers keep this text across
 //! releases, so the format mustn't change.
 
+use crate::play::bookmark::Bookmark;
 use crate::play::ending::TwoRunStory;
 use crate::play::session::{Branch, RunSession};
 use crate::views::Error;
@@ -46,11 +47,17 @@ impl RunSession {
         let forks_at = whole.left.take();
         let is_restored = is_restored.parse().ok()?;
         let two_runs = if forks_at.is_none() { self.split_story(&whole, is_restored) } else { None };
-        Some(Branch {
-            scenario: two_runs.as_ref().map_or(whole, |story| story.half().clone()),
+        let waits_from = waits_from.parse().ok()?;
+        let bookmark = Bookmark {
+            in_ending: is_restored,
             position: position.parse().ok()?,
             at: Time(at.parse().ok()?),
-            waits_from: waits_from.parse().ok()?,
+            waits_from: two_runs.as_ref().map_or(waits_from, |story| story.story_line(waits_from)),
+        };
+
+        Some(Branch {
+            scenario: two_runs.as_ref().map_or(whole, |story| story.half().clone()),
+            bookmark,
             forks_at,
             two_runs,
             saved: OnceCell::from(text.to_owned()),
@@ -62,12 +69,13 @@ impl Branch {
     fn save(&self, spec: &ProtocolSpec) -> String {
         let whole = self.two_runs.as_ref().map_or(&self.scenario, TwoRunStory::whole);
         let left = self.forks_at.map(|fork| fork.min(whole.lines.len()));
-        let is_restored = self.two_runs.as_ref().is_some_and(|story| story.is_restored);
+        let Bookmark { in_ending, position, at, waits_from } = self.bookmark;
+        let waits_from = self.two_runs.as_ref().map_or(waits_from, |story| story.own_line(waits_from));
 
         // A fingerprint would take a replay of the branch.
         let scenario = Scenario { left, ..whole.clone() };
         let link = link::encode(&scenario, spec, 0)
             .unwrap_or_else(|_| link::text_fragment(&scenario::print(&scenario, spec)));
-        format!("{} {} {} {is_restored} {link}", self.position, self.at.0, self.waits_from)
+        format!("{position} {} {waits_from} {in_ending} {link}", at.0)
     }
 }

@@ -146,7 +146,7 @@ pub(crate) fn with_config(like: &ScriptRunner, scenario: &Scenario, to: usize, c
     let kept = scenario.lines[..to].iter().zip(before).filter_map(|(line, at)| Some((action_of(line)?, at)));
     let (lines, times): (Vec<Line>, Vec<Time>) = kept.unzip();
 
-    let mut changed = Scenario { config, lines, open_at: None, passed: 0, ..scenario.clone() };
+    let mut changed = Scenario { config, lines, open_at: None, ..scenario.clone() };
     keep_times(like, &mut changed, &times);
     changed
 }

@@ -7,6 +7,7 @@
 
 use crate::play::action_text::PastAction;
 use crate::play::blame::Blame;
+use crate::play::bookmark::Bookmark;
 use crate::play::budget;
 use crate::play::cluster::Cluster;
 use crate::play::ending::{TwoRunStory, without_ending};
@@ -50,11 +51,8 @@ impl Moments {
 #[derive(Clone, Debug)]
 pub(crate) struct Branch {
     pub(crate) scenario: Scenario,
-    /// The user's position when they left the branch.
-    pub(crate) position: u32,
-    pub(crate) at: Time,
-    /// The branch's [`RunSession::waits_from`].
-    pub(crate) waits_from: usize,
+    /// Where the user was when they left the branch.
+    pub(crate) bookmark: Bookmark,
     /// The branch's [`RunSession::forks_at`].
     pub(crate) forks_at: Option<usize>,
     /// The branch's [`RunSession::two_runs`].
@@ -303,20 +301,6 @@ impl RunSession {
         self.wait_until(at);
     }
 
-    /// Moves the cursor to a moment given in scenario form.
-    pub(crate) fn seek_moment(&mut self, moment: Moment) {
-        self.ahead(moment.at);
-
-        // Several events can share a time, and `moment.n` says how many of them have happened.
-        let before = self.trace.records.partition_point(|record| record.at < moment.at);
-        let before = u32::try_from(before).unwrap_or(u32::MAX);
-        let at_most = self.trace.events_by(moment.at);
-        self.seek(before.saturating_add(moment.n).min(at_most).max(1));
-
-        self.cursor.settle(&self.scenario, moment.at, self.waits_from);
-        self.wait_until(moment.at);
-    }
-
     /// Moves the cursor to the last checkpoint at or before `position`, unless it is already closer.
     fn rewind(&mut self, position: u32) {
         let near = self.checkpoints.partition_point(|checkpoint| checkpoint.cluster.position() <= position);
@@ -501,9 +485,7 @@ impl RunSession {
         let scenario = self.scenario.clone();
         Branch {
             scenario,
-            position: self.position(),
-            at: self.at,
-            waits_from: self.waits_from,
+            bookmark: self.bookmark(),
             forks_at: self.forks_at,
             two_runs: self.two_runs.clone(),
             saved: OnceCell::new(),
@@ -566,9 +548,7 @@ impl RunSession {
             self.ahead_to_script_end();
         }
 
-        self.seek(taken.position);
-        self.at = self.at.max(taken.at);
-        self.pass_to(taken.waits_from);
+        self.seek_bookmark(taken.bookmark);
     }
 
     /// Returns a runner at a computed position, replayed from the nearest checkpoint.

@@ -1,12 +1,11 @@
 //! Navigation within a story: continuing from a pause, jumping to a step, leaving the story and returning to
 //! it.
 
-use crate::play::recorder::RecordTo;
 use crate::play::schedule::without_rule;
 use crate::play::script::{Progress, waits};
-use crate::play::session::{Branch, Moments, RunSession};
+use crate::play::session::{Moments, RunSession};
 use protocol::{RuleId, Time};
-use scenario::{Invitation, Line, Moment, Scenario};
+use scenario::{Invitation, Line, Scenario};
 
 impl RunSession {
     /// Continues past the line where the scenario is waiting, and accepts its invitation if it has one.
@@ -86,7 +85,8 @@ impl RunSession {
 
         other.forks_at = Some(other.scenario.lines.len()); // all of its actions are the story's
         other.branches = std::mem::take(&mut self.branches);
-        other.keep(Branch { waits_from: line + 1, ..self.to_branch() });
+        self.waits_from = line + 1;
+        other.keep(self.to_branch());
         *self = other;
     }
 
@@ -133,25 +133,6 @@ impl RunSession {
             passed.push((replay.cluster.position(), replay.cluster.now(), text));
         }
         passed
-    }
-
-    /// Returns how many waiting lines the user has passed at the current moment.
-    pub(crate) fn passed(&self) -> u16 {
-        let near = self.checkpoints.partition_point(|one| one.cluster.position() <= self.position());
-        let mut fresh = self.checkpoints[near.saturating_sub(1)].clone();
-        let end = Time(u64::MAX);
-        while fresh.cluster.position() < self.position()
-            && fresh.advance(&self.scenario, end, usize::MAX, RecordTo::Nowhere) == Progress::Event
-        {}
-
-        fresh.settle(&self.scenario, self.at, 0);
-        let passed = self.scenario.lines.get(fresh.line..self.cursor.line).unwrap_or(&[]);
-        u16::try_from(passed.iter().filter(|line| waits(line)).count()).unwrap_or(u16::MAX)
-    }
-
-    /// Returns the moment at which a link to the cursor opens, and the number of waiting lines to pass there.
-    pub(crate) fn opening(&self) -> (Moment, u16) {
-        self.opening_in_ending().unwrap_or_else(|| (self.moment(), self.passed()))
     }
 
     /// Returns the index of the branch that holds this run's original story. A scenario's rival is a story of its own.

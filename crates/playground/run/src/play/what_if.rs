@@ -15,7 +15,7 @@ use crate::text::{as_caption, truncate_title};
 use crate::views::Error;
 use check::Violation;
 use protocol::{ProtocolSpec, Time};
-use scenario::{Answer, Invitation, Line, Moment, Scenario, print};
+use scenario::{Answer, Invitation, Line, Moment, Opening, Scenario, print};
 
 /// Returns the text of the what-if scenario for an answer to the question on `line`.
 ///
@@ -57,7 +57,7 @@ pub(crate) fn scenario_for_answer(session: &RunSession, line: usize, number: usi
         }
     }
 
-    (what_if.open_at, what_if.passed) = (Some(forked_at), 0);
+    what_if.open_at = Some(Opening { moment: forked_at, ..Opening::default() });
     what_if.lines.extend(ending(spec, runner.checker.violations()));
     Ok(print(&what_if, spec))
 }

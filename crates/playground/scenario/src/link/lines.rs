@@ -5,7 +5,8 @@ use super::coder::Coder;
 use super::contexts::*;
 use super::{DecodeResult, Invalid, prose::TextKind};
 use crate::{
-    Answer, Invitation, Line, LookAt, Moment, Panel, Scenario, as_caption, has_values, limits, words_of,
+    Answer, Invitation, Line, LookAt, Moment, Opening, Panel, Scenario, as_caption, has_values, limits,
+    words_of,
 };
 use protocol::{ProtocolSpec, RuleSet, Time};
 use sim::{Action, Config, Filter};
@@ -44,6 +45,8 @@ const TWIN: u8 = 22;
 const NAME: u8 = 23;
 /// The tag of [`Line::Replay`], which was added after the pseudo-lines.
 const REPLAY: u8 = 24;
+/// A pseudo-line which says that the run opens in its second ending.
+const IN_ENDING: u8 = 25;
 
 impl Coder<'_> {
     /// Encodes all lines. A click is saved as an `at` line followed by an action, so that pair shares one
@@ -52,7 +55,7 @@ impl Coder<'_> {
         let Scenario { lines, left, beside, .. } = scenario;
         // The story position and the compared protocols are stored as pseudo-lines, because the frozen format
         // has no room for new fields at the end.
-        let passed = if scenario.open_at.is_some() { scenario.passed } else { 0 };
+        let Opening { passed, in_ending, .. } = scenario.open_at.unwrap_or_default();
         let is_click = |i: usize| {
             let pair = (lines.get(i), lines.get(i + 1));
             *left != Some(i + 1) && matches!(pair, (Some(Line::At(_)), Some(Line::Act { .. })))
@@ -62,6 +65,7 @@ impl Coder<'_> {
         let Config { presets, members, liar, .. } = &scenario.config;
         let pseudo_lines = usize::from(left.is_some())
             + usize::from(passed > 0)
+            + usize::from(in_ending)
             + usize::from(!beside.is_empty())
             + presets.len()
             + scenario.names.len()
@@ -99,6 +103,9 @@ impl Coder<'_> {
         if passed > 0 {
             self.line_tag(READ);
             self.number(PASSED, u64::from(passed));
+        }
+        if in_ending {
+            self.line_tag(IN_ENDING);
         }
 
         if !beside.is_empty() {
@@ -165,8 +172,10 @@ impl Coder<'_> {
                 NAME => scenario.names.push(self.take_text(TextKind::Name)?),
                 READ => {
                     let passed = u16::try_from(self.number(PASSED, 0));
-                    scenario.passed = passed.map_err(|_| Invalid("story position out of range"))?;
+                    scenario.open_at.get_or_insert_default().passed =
+                        passed.map_err(|_| Invalid("story position out of range"))?;
                 }
+                IN_ENDING => scenario.open_at.get_or_insert_default().in_ending = true,
                 WITH => {
                     for _ in 0..self.number(COMPARED, 0).min(limits::COMPARED_PROTOCOLS as u64 + 1) {
                         let key = self.take_protocol()?;

@@ -10,7 +10,7 @@ use super::specs::ProtocolSpecs;
 use super::suggest;
 use super::suggest::unknown;
 use super::vocabulary::{SETTINGS, canonical, is_supported, keywords};
-use crate::{Scenario, limits};
+use crate::{Opening, Scenario, limits};
 use protocol::{ENGINE, NodeId, NodeSet, OptionInfo, OptionKind, ProtocolSpec};
 use sim::{Addr, Config, Disk, Link, Place, Target};
 
@@ -77,7 +77,6 @@ pub(super) fn read(
         compared: Vec::new(),
         names: Vec::new(),
         open_at: None,
-        passed: 0,
         presets: Presets::default(),
         options: Vec::new(),
     };
@@ -88,7 +87,7 @@ pub(super) fn read(
         lines.diagnostics.contradiction(*error);
     }
 
-    let Header { mut config, title, compared, names, open_at, passed, presets, .. } = header;
+    let Header { mut config, title, compared, names, open_at, presets, .. } = header;
     match presets.validated(config.servers, config.members, spec) {
         Ok(validated) => config.presets = validated,
         Err(error) => lines.diagnostics.contradiction(*error),
@@ -102,7 +101,6 @@ pub(super) fn read(
         config,
         lines: Vec::new(),
         open_at,
-        passed,
         left: None,
         rival: None,
     };
@@ -172,8 +170,7 @@ pub(super) struct Header<'a> {
     title: String,
     compared: Vec<String>,
     names: Vec<String>,
-    open_at: Option<crate::Moment>,
-    passed: u16,
+    open_at: Option<Opening>,
     presets: Presets<'a>,
     /// The index of each option that was set, and the line that set it.
     pub(super) options: Vec<(usize, Cursor<'a>)>,
@@ -244,7 +241,7 @@ impl<'a> Header<'a> {
             "auto-retry" => self.config.auto_retry = parser.on_or_off()?,
             "title" => self.title = parser.quoted("the title", limits::CAPTION)?,
             "names" => self.names = super::names::read(&mut parser.cursor)?,
-            "open" => self.open(&mut parser)?,
+            "open" => self.open_at = Some(parser.opening()?),
             "option" => {
                 let (index, value) = parser.option()?;
                 setting = format!("option {}", self.spec.options[index].key);
@@ -274,17 +271,6 @@ impl<'a> Header<'a> {
             return Err(line.error(at, format!("duplicate `{setting}` line"), ""));
         }
         self.seen.push(setting);
-        Ok(())
-    }
-
-    /// Parses the rest of an `open` line.
-    fn open(&mut self, parser: &mut Parser<'_>) -> ParseResult<()> {
-        parser.keyword("at")?;
-        self.open_at = Some(parser.moment()?);
-        if parser.cursor.eat_word("past") {
-            let passed = parser.number("a number of stops", 1, u64::from(u16::MAX))?;
-            self.passed = u16::try_from(passed).unwrap_or(u16::MAX);
-        }
         Ok(())
     }
 
@@ -382,6 +368,23 @@ fn saturating_u8(number: u64) -> u8 {
 }
 
 impl Parser<'_> {
+    /// Parses the rest of an `open` line.
+    fn opening(&mut self) -> ParseResult<Opening> {
+        self.keyword("at")?;
+        let mut opening = Opening { moment: self.moment()?, ..Opening::default() };
+
+        if self.cursor.eat_word("past") {
+            let passed = self.number("a number of stops", 1, u64::from(u16::MAX))?;
+            opening.passed = u16::try_from(passed).unwrap_or(u16::MAX);
+        }
+        if self.cursor.eat_word("in") {
+            self.keyword("second")?;
+            self.keyword("ending")?;
+            opening.in_ending = true;
+        }
+        Ok(opening)
+    }
+
     /// Consumes a required keyword.
     pub(super) fn keyword(&mut self, word: &str) -> ParseResult<()> {
         self.cursor.eat_word(word).ok_or_else(|| self.cursor.unexpected(&format!("`{word}`")))

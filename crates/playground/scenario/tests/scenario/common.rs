@@ -584,8 +584,11 @@ fn runs() -> impl Strategy<Value = Scenario> {
                 in_order(left_out(lines, config.off))
             },
             config,
-            open_at: open.map(|(at, n, _)| Moment { at: Time(at), n }),
-            passed: open.map_or(0, |(_, _, passed)| passed),
+            open_at: open.map(|(at, n, passed)| scenario::Opening {
+                moment: Moment { at: Time(at), n },
+                passed,
+                in_ending: at % 2 == 1,
+            }),
             rival: None,
         },
     )

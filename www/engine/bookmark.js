@@ -1,0 +1,37 @@
+// The user's exact place in a run, and the way back to it. A time isn't enough: several events can share it, a story
+// may wait there more than once, and each of a story's two endings has its own clock.
+
+/** @import { Frame } from "./types" */
+/** @import { Call } from "./worker-host.js" */
+
+/**
+ * `line` is the story's current line, and `pause` is the line at which it's waiting. A bookmark without either is at
+ * the first pause of its moment. History entries store bookmarks, so the fields mustn't be renamed.
+ * @typedef {{ at: number, position: number, inEnding?: boolean, line?: number, pause?: number }} Bookmark
+ */
+
+/** A position after every event, for a bookmark that only its time decides. */
+export const LAST_POSITION = 2 ** 32 - 1;
+
+/**
+ * @param {Pick<Frame, "at" | "position" | "inEnding" | "line" | "pause">} frame
+ * @returns {Bookmark}
+ */
+export function bookmarkOf({ at, position, inEnding, line, pause }) {
+  return { at, position, inEnding, line, pause: pause?.line };
+}
+
+/**
+ * Returns the arguments with which the engine's `seekBookmark` goes to a bookmark.
+ * @param {Bookmark} bookmark
+ * @returns {Parameters<import("./types").Run["seekBookmark"]>}
+ */
+export function seekArguments({ at, position, inEnding = false, line = -1, pause }) {
+  return [at, position, pause ?? line + 1, inEnding];
+}
+
+/**
+ * @param {Bookmark} bookmark
+ * @returns {Call}
+ */
+export const seekCall = (bookmark) => ["seekBookmark", seekArguments(bookmark)];
