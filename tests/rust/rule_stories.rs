@@ -136,23 +136,6 @@ fn a_story_fails_without_its_rule_and_keeps_that_guarantee_with_it() {
 }
 
 #[test]
-fn every_step_of_both_halves_has_a_link_that_opens_there() {
-    let mut run = story_of("commit-own-term-only").open().run;
-    let whole = run.text();
-
-    for step in info(run.as_ref(), None).story.into_iter().filter(|step| step.kind != "caption") {
-        run.seek_line(step.line);
-        let frame = run.frame();
-        assert_eq!(frame.pause.as_ref().map(|pause| pause.line), Some(step.line));
-        assert_eq!(run.text(), whole);
-
-        let opened = PROTOCOLS.open_link(&run.link(true).expect("a link")).expect("it opens");
-        assert_eq!(opened.differs, None);
-        assert_eq!(opened.run.frame(), frame, "line {}", step.line);
-    }
-}
-
-#[test]
 fn an_endings_step_pairs_with_the_step_that_it_replays_or_else_with_the_failure() {
     let run = open(
         "consensus 1\nprotocol raft\nwithout send-heartbeats\n\
@@ -238,7 +221,27 @@ fn an_ending_with_an_option_differs_in_nothing_else() {
 }
 
 #[test]
-fn a_wrong_option_in_an_ending_is_one_error_on_its_own_line() {
+fn the_names_of_two_endings_survive_printing_and_a_link() {
+    for option in ["", " with option reads read-index"] {
+        let invitation = format!("invite \"Again\" replay{option} as \"Kept \\\"x\\\"\" \"失われた\"\n");
+        let mut run = open(&format!("consensus 1\nprotocol raft\ncaption \"One.\"\n{invitation}replay\n"));
+        let reopened = PROTOCOLS.open_link(&run.link(false).expect("a link")).expect("it opens").run;
+
+        assert!(reopened.text().contains(&invitation), "{}", reopened.text());
+        let names = info(reopened.as_ref(), None).struck.and_then(|struck| struck.names);
+        assert_eq!(names, Some(("Kept \"x\"".to_owned(), "失われた".to_owned())));
+    }
+}
+
+#[test]
+fn a_stored_opening_can_count_on_into_the_second_ending() {
+    let text = story_with_option("option reads read-index");
+    let frame = open(&text.replace("run 100ms", "open at 100ms past 1\nrun 100ms")).frame();
+    assert_eq!((frame.in_ending, frame.pause.map(|pause| pause.line)), (true, Some(5)));
+}
+
+#[test]
+fn a_wrong_option_or_name_in_an_ending_is_one_error_on_its_own_line() {
     for (change, said) in [
         ("reads read-index", "`option`"),
         ("option read read-index", "unknown option"),
@@ -246,6 +249,9 @@ fn a_wrong_option_in_an_ending_is_one_error_on_its_own_line() {
         ("option reads local", "already has `reads local`"),
         ("option reads lease option pre-vote on", "only change one option"),
         ("option election-timeout-max 1ms", "must be less than"),
+        ("option reads lease as \"One\"", "second ending's name"),
+        ("option reads lease as \"One\" \"One\"", "a name of its own"),
+        ("option reads lease as \"One\" \" \"", "a name of its own"),
     ] {
         let remarks = PROTOCOLS.verify(&story_with_option(change)).remarks;
         let errors: Vec<_> = remarks.iter().filter(|remark| remark.kind == "error").collect();

@@ -57,7 +57,9 @@ pub use eval::{EvalError, Missing, World, eval, holds};
 pub use expr::{ClientField, Comparison, Counter, Expr, Fate, Field, Literal, OUTCOMES, Part};
 pub use monitor::Monitor;
 pub use report::report;
-pub use scenario::{Answer, Invitation, Line, LookAt, Moment, Opening, OptionValue, Panel, Scenario};
+pub use scenario::{
+    Answer, Endings, Invitation, Line, LookAt, Moment, Opening, OptionValue, Panel, Scenario,
+};
 pub use text::{
     Mangling, Offer, ProtocolSpecs, Reading, ScriptSize, Source, TextError, TextPlace, did_you_mean,
     is_in_word, is_refused, mangling, offers, parse, parse_action, parse_caption, parse_condition,

@@ -20,7 +20,7 @@ pub const LINK: usize = 32 * 1024;
 pub const UNPACKED: usize = 1024 * 1024;
 /// The maximum length of a title, caption, question, answer, goal or invitation, in characters.
 pub const CAPTION: usize = 500;
-/// The maximum length of a label in `look group`, in characters.
+/// The maximum length of a label in `look group` or of an ending's name, in characters.
 pub const GROUP: usize = 40;
 /// The maximum length of the name that a server has on screen, in characters. It has to fit in the server's circle.
 pub const SERVER_NAME: usize = 12;

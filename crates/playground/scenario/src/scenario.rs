@@ -117,6 +117,12 @@ impl Line {
         matches!(self, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. } | Line::Invite { .. })
     }
 
+    /// Returns true for a line that acts or lets time pass.
+    pub fn advances_run(&self) -> bool {
+        let acts = matches!(self, Line::Act { .. } | Line::Invite { what: Invitation::Act(_), .. });
+        acts || matches!(self, Line::Run(_) | Line::At(_) | Line::Until { .. } | Line::DeliverAll)
+    }
+
     /// Returns true for a question or expectation that names a protocol, and so needs a comparison to check.
     pub fn names_a_protocol(&self) -> bool {
         match self {
@@ -141,10 +147,10 @@ impl Scenario {
         self.lines.iter().position(|line| matches!(line, Line::Invite { what: Invitation::Restore(_), .. }))
     }
 
-    /// Returns the option that the story's restored ending changes, if it changes one.
-    pub fn ending_option(&self) -> Option<OptionValue> {
-        match self.lines[self.restores_at()?] {
-            Line::Invite { what: Invitation::Restore(option), .. } => option,
+    /// Returns what sets the story's two endings apart, if it has two.
+    pub fn endings(&self) -> Option<&Endings> {
+        match &self.lines[self.restores_at()?] {
+            Line::Invite { what: Invitation::Restore(endings), .. } => Some(endings),
             _ => None,
         }
     }
@@ -164,9 +170,17 @@ pub enum Invitation {
     Back,
     /// Replays the same schedule without a rule, as a separate run.
     Without(RuleId),
-    /// Starts the run again, either with one option changed or else with every rule at its default. The remaining
-    /// lines are that run's script.
-    Restore(Option<OptionValue>),
+    /// Starts the run again. The remaining lines are that run's script.
+    Restore(Endings),
+}
+
+/// What sets a story's two endings apart.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Endings {
+    /// The one option that the second ending changes. Without one, it has every rule at its default.
+    pub option: Option<OptionValue>,
+    /// The author's headings for the first ending and for the second.
+    pub names: Option<(String, String)>,
 }
 
 /// A value for one of a protocol's options.

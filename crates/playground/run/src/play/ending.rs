@@ -60,7 +60,7 @@ impl Runs {
 
         // The schedule keeps its timing as a whole, before the ending's own lines are put between its parts.
         let mut restored = Scenario { open_at: None, lines: Vec::new(), ..whole.clone() };
-        match whole.ending_option() {
+        match whole.endings().and_then(|endings| endings.option) {
             Some(OptionValue { index, value }) => restored.config.options[index] = value,
             None => (restored.config.off, restored.config.extra) = (RuleSet::default(), RuleSet::default()),
         }

@@ -245,11 +245,7 @@ impl ScriptRunner {
             return;
         }
 
-        let continues_run = |line: &Line| {
-            let act = matches!(line, Line::Act { .. } | Line::Invite { what: Invitation::Act(_), .. });
-            act || matches!(line, Line::Run(_) | Line::At(_) | Line::Until { .. } | Line::DeliverAll)
-        };
-        let is_over = !scenario.lines.iter().skip(self.line + 1).any(continues_run);
+        let is_over = !scenario.lines.iter().skip(self.line + 1).any(Line::advances_run);
 
         self.checker.resume_searches(&mut self.check_budget[usize::from(is_over)]);
         self.feed_monitor();

@@ -5,8 +5,8 @@ use super::coder::Coder;
 use super::contexts::*;
 use super::{DecodeResult, Invalid, prose::TextKind};
 use crate::{
-    Answer, Invitation, Line, LookAt, Moment, Opening, Panel, Scenario, as_caption, has_values, limits,
-    words_of,
+    Answer, Endings, Invitation, Line, LookAt, Moment, Opening, Panel, Scenario, as_caption, has_values,
+    limits, words_of,
 };
 use protocol::{ProtocolSpec, RuleSet, Time};
 use sim::{Action, Config, Filter};
@@ -325,12 +325,15 @@ impl Coder<'_> {
                 self.choice(INVITATION, 64, 2);
                 self.number(RULE, u64::from(rule.0));
             }
-            Invitation::Restore(None) => {
-                self.choice(INVITATION, 64, 3);
-            }
-            Invitation::Restore(Some(option)) => {
-                self.choice(INVITATION, 64, 4);
-                self.put_option(*option);
+            Invitation::Restore(Endings { option, names }) => {
+                self.choice(INVITATION, 64, 3 + u8::from(option.is_some()) + 2 * u8::from(names.is_some()));
+                if let Some(option) = option {
+                    self.put_option(*option);
+                }
+                if let Some((first, second)) = names {
+                    self.put_text(TextKind::Words, first);
+                    self.put_text(TextKind::Words, second);
+                }
             }
         }
     }
@@ -340,8 +343,17 @@ impl Coder<'_> {
             0 => Invitation::Act(self.take_action()?),
             1 => Invitation::Back,
             2 => Invitation::Without(self.take_rule(spec)?),
-            3 => Invitation::Restore(None),
-            4 => Invitation::Restore(Some(self.take_option(spec)?)),
+            tag @ 3..=6 => {
+                let mut endings = Endings::default();
+                if matches!(tag, 4 | 6) {
+                    endings.option = Some(self.take_option(spec)?);
+                }
+                if matches!(tag, 5 | 6) {
+                    endings.names =
+                        Some((self.take_text(TextKind::Words)?, self.take_text(TextKind::Words)?));
+                }
+                Invitation::Restore(endings)
+            }
             _ => return Err(Invalid("unknown invitation")),
         })
     }

@@ -1,9 +1,10 @@
 //! Parses and checks the lines that give a story a restored ending.
 
+use super::cursor::Cursor;
 use super::error::ParseResult;
 use super::parser::Parser;
 use super::timing::contradiction;
-use crate::{Invitation, Line, OptionValue};
+use crate::{Endings, Invitation, Line, OptionValue, limits};
 use protocol::ProtocolSpec;
 use sim::Config;
 
@@ -12,30 +13,62 @@ type Mistake = (String, &'static str);
 
 /// What the lines so far say about a restored ending.
 #[derive(Default)]
-pub(super) struct Ending {
+pub(super) struct Ending<'a> {
     /// The number of captions before the ending.
     steps: usize,
     /// Once the ending has begun, the last step that it has replayed.
     replayed: Option<usize>,
+    /// The invitation's line, unless the ending has a line that couldn't be read.
+    invitation: Option<Cursor<'a>>,
+    /// True once the ending has a line that acts, lets time pass or replays.
+    has_events: bool,
+    has_caption: bool,
 }
 
-impl Ending {
+impl<'a> Ending<'a> {
     /// Starts the ending. An invitation with a mistake does so too, or each later `replay` would be reported.
     pub(super) fn begin(&mut self) {
         self.replayed.get_or_insert(0);
+    }
+
+    /// Notes a line with a mistake. It may be the one that the ending seems to lack, so that isn't reported too.
+    pub(super) fn skip_line(&mut self) {
+        self.invitation = None;
+    }
+
+    /// Warns about an ending that has nothing to show. Such stories have been stored, so they still open.
+    pub(super) fn finish(self) {
+        let Some(mut line) = self.invitation else { return };
+        let at = line.here();
+        if !self.has_events {
+            line.warn(
+                at,
+                "nothing happens in the second ending".into(),
+                "a `replay` line or an action below",
+            );
+        } else if !self.has_caption {
+            line.warn(at, "the second ending doesn't have a step".into(), "a `caption` below");
+        }
     }
 
     /// Takes the next line of a story whose first run has these settings.
     pub(super) fn follow(
         &mut self,
         line: &Line,
+        written: Cursor<'a>,
         config: &Config,
         spec: &ProtocolSpec,
     ) -> Result<(), Mistake> {
+        if self.replayed.is_some() {
+            self.has_caption |= matches!(line, Line::Caption(_));
+            self.has_events |= line.advances_run() || matches!(line, Line::Replay(_));
+        }
+
         match (line, self.replayed) {
             (Line::Caption(_), None) => self.steps += 1,
-            (Line::Invite { what: Invitation::Restore(option), .. }, None) => {
+            (Line::Invite { what: Invitation::Restore(Endings { option, .. }), .. }, None) => {
                 self.begin();
+                self.invitation = Some(written);
                 option.map_or(Ok(()), |option| check_option(option, config, spec))?;
             }
             (Line::Invite { what: Invitation::Restore(_), .. }, Some(_)) => {
@@ -78,8 +111,15 @@ fn check_option(option: OptionValue, first: &Config, spec: &ProtocolSpec) -> Res
 }
 
 impl Parser<'_> {
-    /// Parses the optional `with option KEY VALUE` of an invitation to replay.
-    pub(super) fn ending_option(&mut self) -> ParseResult<Option<OptionValue>> {
+    /// Parses the rest of an invitation to replay.
+    pub(super) fn endings(&mut self) -> ParseResult<Endings> {
+        let option = self.ending_option()?;
+        let names = self.ending_names()?;
+        Ok(Endings { option, names })
+    }
+
+    /// Parses an optional `with option KEY VALUE`.
+    fn ending_option(&mut self) -> ParseResult<Option<OptionValue>> {
         self.cursor.offer([("with", "changes one option instead of restoring the rules")]);
         if !self.cursor.eat_word("with") {
             return Ok(None);
@@ -90,7 +130,7 @@ impl Parser<'_> {
         let (index, value) = self.option()?;
 
         let at = self.cursor.here();
-        if !self.cursor.at_end() {
+        if !self.cursor.at_end() && self.cursor.peek_word() != Some("as") {
             return Err(self.cursor.error(
                 at,
                 "an ending can only change one option".into(),
@@ -98,5 +138,21 @@ impl Parser<'_> {
             ));
         }
         Ok(Some(OptionValue { index, value }))
+    }
+
+    /// Parses an optional `as "FIRST" "SECOND"`.
+    fn ending_names(&mut self) -> ParseResult<Option<(String, String)>> {
+        self.cursor.offer([("as", "names the two endings")]);
+        if !self.cursor.eat_word("as") {
+            return Ok(None);
+        }
+
+        let at = self.cursor.here();
+        let first = self.quoted("the first ending's name", limits::GROUP)?;
+        let second = self.quoted("the second ending's name", limits::GROUP)?;
+        if first.trim().is_empty() || second.trim().is_empty() || first == second {
+            return Err(self.cursor.error(at, "each ending needs a name of its own".into(), ""));
+        }
+        Ok(Some((first, second)))
     }
 }
