@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { at } from "../../scripts/tools.mjs";
-import { Run } from "./engines.js";
+import { Author, Run } from "./engines.js";
 
 const scenario = (lines) => `consensus 1\nprotocol raft\n${lines.replaceAll(" / ", "\n")}\n`;
 const WHO = 'ask "Who?" / answer "n1" if leader == n1 / answer "n3" if leader == n3';
@@ -33,9 +33,16 @@ test.each([
   [`compare zab / ${LED} / look entry 9 / stop`, "4: this highlights nothing"],
   [`compare zab / ${LED} / look last-crashed / stop`, "4: this matches nothing"],
   [`compare zab / ${LED} / goal "Go" until leaders == 0 within 1 move`, "4: a comparison can't show"],
-  [`compare zab / ${LED} / invite "Again" replay / replay`, "4: a comparison can't play"],
-])("%j has one mistake", (lines, mistake) => {
-  expect(reported(scenario(lines)).map((one) => one.slice(0, mistake.length))).toEqual([mistake]);
+  [`compare zab / ${LED} / invite "Again" replay / replay / caption "Again"`, "4: a comparison can't play"],
+  [`${LED} / invite "Again" replay`, "3: nothing happens in the second ending"],
+  [`${LED} / invite "Again" replay / caption "Again" / stop`, "3: nothing happens in the second ending"],
+  [`${LED} / invite "Again" replay / replay / stop`, "3: the second ending doesn't have a step"],
+])("%j has one mistake, on which `verify` fails too", (lines, mistake) => {
+  const text = scenario(lines);
+  expect(reported(text).map((one) => one.slice(0, mistake.length))).toEqual([mistake]);
+
+  const failures = Author.verify(text).remarks.filter(({ kind }) => kind === "failure");
+  expect([...new Set(failures.map(({ line }) => line - 2))]).toEqual([Number.parseInt(mistake, 10)]);
 });
 
 test.each([
@@ -43,6 +50,8 @@ test.each([
   ["another hint", 'run 1s / caption "n1 leads" / stop'],
   ["an interrupted question", `${WHO} / leave / at 100ms / crash n1 / caption "Mine"`],
   ["a question that the final `run` settles", `${WHO} / crash n2 / run 2s`],
+  ["a second ending with actions of its own", `${LED} / invite "Again" replay / crash n1 / caption "Down"`],
+  ["a second ending that only waits", `${LED} / invite "Again" replay / run 1s / caption "Later"`],
   ["an interrupted highlight", 'caption "Soon" / look leader / leave / crash n1'],
   ["a highlight of what the step leads to", 'caption "Soon" / look leader / run 1s / stop'],
   ["a highlight of a message that has arrived", `${LED} / look message RequestVote *->* / stop`],
@@ -53,11 +62,17 @@ test.each([
   ],
 ])("%s isn't reported", (_, lines) => {
   expect(reported(scenario(lines))).toEqual([]);
+  expect(Author.verify(scenario(lines)).remarks.filter(({ kind }) => kind !== "hint")).toEqual([]);
 });
 
 test("only the names that no server gets are an error", () => {
   const kinds = ["names A B C D", "names A B"].map((names) => Run.failedLines(scenario(names))[0].kind);
-  expect(kinds).toEqual(["error", "hint"]);
+  expect(kinds).toEqual(["error", "failure"]);
+});
+
+test("a scenario that doesn't open lists all its errors, and none that only follow from another", () => {
+  const errors = `servrs 5 / crsh leader / run 2 s / caption "One" / invite "Again" replay / repaly`;
+  expect(() => Run.fromText(scenario(errors))).toThrow(/^line 3,.*\nline 4,.*\nline 5,.*\nline 8,.*$/);
 });
 
 test("a story's restored ending is checked, but its violation needs no `expect`", () => {

@@ -11,7 +11,7 @@ const last = stepsOf(Run.fromText(text).info()).length;
 test.each([
   ["rules/raft/up-to-date-log", { text }],
   ["rules/raft/up-to-date-log/3).", { text, step: 3 }],
-  ["rules/raft/up-to-date-log/99", { text, step: last }],
+  ["rules/raft/up-to-date-log/99", { text, step: 99 }],
   ["rules/raft/up-to-date-log/answer", { text, step: last }],
   ["rules/multi-paxos", { text: openingRun("multi-paxos") }],
 ])("%s means the same in a figure and in a command", async (link, expected) => {

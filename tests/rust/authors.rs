@@ -462,15 +462,15 @@ fn conditions_accept_the_role_names_shown_on_the_page() {
 }
 
 #[test]
-fn names_that_do_not_fit_the_servers_only_get_a_hint() {
+fn names_that_do_not_fit_the_servers_are_a_failure() {
     let remarks = |names: &str| verified(&format!("consensus 1\nprotocol raft\nnames {names}\n")).concat();
     assert_eq!(
         ["A, B and C", "A to E", "S1", "X to Z"].map(remarks),
         [
             "",
-            "3 hint: there are more names than servers, so no server is called `D` or `E`",
-            "3 hint: this only names 1 of the 3 servers; list them all, or write a range such as `S1 to S3`",
-            "3 hint: this isn't a range like `S1 to S3` or `A to C`, so a server is called `to`",
+            "3 failure: there are more names than servers, so no server is called `D` or `E`",
+            "3 failure: this only names 1 of the 3 servers; list them all, or write a range such as `S1 to S3`",
+            "3 failure: this isn't a range like `S1 to S3` or `A to C`, so a server is called `to`",
         ]
     );
 }

@@ -17,5 +17,5 @@ export function resolveRuleLink(fragment, { recordedStory, openingRun }) {
   if (!step) return { text };
 
   const last = text.match(/^caption /gm)?.length ?? 1;
-  return { text, step: step === "answer" ? last : Math.max(1, Math.min(Number(step), last)) };
+  return { text, step: step === "answer" ? last : Number(step) };
 }

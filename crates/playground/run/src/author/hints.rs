@@ -15,7 +15,7 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
     let named: Vec<&str> =
         written.iter().filter(|line| !is_caption(line)).flat_map(|line| servers(line, false)).collect();
 
-    let mut remarks = Vec::from_iter(names_hint(&text, &source.scenario));
+    let mut remarks = Vec::new();
     for (number, (line, place)) in lines.iter().zip(&source.places).enumerate() {
         // Consecutive captions share the `expect` that follows the last one.
         let is_check = |line: Option<&Line>| matches!(line, Some(Line::Expect(_) | Line::ExpectViolation(_)));
@@ -47,15 +47,15 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
     remarks
 }
 
-/// Returns a hint if the `names` line doesn't have one name for each server.
-pub(super) fn names_hint(text: &str, Scenario { names, config, .. }: &Scenario) -> Option<Remark> {
+/// Returns a failure if the `names` line doesn't have one name for each server.
+pub(super) fn wrong_names(text: &str, Scenario { names, config, .. }: &Scenario) -> Option<Remark> {
     let text = scenario::with_line_feeds(text);
     let (line, _) = (1..).zip(text.lines()).find(|(_, line)| line.trim_start().starts_with("names"))?;
     let servers = usize::from(config.servers);
     // A liar's second copy needs no name of its own.
     let needed = servers - usize::from(config.liar.is_some());
 
-    let hint = match &names[..] {
+    let message = match &names[..] {
         [_, to, _] if to == "to" => {
             "this isn't a range like `S1 to S3` or `A to C`, so a server is called `to`".to_owned()
         }
@@ -71,7 +71,7 @@ pub(super) fn names_hint(text: &str, Scenario { names, config, .. }: &Scenario) 
         ),
         _ => return None,
     };
-    Some(Remark::at(Some(&TextPlace { line, column: 1 }), "hint", hint))
+    Some(Remark::at(Some(&TextPlace { line, column: 1 }), "failure", message))
 }
 
 /// Returns the user-visible text of any line other than a caption.

@@ -78,6 +78,7 @@ impl Protocols {
         let mut remarks = Remark::all(&mistakes, source.is_ok());
         let Ok(source) = source else { return Checked { remarks, lines: Vec::new() } };
 
+        remarks.extend(hints::wrong_names(text, &source.scenario));
         remarks.extend(hints::hints(text, &source));
         Checked { remarks, lines: source.places.iter().map(|place| place.line).collect() }
     }

@@ -2,7 +2,7 @@
 //!
 //! It reports what would keep an author's words or highlights from being shown as written. A story may well show a
 //! violation without expecting it, and a user who leaves a story may leave its step unfinished, so neither is the
-//! author's mistake.
+//! author's mistake. [`Protocols::verify`] fails on everything that is reported here.
 
 use crate::author::{Remark, hints, verify};
 use crate::compare::ComparisonSession;
@@ -26,16 +26,10 @@ impl Protocols {
         let mut remarks = Remark::all(&mistakes, true);
 
         let Scenario { names, config, .. } = &source.scenario;
-        let kind = if names.len() > usize::from(config.servers) { "error" } else { "hint" };
-        remarks.extend(hints::names_hint(text, &source.scenario).map(|hint| Remark { kind, ..hint }));
-
-        for Source { scenario, places, .. } in source.rival().into_iter().chain([source]) {
-            for (line, message) in self.script_failures(&scenario) {
-                if !is_interrupted(&scenario, line) {
-                    remarks.push(Remark::at(places.get(line), "failure", message));
-                }
-            }
-        }
+        let kind = if names.len() > usize::from(config.servers) { "error" } else { "failure" };
+        remarks.extend(hints::wrong_names(text, &source.scenario).map(|remark| Remark { kind, ..remark }));
+        remarks.extend(self.mistakes_in(&source, Protocols::script_failures));
+        remarks.extend(self.mistakes_in(&source, Protocols::unshown_lines));
 
         protocol::sort_by_key(&mut remarks, |remark| remark.line);
         remarks.dedup_by_key(|remark| remark.line);
@@ -53,8 +47,25 @@ impl Protocols {
         }
     }
 
-    /// Plays a script, with its restored ending and its comparison.
-    fn script_failures(&self, whole: &Scenario) -> Vec<Mistake> {
+    /// Returns the mistakes that `find` finds in a scenario and in its rival.
+    pub(super) fn mistakes_in(
+        &self,
+        source: &Source,
+        find: fn(&Protocols, &Scenario) -> Vec<Mistake>,
+    ) -> Vec<Remark> {
+        let mut remarks = Vec::new();
+        for Source { scenario, places, .. } in source.rival().iter().chain([source]) {
+            for (line, message) in find(self, scenario) {
+                if !is_interrupted(scenario, line) {
+                    remarks.push(Remark::at(places.get(line), "failure", message));
+                }
+            }
+        }
+        remarks
+    }
+
+    /// Starts a run of as much of a script as its story depends on.
+    fn story_run(&self, whole: &Scenario) -> Option<RunSession> {
         let mut scenario = Scenario { open_at: None, left: None, rival: None, ..whole.clone() };
         // A final `run` may take long to simulate, and only a question or a highlight in the last step depends on it.
         let mut last_step = whole.lines.iter().rev().take_while(|line| !matches!(line, Line::Caption(_)));
@@ -62,9 +73,14 @@ impl Protocols {
             while scenario.lines.pop_if(|line| matches!(line, Line::Run(_) | Line::Stop)).is_some() {}
         }
 
-        let Ok(cluster) = self.boot(&scenario) else { return Vec::new() };
-        let mut run = RunSession::new(cluster, scenario.clone());
+        let mut run = RunSession::new(self.boot(&scenario).ok()?, scenario);
         run.split_off_ending();
+        Some(run)
+    }
+
+    /// Plays a script with its restored ending, and returns the lines that fail.
+    fn script_failures(&self, whole: &Scenario) -> Vec<Mistake> {
+        let Some(mut run) = self.story_run(whole) else { return Vec::new() };
 
         let mut failed = Vec::new();
         if verify::play_ending(&mut run).is_some() {
@@ -73,9 +89,18 @@ impl Protocols {
         }
         Run::ahead_to_script_end(&mut run);
         failed.extend(verify::failures(&run));
+        failed
+    }
 
+    /// Returns the lines that can't be shown as written: highlights that match nothing, and lines that fail in a
+    /// comparison or are left out of it.
+    pub(super) fn unshown_lines(&self, whole: &Scenario) -> Vec<Mistake> {
+        let has_looks = whole.lines.iter().any(|line| matches!(line, Line::Look(_)));
+        let run = if has_looks { self.story_run(whole) } else { None };
+        let (mut empty_looks, mut longest) = run.map_or_default(visit_steps);
+
+        let mut failed = Vec::new();
         let has_story = whole.lines.iter().any(Line::is_in_story) || whole.compares();
-        let (mut empty_looks, mut longest) = visit_steps(&mut run, &scenario);
         if has_story && let Ok(mut comparison) = ComparisonSession::of(self, whole.clone()) {
             failed.extend_from_slice(comparison.failures());
             failed.extend(left_out_of_comparison(whole));
@@ -89,7 +114,7 @@ impl Protocols {
 }
 
 /// Returns true if the user left the story before this question was settled, or before this highlight was shown.
-fn is_interrupted(Scenario { lines, left, .. }: &Scenario, line: usize) -> bool {
+pub(super) fn is_interrupted(Scenario { lines, left, .. }: &Scenario, line: usize) -> bool {
     let Some(left) = left else { return false };
     let mut rest = lines.iter().take(*left).skip(line + 1);
     match lines.get(line) {
@@ -103,15 +128,13 @@ fn is_interrupted(Scenario { lines, left, .. }: &Scenario, line: usize) -> bool 
 
 /// Goes to each line at which a story with highlights rests. Returns the `look` lines that find nothing there, and the
 /// highest index in any log.
-fn visit_steps(run: &mut RunSession, Scenario { lines, .. }: &Scenario) -> (Vec<usize>, u64) {
+fn visit_steps(mut run: RunSession) -> (Vec<usize>, u64) {
+    let lines = run.whole().lines.clone();
     let (mut empty_looks, mut longest) = (Vec::new(), 0);
-    if !lines.iter().any(|line| matches!(line, Line::Look(_))) {
-        return (empty_looks, longest);
-    }
 
     let mut previous = 0;
     for rest in (0..lines.len()).filter(|line| waits(&lines[*line]) || line + 1 == lines.len()) {
-        Run::seek_line(run, rest);
+        Run::seek_line(&mut run, rest);
         longest = longest.max(run.frame().log.last);
 
         let context = MessageContext { runner: &run.cursor, trace: None, nodes: &[] };

@@ -1,6 +1,7 @@
 //! Runs a scenario to its end and reports every failed expectation, unexpected violation and inconclusive check, with
 //! its line.
 
+use crate::author::opening::is_interrupted;
 use crate::author::{Remark, hints, refusals};
 use crate::compare::ComparisonSession;
 use crate::open::{Opened, Protocols};
@@ -67,12 +68,21 @@ impl Protocols {
         let Reading { source, mistakes } = self.read_text(text);
         let mut remarks = Remark::all(&mistakes, source.is_ok());
         let Ok(source) = source else { return Verified::unplayed(remarks) };
+        remarks.extend(hints::wrong_names(text, &source.scenario));
         remarks.extend(hints::hints(text, &source));
+        let unshown = self.mistakes_in(&source, Protocols::unshown_lines);
 
         let (opened, mut found, answers) = match self.play_all(source) {
             Ok(played) => played,
             Err(error) => return Verified::unplayed(vec![error]),
         };
+
+        // Whatever a figure would report fails too.
+        for remark in unshown {
+            if found.iter().all(|other| other.line != remark.line || other.kind == "hint") {
+                found.push(remark);
+            }
+        }
 
         // If this engine couldn't check something, an older one can't either. Nor is a run that has reached a
         // limit played again, which would take as long for each engine.
@@ -111,13 +121,15 @@ impl Protocols {
     /// Plays one run to the end of its script. Returns it with its problems, whose messages start with `prefix`, and
     /// its right answers.
     fn play(&self, source: Source, prefix: &str) -> Result<(Opened, Vec<Remark>, Vec<RightAnswer>), Remark> {
-        let compared = source.scenario.compares().then(|| source.scenario.clone());
+        let scenario = source.scenario.clone();
         let mut opened = self.open_source(source).map_err(|error| Remark::at(None, "error", error))?;
         let run = opened.run.as_mut();
 
         let mut findings = findings_in_ending(run);
         let end = run.ahead_to_script_end();
-        findings.failed.extend(failures(run));
+        findings
+            .failed
+            .extend(failures(run).into_iter().filter(|(line, _)| !is_interrupted(&scenario, *line)));
         findings.unchecked.extend(run.unchecked());
         findings.answered.extend(run.right_answers());
         findings.refused.extend(run.refused_but_ok());
@@ -126,7 +138,7 @@ impl Protocols {
         run.seek(end);
         let hints = refusals::hints(&findings.refused, run.scenario(), run.spec());
 
-        if let Some(scenario) = compared {
+        if scenario.compares() {
             let Findings { failed, unchecked, answered, .. } = self.findings_side_by_side(scenario);
             let label = |(line, message)| (line, format!("side by side: {message}"));
             findings.failed.extend(failed.into_iter().map(label));
