@@ -8,23 +8,27 @@
 // This is a Node script rather than a `consensus` command so that it can use the page's own drawing code.
 
 import { writeFileSync } from "node:fs";
-import { buildEngines } from "./build/engine.mjs";
+import { buildEngines, loadEngine } from "./build/engine.mjs";
 import { installPackages } from "./prepare.mjs";
 import { keepOutputClean, main } from "./tools.mjs";
 
 await main(async (args) => {
   keepOutputClean();
   await installPackages();
-  const { readPicture } = await import("../www/package/cli/picture.js");
+  const { readPicture, reportMistakes } = await import("../www/package/cli/picture.js");
   const { gifOf, resolveUserPath, openRun, pngOf, sourceOf, svgOf } = await import("./picture/draw.mjs");
   const { run, file, where, appearance } = readPicture(args, resolveUserPath("."));
   await buildEngines(["engine"]);
 
   const source = sourceOf(run);
   const opened = await openRun(source);
-  if (file.endsWith(".gif")) return writeFileSync(resolveUserPath(file), await gifOf(opened, appearance));
+  if (file.endsWith(".gif")) {
+    writeFileSync(resolveUserPath(file), await gifOf(opened, appearance));
+  } else {
+    const svg = await svgOf(opened, where ?? source.step?.toString(), appearance);
+    if (!file) process.stdout.write(svg);
+    else writeFileSync(resolveUserPath(file), file.endsWith(".png") ? await pngOf(svg) : svg);
+  }
 
-  const svg = await svgOf(opened, where ?? source.step?.toString(), appearance);
-  if (!file) process.stdout.write(svg);
-  else writeFileSync(resolveUserPath(file), file.endsWith(".png") ? await pngOf(svg) : svg);
+  if ("text" in source) process.exitCode = reportMistakes((await loadEngine()).Run, run, source.text);
 });

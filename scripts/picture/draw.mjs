@@ -74,8 +74,7 @@ export async function openRun(source) {
  * @param {import("../../www/views/pictures/story.js").Appearance} appearance
  */
 export async function svgOf(run, where, appearance) {
-  const { Run } = await loadEngine();
-  return pictureOf(Run, run, where, appearance);
+  return pictureOf(await loadEngine(), run, where, appearance);
 }
 
 /**

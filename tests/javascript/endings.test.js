@@ -57,17 +57,19 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
 
 test.each([
   [WITH_OPTION, "pre-vote off: Two. pre-vote on: Two again."],
+  [story('replay with option pre-vote on as "Kept" "Lost"'), "Kept: Two. Lost: Two again."],
   [story("replay"), "First ending: Two. Second ending: Two again."],
 ])("a pair names what its endings differ in, and isn't red without a failure", async (text, name) => {
   const svg = pictureFile(pairPicture(await stepsIn(text), 3, { colours: "auto" }));
   expect(nameOf(svg)).toBe(name);
 
-  const headings = svg.match(/<text[^>]*>(?:<tspan[^>]*>)?(pre-vote off|First ending)/)[0];
+  const headings = svg.match(/<text[^>]*>(?:<tspan[^>]*>)?(pre-vote off|Kept|First ending)/)[0];
   expect(headings).not.toContain("red");
 });
 
 test("the picture command draws the pair at which a run opens or ends, unless the picture is narrow", async () => {
-  const drawn = async (run, where, appearance = {}) => nameOf(await pictureOf(Run, run, where, appearance));
+  const drawn = async (run, where, appearance = {}) =>
+    nameOf(await pictureOf({ Run }, run, where, appearance));
   const opened = () => Run.fromText(WITH_OPTION);
   expect(await drawn(opened())).toBe("pre-vote off: Two. pre-vote on: Two again.");
   expect(await drawn(opened(), "2")).toBe("Two.");

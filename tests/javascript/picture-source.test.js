@@ -3,7 +3,7 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { momentOf, openRun, sourceOf } from "../../scripts/picture/draw.mjs";
+import { momentOf, openRun, sourceOf, svgOf } from "../../scripts/picture/draw.mjs";
 import { readPicture } from "../../www/package/cli/picture.js";
 
 const TEXT = 'consensus 1\nprotocol raft\nuntil leader within 2s\ncaption "Café: élection"\nstop\n';
@@ -50,3 +50,9 @@ test.each([
     expect(frames.mock.calls.length).toBeLessThan(10);
   },
 );
+
+test("a comparison's picture has every protocol, and it can't be a diagram", async () => {
+  const open = () => openRun({ text: TEXT.replace("raft", "raft\ncompare zab") });
+  expect(await svgOf(await open(), "1", {})).toMatch(/>Raft<.*>ZAB<.*Café/s);
+  await expect(svgOf(await open(), "1", { messages: true })).rejects.toThrow("can only show one protocol");
+});

@@ -45,21 +45,23 @@ const RUST_COMMANDS = [
 const loadDrawing = () => import("./cli/picture.js");
 
 async function picture(args) {
-  const { animationOf, pictureOf, readPicture } = await loadDrawing();
+  const { animationOf, pictureOf, readPicture, reportMistakes } = await loadDrawing();
   const { run: what, file, where, appearance } = readPicture(args);
-  const { Run } = await loadEngine();
-  const run = /#|:\/\//.test(what) ? Run.fromLink(what) : await open(what);
+  const engine = await loadEngine();
+  const text = /#|:\/\//.test(what) ? null : read(what);
+  const run = text === null ? engine.Run.fromLink(what) : await open(what, text);
 
   if (file.endsWith(".gif")) {
     const rasteriser = await loadRasteriser();
-    writeFileSync(file, await animationOf(Run, run, appearance, (svg) => rasteriser.bitmap(svg)));
-    return 0;
+    writeFileSync(file, await animationOf(engine.Run, run, appearance, (svg) => rasteriser.bitmap(svg)));
+  } else {
+    const svg = await pictureOf(engine, run, where, appearance);
+    if (file) writeFileSync(file, file.endsWith(".png") ? (await loadRasteriser()).png(svg) : svg);
+    else process.stdout.write(svg);
   }
 
-  const svg = await pictureOf(Run, run, where, appearance);
-  if (file) writeFileSync(file, file.endsWith(".png") ? (await loadRasteriser()).png(svg) : svg);
-  else process.stdout.write(svg);
-  return 0;
+  // Nobody can correct a link.
+  return text === null ? 0 : reportMistakes(engine.Run, what, text);
 }
 
 /** Returns a rasteriser that has the package's fonts. */

@@ -81,6 +81,15 @@ test("the CI check in docs/author.md passes for a valid lesson and reports the f
   });
 });
 
+test("`picture` draws a scenario whose expectation is false, but fails", () => {
+  write({ "false.scenario": first.replace("term >= 2", "term >= 7") });
+  expect(consensus("picture", "false.scenario", "false.svg")).toEqual({
+    code: 1,
+    printed: expect.stringContaining("false.scenario:9:8: leader.term >= 7 does not hold"),
+  });
+  expect(readFileSync(path.join(project, "false.svg"), "utf8")).toContain("<svg");
+});
+
 test("the tarball runs without being installed, and says what it needs to draw a PNG", async () => {
   // This folder is outside the repository, whose packages would otherwise be found.
   const cwd = mkdtempSync(path.join(tmpdir(), "tarball-"));

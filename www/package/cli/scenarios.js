@@ -79,7 +79,7 @@ async function verifyOne(file, takeOver) {
 export async function link(file, takeOver, page = "") {
   const text = read(file);
   const other = takeOver(file, text);
-  const fragment = other ? await other.link() : (await open(file, text)).toLink(false);
+  const fragment = other ? await other.link() : (await open(file, text)).toOpeningLink();
   console.log(`${page.split("#")[0]}#${fragment}`);
   return 0;
 }

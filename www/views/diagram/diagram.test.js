@@ -180,7 +180,7 @@ test("each half of a story with a restored ending has its own diagram", async ()
 
 test("the picture command saves the whole diagram, with its rows as text", async () => {
   const { where, appearance } = readPicture(["run", "--diagram", "--at", "100ms"]);
-  const svg = await pictureOf(Run, played(ELECTION, 0), where, appearance);
+  const svg = await pictureOf({ Run }, played(ELECTION, 0), where, appearance);
   expect(svg).toContain("<desc>n1: candidate, term 1\nn1 to n2, n3: RequestVote term 1\n");
   expect(svg).not.toMatch(/var\(|undefined|NaN/);
 });

@@ -41,6 +41,6 @@ test("a picture has the parts that were chosen, and no number if it stands alone
 });
 
 test("the `picture` command draws a step as Share does", async () => {
-  expect(await pictureOf(Run, Run.fromText(WRITE), "2", {})).toBe(pictureFile(stepPicture(steps, 1)));
-  await expect(pictureOf(Run, Run.fromText(WRITE), "3", {})).rejects.toThrow("there are 2");
+  expect(await pictureOf({ Run }, Run.fromText(WRITE), "2", {})).toBe(pictureFile(stepPicture(steps, 1)));
+  await expect(pictureOf({ Run }, Run.fromText(WRITE), "3", {})).rejects.toThrow("there are 2");
 });

@@ -59,7 +59,7 @@ function programLink(file, text, named) {
     throwErrors(file, (await worker.call("verify", text)).remarks);
 
     const opening = ["withProgram", [program, ["fromText", [text]]]];
-    const [, run] = await worker.call(0, [opening, ["toLink", [false]]]);
+    const [, run] = await worker.call(0, [opening, ["toOpeningLink"]]);
     return encodeProgramLink({ ...program, run, passed: null });
   });
 }
