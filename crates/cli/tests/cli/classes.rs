@@ -115,6 +115,28 @@ fn assigned(list: &str, flags: &[&str]) -> Vec<(String, String)> {
 }
 
 #[test]
+fn a_variant_is_graded_on_the_engine_that_it_was_assigned_with() {
+    // From version 8, ZAB's followers take longer than this to notice a partition.
+    let puzzle = "consensus 1\nprotocol zab\nrun 1s\nsubmit c1 set x=1\nrun 300ms\n\
+                  goal \"Get a new leader.\" until leader.term == 2 within 2 moves\n\
+                  partition leader\nuntil leader.term == 2 within 400ms\n";
+    let solution = |puzzle: &str| {
+        let (_, out, err) = run_on(&["assign", "-", "Ann", "--secret", "owl", "--solutions"], puzzle);
+        out.trim().rsplit_once(',').unwrap_or_else(|| panic!("{err}")).1.to_owned()
+    };
+    let earlier = solution(&puzzle.replace("zab\n", "zab\nengine 7\n"));
+    let newest = solution(&puzzle.replace("400ms", "5s"));
+    let grade = |links: &[&str]| run_on(&[&["grade", "-", "--secret", "owl"], links].concat(), puzzle);
+
+    let (code, out, err) = grade(&[&newest, &earlier]);
+    let expected = ["✗ 1 not a variant of this puzzle", "✓ Ann own variant, 2 moves (par 2)"];
+    assert_eq!((code, rows(&out)), (1, expected.map(str::to_owned).to_vec()), "{err}");
+
+    let (code, _, err) = grade(&[&newest]);
+    assert!(code == 2 && err.contains("variants need a solution"), "{err}");
+}
+
+#[test]
 fn only_a_solution_to_the_students_own_variant_passes() {
     let links = assigned("Ann\nLee, Bob\nCy\n007\n", &["--page", "https://playground.example/"]);
     let [(_, ann), (_, bob), (untouched, _), (_, numbered)] = &links[..] else { panic!("{links:?}") };

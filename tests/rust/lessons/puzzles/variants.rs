@@ -134,19 +134,19 @@ fn a_puzzle_without_a_solution_has_no_variants() {
 fn every_frozen_solution_is_still_accepted() {
     let frozen = std::fs::read_to_string(root().join("tests/data/frozen/links/solutions.txt"))
         .expect("the file exists");
-    let tasks: Vec<(Puzzle, Assignment)> = puzzles()
-        .into_iter()
-        .map(|(case, puzzle)| (puzzle, assignment_of(&case.text, SECRET).expect("the puzzle has variants")))
-        .collect();
+    let tasks: Vec<(Puzzle, Box<dyn Run>)> =
+        puzzles().into_iter().map(|(case, puzzle)| (puzzle, case.open().run)).collect();
     let entries: Vec<(&str, &str)> = frozen.lines().filter_map(|line| line.split_once(",#")).collect();
     assert!(entries.len() >= 24, "only {} entries", entries.len());
     for (student, link) in entries {
         let mut run = open(link);
-        let is_accepted = tasks.iter().any(|(puzzle, assignment)| {
+        let is_accepted = tasks.iter().any(|(puzzle, original)| {
             let solution = if student.is_empty() {
                 puzzle.grade(run.as_mut())
             } else {
-                assignment.grade(student, run.as_mut())
+                let assignment =
+                    Assignment::on_engine(original.as_ref(), SECRET, run.scenario().config.engine);
+                assignment.map_or(Solution::Another, |assignment| assignment.grade(student, run.as_mut()))
             };
             matches!(solution, Solution::Reached(_))
         });

@@ -18,7 +18,7 @@ use super::{Puzzle, Solution};
 use crate::frame::NodeFrame;
 use crate::run::Run;
 use crate::views::Error;
-use protocol::{Digest, NodeId, Span};
+use protocol::{Digest, ENGINE, NodeId, Span};
 use scenario::{Line, print_condition};
 use sim::{Action, Target};
 
@@ -67,7 +67,17 @@ impl Assignment {
     /// # Errors
     /// Fails if the run has no goal, or if the lines after the goal don't solve it.
     pub fn of(run: &dyn Run, secret: &str) -> Result<Assignment, Error> {
-        let mut puzzle = Puzzle::of(run.scenario()).ok_or("this isn't a puzzle because it has no goal")?;
+        Assignment::on_engine(run, secret, ENGINE)
+    }
+
+    /// Prepares the puzzle as it was assigned when `engine` was the newest version. Use the engine of the
+    /// link that you are grading, because the teacher's solution may play differently on a later one.
+    ///
+    /// # Errors
+    /// Same as [`Assignment::of`].
+    pub fn on_engine(run: &dyn Run, secret: &str, engine: u16) -> Result<Assignment, Error> {
+        let puzzle = Puzzle::of(run.scenario()).ok_or("this isn't a puzzle because it has no goal")?;
+        let mut puzzle = puzzle.on_engine(engine);
         if !puzzle.is_solvable(run) {
             return Err("variants need a solution, but the lines after the goal don't reach it".to_owned());
         }
@@ -120,7 +130,7 @@ impl Assignment {
             return Err(format!("a student's name can have up to {MAX_NAME} printable characters"));
         }
 
-        let found = (0..CANDIDATES).find_map(|number| self.candidate(&self.template, student, number));
+        let found = (0..CANDIDATES).find_map(|number| self.candidate(student, number));
         let mut puzzle = found.ok_or(
             "the puzzle's solution only works with its own seed; wait with `until`, not for exact times",
         )?;
@@ -144,11 +154,10 @@ impl Assignment {
         class.into_iter().chain(named).find(is_owner)
     }
 
-    /// Grades a run as an attempt at a student's variant. Any other run gives [`Solution::Another`].
+    /// Grades a run as an attempt at a student's variant. Any other run gives [`Solution::Another`]. The
+    /// assignment must be [on the run's engine](Assignment::on_engine).
     pub fn grade(&self, student: &str, run: &mut dyn Run) -> Solution {
-        let config = &run.scenario().config;
-        let template = self.template.on_engine(config.engine);
-        let variant = self.candidate(&template, student, config.seed % CANDIDATES);
+        let variant = self.candidate(student, run.scenario().config.seed % CANDIDATES);
         variant.map_or(Solution::Another, |variant| variant.grade(run))
     }
 
@@ -165,7 +174,8 @@ impl Assignment {
     }
 
     /// Returns a student's candidate with this number, if it's acceptable.
-    fn candidate(&self, template: &Puzzle, student: &str, number: u64) -> Option<Puzzle> {
+    fn candidate(&self, student: &str, number: u64) -> Option<Puzzle> {
+        let template = &self.template;
         let hash = self.hash(student);
         let servers = template.scenario.config.servers;
         let mut renaming = Renaming::of_writes(&template.scenario, &self.writes, Choices::new(hash, 0));
