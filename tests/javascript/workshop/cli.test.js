@@ -167,7 +167,7 @@ test("each student's folder gives a program or a reason, and wildcards need no s
 
 test("no cell of the spreadsheet is a formula, and Excel reads it as UTF-8", () => {
   const file = path.join(folder, "cells.csv");
-  const sheet = new Spreadsheet(file, false);
+  const sheet = new Spreadsheet(file, SETTINGS);
   for (const name of ["Zoë", "=1+1", " @x", '-"a",b', "a;=b", "a\n+b"])
     sheet.add({ name, ...unfinished(SETTINGS) }, {});
   const names = readFileSync(file, "utf8").match(/^.*(?=,(verdict|unfinished),)/gm);
@@ -197,8 +197,8 @@ test("a submission is never overwritten by a spreadsheet or a journal", async ()
 
 test("a spreadsheet only changes a file that has exactly its own header", async () => {
   const results = path.join(folder, "results.csv");
-  new Spreadsheet(results, true);
-  new Spreadsheet(results, false);
+  new Spreadsheet(results, { ...SETTINGS, findsHighest: true });
+  new Spreadsheet(results, SETTINGS);
   const header = readFileSync(results, "utf8");
   expect(header).toMatch(/^\uFEFFname,verdict,stage,.+\r\n$/);
 
@@ -206,7 +206,7 @@ test("a spreadsheet only changes a file that has exactly its own header", async 
     "Student,Midterm,Final\nAnn Lee,81,92\n",
     header.replace("\r", ",mark\r"),
     "\nAnn,81",
-    `${header}Ann,passed,,,,,,,,,well done\r\n`,
+    `${header}Ann,passed,,,,,,,,,,well done\r\n`,
   ]) {
     const gradebook = write("gradebook.csv", marks);
     await expect(run(linkTo(THROWS), "--csv", gradebook)).rejects.toThrow("won't be overwritten");
@@ -214,16 +214,21 @@ test("a spreadsheet only changes a file that has exactly its own header", async 
   }
 });
 
-/** Records results such as `Ann:a`, for a name and a program, with `stage` as a label. Returns the file's rows. */
-function record(file, stage, results) {
-  const sheet = new Spreadsheet(file, false);
+/** Records results such as `Ann:a`, for a name and a program, with a label as their details. Returns the file's rows. */
+function record(file, label, results) {
+  const sheet = new Spreadsheet(file, SETTINGS);
   for (const [name, source] of results.map((result) => result.split(":"))) {
-    const report = { name, ...unfinished({ stage }), link: source && linkTo(source) };
+    const report = {
+      name,
+      ...unfinished(SETTINGS),
+      mistake: { message: label },
+      link: source && linkTo(source),
+    };
     sheet.add(report, { source, isUnnamed: name.startsWith("link") });
   }
   if (sheet.hasEarlier) sheet.update();
 
-  const rows = readFileSync(file, "utf8").matchAll(/^(.+),unfinished,(old|new),/gm);
+  const rows = readFileSync(file, "utf8").matchAll(/^(.+),unfinished,retries,0,,,(old|new),/gm);
   return Array.from(rows, ([, name, label]) => `${name} ${label}`);
 }
 
@@ -262,7 +267,7 @@ test.each([
 test("a late student is added to a file that a spreadsheet has saved, and an interrupted run changes nothing", async () => {
   vi.spyOn(console, "error").mockImplementation(() => {});
   const header = "name,verdict,highest,stage,schedules,invariant,line,details,warnings,link,provisional";
-  const ann = '"Ann",passed,elect,elect,5,,,"Good,\n""tidy"" work",,,';
+  const ann = '"Ann",passed,retries,retries,20000,,,"Good,\n""tidy"" work",,,';
   const saved = `${header.replace(/\w+/g, '"$&"')}\n${ann}\n,,,,,,,,,,\n`;
   const [csv, late] = [write("saved.csv", saved), write("late.js", "let = ;")];
 
@@ -270,17 +275,92 @@ test("a late student is added to a file that a spreadsheet has saved, and an int
   const listen = vi
     .spyOn(process, "once")
     .mockImplementation((event, listener) => event === "SIGINT" && listener(event));
-  await run(late, "--csv", csv);
+  await run(late, "--highest", "--csv", csv);
   expect(readFileSync(csv, "utf8")).toBe(saved);
 
   listen.mockRestore();
-  await run(late, "--csv", csv);
-  expect(readFileSync(csv, "utf8")).toContain(`\uFEFF${header}\r\n${ann}\r\n${late},invalid,,retries,`);
+  await run(late, "--highest", "--csv", csv);
+  expect(readFileSync(csv, "utf8")).toContain(`\uFEFF${header},command\r\n${ann},\r\n${late},invalid,none,`);
+});
+
+test.each([
+  [{ stage: "elect" }, "with --stage elect", "with --stage retries"],
+  [{ schedules: 5 }, "with --schedules 5", "with --schedules 100"],
+  [{ seed: 7 }, "with --seed 7", "with --seed 1"],
+  [{ findsHighest: true }, "with --highest", "without --highest"],
+  [{ servers: 5 }, "with --servers 5", "without --servers 5"],
+])("a spreadsheet is refused if only one of the runs has %j", (change, firstHas, secondHas) => {
+  const changed = { ...SETTINGS, ...change };
+  for (const [first, second, difference] of [
+    [changed, SETTINGS, firstHas],
+    [SETTINGS, changed, secondHas],
+  ]) {
+    const file = write("week.csv", "");
+    new Spreadsheet(file, first).add({ name: "Ann", ...unfinished(first) }, {});
+    expect(() => new Spreadsheet(file, second)).toThrow(`Ann was graded ${difference}, so`);
+    expect(new Spreadsheet(file, first).hasEarlier).toBe(true);
+  }
+});
+
+const OLD_HEADER = "name,verdict,stage,schedules,invariant,line,details,warnings,link,provisional";
+const CLAIM = `#${encodeProgramLink({ source: "a", stage: "retries", run: "", passed: SETTINGS })}`;
+
+test.each([
+  [`passed,retries,100,,,,,${CLAIM},`, {}, null],
+  [`passed,retries,100,,,,,${linkTo("a")},`, { seed: 7 }, null],
+  ["broken,retries,3,Progress,,,,,", { seed: 7 }, null],
+  [`passed,retries,3,Progress,,overruled,,${linkTo("a")},`, {}, null],
+  ["excused,,,,,,,,", {}, null],
+  ["invalid,elect,0,,,,,,", {}, "at stage elect"],
+  ["passed,retries,5,,,,,,", {}, "with --schedules 5"],
+  ["broken,retries,101,Progress,,,,,", {}, "with more than 100 schedules"],
+  ["broken,retries,3,Progress,,,,,", { findsHighest: true }, "without --highest"],
+  [`passed,retries,100,,,,,${CLAIM},`, { seed: 7 }, "with another --seed or --servers"],
+  [`passed,retries,100,,,,,${linkTo("a")},`, {}, "with another --seed or --servers"],
+])(
+  "a row without a command is only refused if its result rules out the settings (%#)",
+  (cells, change, why) => {
+    const file = write("older.csv", `${OLD_HEADER}\nAnn,${cells}\n`);
+    const update = () => new Spreadsheet(file, { ...SETTINGS, ...change }).update();
+
+    if (why) expect(update).toThrow(`Ann was graded ${why}, so`);
+    else expect(update().warnings).toEqual([expect.stringContaining("don't record their command")]);
+  },
+);
+
+test("a student whose row stays although they handed in nothing is named", async () => {
+  const errors = vi.spyOn(console, "error").mockImplementation(() => {});
+  const csv = write("kept.csv", "");
+  await run(write("first.csv", `Name,Link\nBob,${linkTo(THROWS)}`), "--csv", csv);
+  await run(write("second.csv", "Name,Link\nBob,"), "--csv", csv);
+
+  expect(errors.mock.lastCall[0]).toMatch(/^warning: Bob keeps the earlier result \(broken\)/);
+});
+
+test.each([
+  [["bo invalid", "bob/a.js passed"], "bo", ["bo/new.js broken", "bob/a.js passed"]],
+  [["bo/src/old.js passed", "cy invalid"], "bo/", ["bo/new.js broken", "cy invalid"]],
+  [["bo/ invalid", "cy invalid", "bo/old.js passed"], "bo", ["bo/new.js broken", "cy invalid"]],
+  [["bo invalid"], "bo/new.js", ["bo/new.js broken"]],
+  [["bo/old.js passed"], "bo/new.js", ["bo/old.js passed", "bo/new.js broken"]],
+  [["bo/ann.js passed", "bo/new.js passed"], "bo", ["bo/ann.js passed", "bo/new.js broken"]],
+])("a folder has one row unless it has several grades: %j, then %s", async (earlier, argument, wanted) => {
+  vi.spyOn(console, "error").mockImplementation(() => {});
+  const root = path.dirname(path.dirname(write("folders/bo/new.js", THROWS)));
+  const inRoot = (row) => path.join(root, row.replace(" ", ","));
+  const csv = write(
+    "folders.csv",
+    [OLD_HEADER, ...earlier.map((row) => `${inRoot(row)},,,,,,,,`)].join("\n"),
+  );
+  await run(path.join(root, argument), "--csv", csv);
+
+  const [, ...rows] = readFileSync(csv, "utf8").match(/^[^,\n]+,\w+/gm);
+  expect(rows).toEqual(wanted.map(inRoot));
 });
 
 test("an input is never written to, however its path is spelled", async () => {
   const list = write("real/earlier.csv", "");
-  new Spreadsheet(list, false).add({ name: "Ann", ...unfinished(SETTINGS), link: linkTo("a") }, {});
+  new Spreadsheet(list, SETTINGS).add({ name: "Ann", ...unfinished(SETTINGS), link: linkTo("a") }, {});
   const empty = write("real/ann/raft.js", "");
   symlinkSync(path.join(folder, "real"), path.join(folder, "linked"), "junction");
   linkSync(list, path.join(folder, "hard.csv"));
@@ -363,7 +443,7 @@ test("a pass with less than the full budget is provisional, in the terminal and 
   );
 
   expect([code, printed]).toEqual([0, expect.stringMatching(/^ok .+ This pass is provisional/)]);
-  expect(readFileSync(csv, "utf8")).toMatch(/,provisional\r\n.+,passed,.+,yes\r\n$/);
+  expect(readFileSync(csv, "utf8")).toMatch(/,provisional,command\r\n.+,passed,.+,yes,attack .+\r\n$/);
   expect(isProvisional({ verdict: "passed" }, { schedules: 20_000 })).toBe(false);
 });
 
@@ -375,7 +455,7 @@ test("a class is graded in order despite unreadable files, and a second run need
   expect(first.printed).toMatch(
     /^ERROR .+no such file\nFAIL {2}link 2.+\n[^#]+2 submissions: 1 broken, 1 invalid[^#]+$/,
   );
-  expect(readFileSync(csv, "utf8")).toMatch(/\r\nlink 2,broken,crashes,.+,#program1=[\w-]+,\r\n$/);
+  expect(readFileSync(csv, "utf8")).toMatch(/\r\nlink 2,broken,crashes,.+,#program1=[\w-]+,,attack .+\r\n$/);
   const connect = vi.spyOn(THREADS, "connect");
   const second = await run(...args, "--json");
   expect(JSON.parse(second.printed).map(({ verdict }) => verdict)).toEqual(["invalid", "broken"]);

@@ -46,7 +46,7 @@ export async function attack(args, version) {
   const timeLimit = options.timeLimit ?? (isClass ? defaultTimeLimit(settings) : 0);
   protectInputs(options, submissions);
   const journal = options.resume === undefined ? null : new Journal(options.resume, settings, version);
-  const sheet = options.csv === undefined ? null : new Spreadsheet(options.csv, settings.findsHighest);
+  const sheet = options.csv === undefined ? null : new Spreadsheet(options.csv, settings);
   // A link has thousands of characters, which would bury a class's verdicts.
   const showsLink = !isClass || !(sheet || process.stdout.isTTY);
   warnAboutStages(options, submissions);
@@ -101,8 +101,9 @@ function updateSpreadsheet(sheet, wasInterrupted) {
     return false;
   }
 
-  const { added, replaced, kept } = sheet.update();
+  const { added, replaced, kept, warnings } = sheet.update();
   printError(`Rows in ${sheet.file}: ${added} added, ${replaced} replaced, ${kept} kept.`);
+  for (const warning of warnings) printError(`warning: ${warning}`);
   return true;
 }
 

@@ -12,9 +12,11 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { read, replaceFile } from "../../package/cli/files.js";
+import { commandOf, differenceOf, recordsCommand } from "./assignment.js";
 import { merged, textOf } from "./rows.js";
 import { describe } from "./text.js";
 
+/** @import { Settings } from "./grade.js" */
 /** @import { Result, Row } from "./rows.js" */
 /** @import { Report } from "./text.js" */
 
@@ -27,7 +29,7 @@ const FORMULA_AFTER_SEMICOLON = /;(?=[\s"]*[=+\-@＝＋－＠])/g;
 /** Matches a cell, quoted or not, and the comma or line break after it. */
 const CELL = /((?:"[^"]*")+|[^,\r\n]*)(,|\r*\n|\r|$)/g;
 
-/** @type {Record<string, (report: Report) => string | number>} */
+/** @type {Record<string, (report: Report, settings: Settings) => string | number>} */
 const COLUMNS = {
   name: ({ name }) => name,
   verdict: ({ verdict }) => verdict,
@@ -40,6 +42,7 @@ const COLUMNS = {
   warnings: ({ warnings }) => warnings.map(({ message }) => message).join(" "),
   link: ({ link }) => link ?? "",
   provisional: ({ provisional }) => (provisional ? "yes" : ""),
+  command: (_, settings) => commandOf(settings),
 };
 
 /** The spreadsheet of one run of `attack`. */
@@ -48,15 +51,16 @@ export class Spreadsheet {
   #results = [];
 
   /**
-   * Creates the file, unless it has earlier results. Throws if it has anything else, or can't be written.
+   * Creates the file, unless it has earlier results for these settings. Throws if it has anything else, or can't be written.
    * @param {string} file
-   * @param {boolean} hasHighest
+   * @param {Settings} settings
    */
-  constructor(file, hasHighest) {
+  constructor(file, settings) {
     this.file = file;
-    this.columns = columnNames(hasHighest);
+    this.settings = settings;
+    this.columns = columnNames(settings.findsHighest);
     /** True if the file has earlier results, and so only changes in `update`. */
-    this.hasEarlier = readRows(file).length > 0;
+    this.hasEarlier = readRows(file, settings).length > 0;
 
     if (this.hasEarlier) {
       appendFileSync(file, ""); // fails before any grading if the file is read-only, or locked by Excel
@@ -66,25 +70,29 @@ export class Spreadsheet {
 
   /**
    * @param {Report} report
-   * @param {Result["submission"]} submission
+   * @param {Result["submission"] & { folder?: string }} submission
    */
   add(report, submission) {
-    const row = Object.fromEntries(this.columns.map((name) => [name, cell(COLUMNS[name](report))]));
-    if (this.hasEarlier) this.#results.push({ row, submission });
+    const row = Object.fromEntries(
+      this.columns.map((name) => [name, cell(COLUMNS[name](report, this.settings))]),
+    );
+    const folder = submission.folder && cell(path.normalize(submission.folder));
+    if (this.hasEarlier) this.#results.push({ row, folder, submission });
     else appendFileSync(this.file, csvLine(this.columns, row));
   }
 
-  /** Merges this run's results into the earlier ones, and returns the numbers of rows affected. */
+  /** Merges this run's results into the earlier ones. Returns the numbers of rows affected, and what the teacher should check. */
   update() {
     // Grading can take hours, so the file may have been edited since it was opened.
-    const earlier = readRows(this.file);
-    const rows = merged(earlier, this.#results);
-    const columns = columnNames(rows.some((row) => "highest" in row));
+    const earlier = readRows(this.file, this.settings);
+    const { rows, added, warnings } = merged(earlier, this.#results);
     const target = existsSync(this.file) ? realpathSync(this.file) : this.file;
-    replaceFile(target, BYTE_ORDER_MARK + csvText(columns, rows));
+    replaceFile(target, BYTE_ORDER_MARK + csvText(this.columns, rows));
 
-    const kept = earlier.filter((row, n) => rows[n] === row).length;
-    return { added: rows.length - earlier.length, replaced: earlier.length - kept, kept };
+    const kept = earlier.filter((row) => rows.includes(row));
+    if (!kept.every(recordsCommand))
+      warnings.push("some earlier rows don't record their command, so check that they had the same options");
+    return { added, replaced: earlier.length - kept.length, kept: kept.length, warnings };
   }
 }
 
@@ -92,12 +100,13 @@ export class Spreadsheet {
 const columnNames = (hasHighest) => Object.keys(COLUMNS).filter((name) => hasHighest || name !== "highest");
 
 /**
- * Returns the results in a file, if it exists. Throws unless it's empty or has exactly this command's header. A
- * teacher's own column changes the header.
+ * Returns the results in a file, if it exists. Throws unless it's empty, or has exactly this command's header and only
+ * results for these settings. A teacher's own column changes the header.
  * @param {string} file
+ * @param {Settings} settings
  * @returns {Row[]}
  */
-function readRows(file) {
+function readRows(file, settings) {
   if (!existsSync(file)) return [];
   /** @param {string} reason */
   const refusal = (reason) =>
@@ -108,15 +117,27 @@ function readRows(file) {
   const [header, ...records] = recordsOf(read(file));
   if (!header) return [];
   const columns = header.map(textOf);
-  if (![true, false].some((hasHighest) => columns.join("\n") === columnNames(hasHighest).join("\n")))
+  // Older files don't have the last column.
+  const headers = [true, false].map(columnNames).flatMap((names) => [names, names.slice(0, -1)]);
+  if (!headers.some((names) => columns.join("\n") === names.join("\n")))
     throw refusal("this file doesn't start with the comma-separated header that --csv writes");
 
   const odd = records.findIndex((cells) => cells.length !== columns.length && !isBlank(cells));
   if (odd >= 0) throw refusal(`row ${odd + 2} of this file doesn't have ${columns.length} cells`);
 
-  return records
+  const rows = records
     .filter((cells) => !isBlank(cells))
     .map((cells) => Object.fromEntries(columns.map((name, n) => [name, cells[n]])));
+
+  for (const row of rows) {
+    const difference = differenceOf(row, settings);
+    if (difference)
+      throw new Error(
+        `--csv ${file}: ${textOf(row.name)} was graded ${difference}, so this file is for another assignment; ` +
+          "use the same options, or choose another name",
+      );
+  }
+  return rows;
 }
 
 /** @param {string[]} cells */

@@ -115,6 +115,13 @@ async function attackOnce(pool, source, settings, { signal, onProgress }) {
 }
 
 /**
+ * Whether a link may claim a pass, which lets the page repeat the attack. A claim would reveal a teacher's seed, and can't
+ * record a cluster size.
+ * @param {Settings} settings
+ */
+export const isRepeatable = ({ seed, servers }) => seed === DEFAULT_SEED && !servers;
+
+/**
  * Returns a grade with the link that the student gets.
  * @param {Grade} result
  * @param {string} source
@@ -122,10 +129,9 @@ async function attackOnce(pool, source, settings, { signal, onProgress }) {
  * @param {string} [run] the failing run's link
  * @returns {Grade}
  */
-export function withLink(result, source, { seed, schedules, servers }, run = "") {
-  // A claim of a pass lets the page repeat the attack. It would reveal a teacher's seed, and can't record a cluster size.
-  const isRepeatable = seed === DEFAULT_SEED && !servers;
-  const passed = result.verdict === "passed" && isRepeatable ? { seed, schedules } : null;
+export function withLink(result, source, settings, run = "") {
+  const { seed, schedules } = settings;
+  const passed = result.verdict === "passed" && isRepeatable(settings) ? { seed, schedules } : null;
   try {
     return { ...result, link: `#${encodeProgramLink({ source, stage: result.stage, run, passed })}` };
   } catch {

@@ -62,7 +62,7 @@ class list with a link in each row. A folder holds one student's program.
   --column HEADING      the column that identifies the students in a class list (default: their names)
   --page ADDRESS        the playground's URL, to print complete links
   --json                print the results as a JSON array
-  --csv FILE.csv        also write the results to a spreadsheet, keeping other students' rows
+  --csv FILE.csv        also write the results to a spreadsheet, or update one that has the same options
   --resume FILE         record each result in FILE, and skip the programs that it already has
 
 Exits with 0 if no failure was found, 1 if a program is broken, and 2 if one doesn't load or isn't finished.`;

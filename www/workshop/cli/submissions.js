@@ -3,7 +3,7 @@
 
 import { existsSync } from "node:fs";
 import { loadFilesEngine } from "../../package/cli/engines.js";
-import { FileError, readSource } from "../../package/cli/files.js";
+import { FileError, isFolder, readSource } from "../../package/cli/files.js";
 import { messageOf, printError } from "../../package/cli/output.js";
 import { isProgramLink } from "../program/address.js";
 import { checkSyntax } from "../program/compile.js";
@@ -16,6 +16,7 @@ import { fileToGrade, isScript } from "./paths.js";
  * @typedef {object} Submission
  * @property {string} file the argument that it came from, or the file that was found in a folder
  * @property {string} name a short name: the path, or the student's name in a list
+ * @property {string} [folder] the student's folder, if that was the argument
  * @property {boolean} isLink
  * @property {boolean} [isListed] true for a link in a class list
  * @property {boolean} [isUnnamed] true if the name is only a position, such as `link 2`, which may be anybody's next time
@@ -51,9 +52,20 @@ export async function readSubmissions(args, column) {
   for (const [n, argument] of args.entries()) {
     const isLink = (isProgramLink(argument) || /^(https?:\/\/|#)/i.test(argument)) && !existsSync(argument);
     if (isLink) submissions.push([{ ...fromLink(argument, `link ${n + 1}`, argument), isUnnamed: true }]);
-    else submissions.push(await fromPath(argument, column));
+    else submissions.push(withFolder(argument, await fromPath(argument, column)));
   }
   return submissions.flat();
+}
+
+/**
+ * Records the folder of a submission, if the argument is one student's folder.
+ * @param {string} argument
+ * @param {Submission[]} submissions
+ */
+function withFolder(argument, submissions) {
+  return submissions.length === 1 && isFolder(argument)
+    ? [{ ...submissions[0], folder: argument }]
+    : submissions;
 }
 
 /**
