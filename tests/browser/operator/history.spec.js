@@ -48,6 +48,13 @@ test("a history that is only partly understood is inconclusive, and has no order
   await expect(bar(page).getByRole("button", { name: "Check another history" })).toHaveCount(1);
 });
 
+test("several histories get the advice to join them", async ({ page }) => {
+  await open(page);
+  const files = ["Ann", "Ben"].map((name) => ({ name: `${name}.jsonl`, text: lines(name, "write", 7) }));
+  await drop(page, files);
+  await expect(page.getByRole("alert")).toContainText("join them into one file");
+});
+
 test("an unsupported history is rejected with a line number", async ({ page }) => {
   await open(page);
   const text = [lines(0, "add", 5), lines(1, "read", null, 5)].join("\n");

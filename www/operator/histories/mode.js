@@ -36,7 +36,7 @@ const BACK = { kind: "return", words: "Back to your run" };
 function describeVerdict({ verdict, odd }, why) {
   const [headline, explanation] = VERDICTS[verdict];
   const doubt = odd ? `${odd.replace(/^l/, "L")}.` : "";
-  if (doubt && verdict === "unknown") return [headline, doubt, why ? `In the rest of the file, ${why}.` : ""];
+  if (doubt && verdict === "unknown") return [headline, doubt, ""];
 
   return [headline, why ? `${why.replace(/^p(?=rocess \d)/, "P")}.` : explanation, doubt];
 }

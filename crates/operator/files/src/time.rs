@@ -58,7 +58,7 @@ pub fn within(line: &str) -> Option<Time> {
 }
 
 /// Parses a timestamp at the very start of the text.
-pub(crate) fn first(text: &str) -> Option<(Time, &str)> {
+pub fn first(text: &str) -> Option<(Time, &str)> {
     let undated = |(day, rest)| at_clock(day, false, rest);
     dated(text).or_else(|| undated(month_and_day(text).or_else(|| Some((days(NO_YEAR, 1, 1)?, text)))?))
 }

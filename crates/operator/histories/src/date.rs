@@ -12,7 +12,9 @@ const EPOCH: DateTime = DateTime::constant(1970, 1, 1, 0, 0, 0, 0);
 pub(crate) type Readings = [Option<i128>; ORDERS.len()];
 
 /// Returns the nanoseconds since 1970 in each reading, and the zone if its offset is unknown. A missing zone is empty.
+/// Returns `None` unless the whole text is understood.
 pub(crate) fn parse(text: &str) -> Option<(Readings, Option<&str>)> {
+    let text = text.strip_circumfix('[', ']').unwrap_or(text);
     let (before_colon, _) = text.split_once(':')?;
     let date = before_colon.trim_end_matches(|c: char| c.is_ascii_digit());
     let (time, rest) = time_of_day(&text[date.len()..])?;
@@ -21,15 +23,16 @@ pub(crate) fn parse(text: &str) -> Option<(Readings, Option<&str>)> {
     let late_year = rest.split(' ').find(|word| word.len() == 4 && word.bytes().all(|c| c.is_ascii_digit()));
     let zone = late_year.map_or(rest, |year| rest.trim_prefix(year).trim_suffix(year).trim());
     let offset = utc_offset(zone);
-    let is_name = zone.chars().all(|c| c.is_ascii_alphabetic() || "/_[]".contains(c));
-    if offset.is_none() && !is_name {
+    if offset.is_none() && !is_name(zone) {
         return None;
     }
 
-    // Going backwards leaves out the day of the week.
     let words = date.trim_suffix('T').rsplit(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     let mut words = late_year.into_iter().chain(words);
     let [third, second, first] = [words.next()?, words.next()?, words.next()?];
+    if !words.all(|word| ["%a", "%A"].iter().any(|weekday| strtime::parse(weekday, word).is_ok())) {
+        return None;
+    }
 
     let readings = ORDERS.map(|order| {
         let local = civil_date(order.map(|position| [first, second, third][position]))?.to_datetime(time);
@@ -64,13 +67,28 @@ fn time_of_day(text: &str) -> Option<(Time, &str)> {
     }
 }
 
-/// Returns a zone's offset in seconds. Go, Java and JavaScript follow it with a name, which adds nothing.
+fn is_name(zone: &str) -> bool {
+    zone.chars().all(|c| c.is_ascii_alphabetic() || "/_[]".contains(c))
+}
+
+/// Returns a zone's offset in seconds. An offset may be followed by the zone's name, which adds nothing.
 fn utc_offset(zone: &str) -> Option<i32> {
-    match zone.split([' ', '[']).next()? {
-        "Z" | "UTC" | "GMT" => Some(0),
-        offset => ["%z", "%:::z"].iter().find_map(|format| {
-            let parsed = BrokenDownTime::parse(format, offset.trim_prefix("GMT").trim_prefix("UTC"));
-            Some(parsed.ok()?.offset()?.seconds())
-        }),
+    if matches!(zone, "Z" | "UTC" | "GMT") || zone.strip_circumfix("Z[", ']').is_some() {
+        return Some(0);
     }
+
+    let zone = zone.trim_prefix("GMT").trim_prefix("UTC").trim_start();
+    let (offset, name) = zone.split_at(zone.find([' ', '[']).unwrap_or(zone.len()));
+    let offset = numeric_offset(offset)?;
+
+    // Go ends with its monotonic clock, and repeats the offset if the zone has no name.
+    let name = name.split(" m=").next()?.trim_start();
+    let is_bracketed = name.strip_circumfix(['(', '['], [')', ']']).is_some();
+    let is_abbreviation = is_name(name) && !["AM", "PM"].iter().any(|half| name.eq_ignore_ascii_case(half));
+    (is_bracketed || is_abbreviation || numeric_offset(name) == Some(offset)).then_some(offset)
+}
+
+fn numeric_offset(text: &str) -> Option<i32> {
+    let parsed = ["%z", "%:::z"].iter().find_map(|format| BrokenDownTime::parse(format, text).ok())?;
+    Some(parsed.offset()?.seconds())
 }

@@ -7,9 +7,8 @@ use files::time;
 /// Numbers are compared to this many decimal places, which is finer than a nanosecond in seconds.
 const DECIMALS: i32 = 12;
 
-/// A spreadsheet shows, and exports, a number of at least this size with only six significant digits.
-const MIN_ROUNDED: i128 = 10_i128.pow(11 + DECIMALS.unsigned_abs());
-const ROUNDED_DIGITS: u32 = 6;
+/// One minute, in nanoseconds.
+const MINUTE: i128 = 60_000_000_000;
 
 /// How an instant was written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,8 +18,6 @@ pub(crate) enum Notation {
     Decimal(char),
     /// A string such as `1,250` or `1.250`, whose separator could also mark thousands. It's read as a decimal.
     Ambiguous(char),
-    /// A number such as `1.76723E+18`, which may have lost its other digits in a spreadsheet.
-    Rounded,
     /// A date and time.
     Date,
     /// A time without a year.
@@ -43,6 +40,8 @@ pub(crate) struct Instant<'a> {
     pub(crate) notation: Notation,
     /// The time zone, if its offset is unknown.
     pub(crate) zone: Option<&'a str>,
+    /// True if it may have lost its last digits, as `12:00` or `1.76723E+18` would have in a spreadsheet.
+    pub(crate) is_round: bool,
 }
 
 impl Instant<'_> {
@@ -53,7 +52,11 @@ impl Instant<'_> {
                 Some(plain(i128::from(*number) * 10_i128.pow(DECIMALS.unsigned_abs()), Notation::Number))
             }
             Datum::Real(text) => number(text, false),
-            Datum::Text(text) if text.contains(':') => timestamp(text.trim()),
+            Datum::Text(text) if text.contains(':') => {
+                let instant = timestamp(text.trim())?;
+                let is_round = instant.readings.iter().flatten().all(|nanos| nanos % MINUTE == 0);
+                Some(Instant { is_round, ..instant })
+            }
             Datum::Text(text) => number(text.trim(), true),
             _ => None,
         }
@@ -61,19 +64,19 @@ impl Instant<'_> {
 }
 
 fn plain(key: i128, notation: Notation) -> Instant<'static> {
-    Instant { readings: [Some(key), None, None], notation, zone: None }
+    Instant { readings: [Some(key), None, None], notation, zone: None, is_round: false }
 }
 
 /// Parses a date and time, or else one of the timestamps that logs have, which may lack the date or the year.
 fn timestamp(text: &str) -> Option<Instant<'_>> {
     if let Some((readings, zone)) = date::parse(text) {
-        return Some(Instant { readings, notation: Notation::Date, zone });
+        return Some(Instant { readings, notation: Notation::Date, zone, is_round: false });
     }
     if let Some(nanos) = date::since_midnight(text) {
         return Some(plain(nanos, Notation::Clock));
     }
 
-    let time = time::whole(text)?;
+    let (time, _) = time::first(text.trim_prefix('[')).filter(|(_, rest)| rest.is_empty())?;
     Some(plain(i128::from(time.micros) * 1000, if time.is_dated { Notation::Date } else { Notation::Clock }))
 }
 
@@ -89,12 +92,10 @@ fn number(text: &str, may_have_groups: bool) -> Option<Instant<'static>> {
 
     let is_ambiguous =
         may_have_groups && mantissa == text && whole.len() <= 3 && fraction.len() == 3 && whole != "0";
-    let is_round = key >= MIN_ROUNDED && key % 10_i128.pow(key.ilog10() + 1 - ROUNDED_DIGITS) == 0;
     let notation = match mantissa[whole.len()..].chars().next() {
-        _ if is_round && whole != text => Notation::Rounded,
         Some(separator) if is_ambiguous => Notation::Ambiguous(separator),
         Some(separator) => Notation::Decimal(separator),
         None => Notation::Number,
     };
-    Some(plain(key, notation))
+    Some(Instant { is_round: shift > DECIMALS, ..plain(key, notation) })
 }

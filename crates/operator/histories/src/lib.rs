@@ -187,7 +187,8 @@ impl HistoryParser {
             self.builder;
         let notes = [notes.summary(), self.source.notes.summary()].into_iter().flatten().collect();
         let facts = Facts { operations, candidates, ignored, unparsed, notes };
-        let order = misplaced.map_or_else(|| stamps.order(&line_numbers), Err);
+        let joined_on = self.source.joined_on.filter(|_| processes.len() > 1);
+        let order = misplaced.map_or_else(|| stamps.order(&line_numbers, joined_on), Err);
         keys.sort_by(|one, other| one.name.cmp(&other.name));
 
         let mut history = History { keys, processes, line_numbers, facts, ..History::default() };
@@ -316,13 +317,26 @@ impl History {
         self.check_keys(initial);
         self.dispute = self.hidden_key().or_else(|| self.check_rival(initial));
 
-        // An order of the entries that were understood says nothing about the others.
-        for verdict in &mut self.verdicts {
-            let is_partial = self.facts.unparsed.first.is_some() && verdict.bad_response().is_none();
-            if is_partial || self.dispute.is_some() {
-                *verdict = KeyVerdict::Unknown;
+        for key in 0..self.keys.len() {
+            if self.dispute.is_some() || !self.is_certain(key) {
+                self.verdicts[key] = KeyVerdict::Unknown;
             }
         }
+    }
+
+    /// Returns true if nothing that is missing from the history could change a key's verdict.
+    fn is_certain(&self, key: usize) -> bool {
+        let Some(bad_response) = self.verdicts[key].bad_response() else {
+            return self.facts.unparsed.first.is_none() && self.order.coarse.is_none();
+        };
+        let Some(gap) = self.facts.unparsed.first_gap else { return true };
+        let operations = &self.keys[key].operations;
+        let answer = operations[self.calls(key).indexes[bad_response.call]].last_entry();
+
+        // Where a field gives the order, an entry on any line may have happened at any time.
+        let mut earlier = operations.iter().filter(|request| Some(request.from) < answer);
+        self.order.field.is_none()
+            && earlier.all(|request| self.line_of(request.last_entry().unwrap_or(request.from)) < gap)
     }
 
     /// Checks the history again in order of `time`, if that contradicts `index`. Either field may be the wrong one, so a

@@ -17,6 +17,8 @@ pub(crate) struct Order {
     /// True if the lines are out of order.
     pub(crate) is_reordered: bool,
     pub(crate) ties: Ties,
+    /// Set if the times are too coarse for a history to pass. They can still prove a violation.
+    pub(crate) coarse: Option<Doubt>,
     /// The number of entries that are earlier than each one, unless that is simply its position.
     ranks: Option<Vec<u32>>,
 }
@@ -50,6 +52,8 @@ struct Column {
     zone: Option<String>,
     /// The first line with each notation.
     notations: Vec<(Notation, usize)>,
+    /// True if some value isn't round.
+    is_precise: bool,
     /// The first line without the field.
     missing: Option<usize>,
     /// The first line whose value can't be used.
@@ -68,7 +72,7 @@ impl Column {
     }
 
     fn push(&mut self, name: &str, line: usize, value: &Datum) -> Result<(), String> {
-        let Instant { readings, notation, zone } = Instant::of(value).ok_or_else(|| {
+        let Instant { readings, notation, zone, is_round } = Instant::of(value).ok_or_else(|| {
             format!("expected {name}: a number such as 1250.5, or a time such as 2026-03-01T12:00:00Z; found {value}")
         })?;
         if self.notations.is_empty() {
@@ -81,20 +85,15 @@ impl Column {
 
         let (first_notation, first) = self.notations[0];
         self.readings.retain_mut(|(reading, keys)| readings[*reading].map(|key| keys.push(key)).is_some());
-        let Some((_, keys)) = self.readings.first().filter(|_| first_notation.is_comparable_to(notation))
-        else {
+        if self.readings.is_empty() || !first_notation.is_comparable_to(notation) {
             return Err(format!("expected {name} in the same format as on line {first}; found {value}"));
-        };
+        }
         if self.zone.as_deref() != zone {
             return Err(format!(
                 "its time zone differs from that of line {first}; give every {name} an offset, such as +01:00"
             ));
         }
-        if notation == Notation::Rounded && matches!(keys[..], [.., before, last] if before == last) {
-            return Err(format!(
-                "the {name} {value} repeats and seems to be rounded; export all of its digits"
-            ));
-        }
+        self.is_precise |= !is_round;
         Ok(())
     }
 
@@ -154,21 +153,33 @@ impl Stamps {
         }
     }
 
-    /// Returns the order of the entries, given the line number of each.
+    /// Returns the order of the entries, given the line number of each, and any line on which a second file starts.
     ///
     /// # Errors
     /// Fails if the order can't be known.
-    pub(crate) fn order(self, lines: &[u32]) -> Result<(Order, Option<Rival>), Doubt> {
+    pub(crate) fn order(
+        self,
+        lines: &[u32],
+        joined_on: Option<usize>,
+    ) -> Result<(Order, Option<Rival>), Doubt> {
         let line = |entry: usize| lines[entry] as usize;
         let is_undated = self.times.first_line(Notation::Clock).is_some();
-        let by_lines =
-            |field| self.hidden_times.doubt().map_or(Ok((Order { field, ..Order::default() }, None)), Err);
+        let is_precise = self.times.is_precise;
+        let by_lines = |field| {
+            let why = "another file starts here, so the lines may be out of order; give every entry a time";
+            let doubt =
+                self.hidden_times.doubt().or(joined_on.map(|line| Doubt { line, why: why.to_owned() }));
+            doubt.map_or(Ok((Order { field, ..Order::default() }, None)), Err)
+        };
         let by_time = |times: &[i128]| {
             if is_undated {
                 check_undated(times, lines)?;
             }
             check_own_order("time", times, &self.processes, lines)?;
-            Ok((Order::by("time", times), None))
+
+            let is_coarse = !is_precise || times.iter().all(|time| *time == times[0]);
+            let coarse = is_coarse.then(|| coarse_tie(times, &self.processes, lines)).flatten();
+            Ok((Order { coarse, ..Order::by("time", times) }, None))
         };
 
         let (indexes, times) = match (self.indexes.finish("index"), self.times.finish("time")?) {
@@ -230,6 +241,17 @@ fn check_own_order(field: &str, keys: &[i128], processes: &[u32], lines: &[u32])
     Ok(())
 }
 
+/// Names the first two entries of different clients that coarse times can't put in order.
+fn coarse_tie(times: &[i128], processes: &[u32], lines: &[u32]) -> Option<Doubt> {
+    let is_tie = |&[one, next]: &[usize; 2]| times[one] == times[next] && processes[one] != processes[next];
+    let [one, next] = sorted_by(times).array_windows().copied().find(is_tie)?;
+    let why = format!(
+        "it has the same time as line {}, and the times are too coarse to order the clients; export them with their seconds and all their digits",
+        lines[one]
+    );
+    Some(Doubt { line: lines[next] as usize, why })
+}
+
 impl Order {
     /// Returns an entry's logical time, starting at 1. Time 0 is reserved for the initial value.
     pub(crate) fn time_of(&self, entry: u32) -> u64 {
@@ -251,7 +273,7 @@ impl Order {
                 ties = if is_reordered { Ties::Concurrent } else { Ties::Sorted };
             }
         }
-        Order { field: Some(field), is_reordered, ties, ranks: Some(ranks) }
+        Order { field: Some(field), is_reordered, ties, coarse: None, ranks: Some(ranks) }
     }
 }
 

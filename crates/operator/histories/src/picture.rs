@@ -109,17 +109,16 @@ impl History {
     /// Summarizes the history. It must have been checked first.
     pub fn view(&self) -> HistoryView {
         let report = self.report();
-        let judge = |(key, verdict): (usize, &KeyVerdict)| match verdict {
-            KeyVerdict::Not(bad_response) if self.is_certain(key, bad_response) => Judgement::NotLinearizable,
-            KeyVerdict::Not(_) | KeyVerdict::Unknown => Judgement::Unknown,
+        let judge = |verdict: &KeyVerdict| match verdict {
+            KeyVerdict::Not(_) => Judgement::NotLinearizable,
+            KeyVerdict::Unknown => Judgement::Unknown,
             KeyVerdict::Linearizable(_) => Judgement::Linearizable,
         };
-        let judgements: Vec<Judgement> = self.verdicts.iter().enumerate().map(judge).collect();
+        let judgements: Vec<Judgement> = self.verdicts.iter().map(judge).collect();
         let rank = |key: &usize| match judgements[*key] {
             Judgement::NotLinearizable => 0,
-            Judgement::Unknown if self.verdicts[*key].bad_response().is_some() => 1,
-            Judgement::Unknown => 2,
-            Judgement::Linearizable => 3,
+            Judgement::Unknown => 1,
+            Judgement::Linearizable => 2,
         };
 
         let mut keys: Vec<usize> = (0..self.keys.len()).collect();

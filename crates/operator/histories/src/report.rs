@@ -70,28 +70,20 @@ impl History {
     /// Returns the verdict. The history must have been checked first.
     pub fn report(&self) -> HistoryReport {
         let verdicts = self.verdicts.iter().enumerate();
-        let mut bad_responses: Vec<(usize, &BadResponse)> =
+        let bad_responses: Vec<(usize, &BadResponse)> =
             verdicts.filter_map(|(key, verdict)| Some((key, verdict.bad_response()?))).collect();
-        let is_violated = bad_responses.iter().any(|(key, bad_response)| self.is_certain(*key, bad_response));
-        bad_responses.retain(|(key, bad_response)| !is_violated || self.is_certain(*key, bad_response));
 
         let mut first = None;
         let doubt = self.describe_doubt();
-        let (judgement, mut text) = match &doubt {
-            _ if is_violated => {
+        let (judgement, mut text) = match (self.judgement_of_keys(), &doubt) {
+            (Judgement::NotLinearizable, _) => {
                 let violation = self.contradiction(&bad_responses, &mut first);
                 let doubt = doubt.as_ref().map_or_default(|doubt| format!("\n{doubt}"));
                 (Judgement::NotLinearizable, format!("not linearizable: {violation}{doubt}"))
             }
-            Some(doubt) if bad_responses.is_empty() => (Judgement::Unknown, format!("unknown: {doubt}")),
-            Some(doubt) => {
-                let rest = self.contradiction(&bad_responses, &mut first);
-                (Judgement::Unknown, format!("unknown: {doubt}\nin the rest of the file, {rest}"))
-            }
-            None if self.judgement_of_keys() == Judgement::Unknown => {
-                (Judgement::Unknown, self.inconclusive())
-            }
-            None => (Judgement::Linearizable, self.linearizable()),
+            (_, Some(doubt)) => (Judgement::Unknown, format!("unknown: {doubt}")),
+            (Judgement::Unknown, None) => (Judgement::Unknown, self.inconclusive()),
+            (Judgement::Linearizable, None) => (Judgement::Linearizable, self.linearizable()),
         };
         let was_given_up = judgement == Judgement::Unknown && doubt.is_none();
 
@@ -112,18 +104,6 @@ impl History {
         } else {
             Judgement::Linearizable
         }
-    }
-
-    /// Returns true if nothing that is missing from the history could explain a bad response.
-    pub(crate) fn is_certain(&self, key: usize, bad_response: &BadResponse) -> bool {
-        let Some(gap) = self.facts.unparsed.first_gap else { return true };
-        let operations = &self.keys[key].operations;
-        let answer = operations[self.calls(key).indexes[bad_response.call]].last_entry();
-
-        // Where a field gives the order, an entry on any line may have happened at any time.
-        let mut earlier = operations.iter().filter(|request| Some(request.from) < answer);
-        self.order.field.is_none()
-            && earlier.all(|request| self.line_of(request.last_entry().unwrap_or(request.from)) < gap)
     }
 
     /// Returns true if some key would be linearizable with an initial value other than `first`.
@@ -148,7 +128,7 @@ impl History {
     /// Describes the first line that couldn't be used, if there is one.
     pub(crate) fn describe_doubt(&self) -> Option<String> {
         let unparsed = &self.facts.unparsed;
-        let doubts = [&unparsed.first, &self.obstacle, &self.dispute, &self.tie];
+        let doubts = [&unparsed.first, &self.obstacle, &self.dispute, &self.order.coarse, &self.tie];
         let Doubt { line, why } = doubts.into_iter().flatten().min_by_key(|doubt| doubt.line)?;
 
         let mut text = format!("line {line} couldn't be checked: {why}");

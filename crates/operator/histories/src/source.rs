@@ -16,6 +16,8 @@ const ENTRY: &str = r#"an entry, such as {"type":"invoke","process":1,"f":"get",
 pub(crate) struct Source {
     forms: Forms,
     header: Option<Header>,
+    /// The first line on which the header repeats, because another table was joined to the first.
+    pub(crate) joined_on: Option<usize>,
     /// True if the file has Jepsen rows. It may then be a full Jepsen log, which contains unrelated lines.
     has_rows: bool,
     /// Set when a table or Jepsen rows begin, meaning that the earlier lines weren't part of the history.
@@ -28,6 +30,7 @@ pub(crate) struct Source {
 
 impl Source {
     pub(crate) fn line(&mut self, number: usize, line: &str, take: &mut OnEntry) {
+        let line = line.trim_prefix('\u{feff}'); // each of several joined files may start with a byte order mark
         self.is_over |= self.has_rows && line.trim_end_matches(['.', ' ', '\r']).ends_with(" Analyzing");
         if self.is_over {
             return;
@@ -35,7 +38,7 @@ impl Source {
 
         if self.forms.is_open() || edn::starts_form(line) {
             self.forms.line(number, line, take);
-        } else if let Some(entry) = self.entry(line) {
+        } else if let Some(entry) = self.entry(number, line) {
             take(number, entry);
         }
     }
@@ -51,7 +54,7 @@ impl Source {
     }
 
     /// Parses a line that isn't EDN. Returns `None` if the line should be skipped.
-    fn entry(&mut self, line: &str) -> Option<Result<Datum, String>> {
+    fn entry(&mut self, number: usize, line: &str) -> Option<Result<Datum, String>> {
         let text = line.trim();
         if text.starts_with('{') {
             let json = of_json(text);
@@ -66,8 +69,10 @@ impl Source {
             return Some(Ok(row));
         } else if is_skippable(text) || (self.has_rows && !edn::resembles_row(text)) {
             return None;
-        } else if let Some(header) = &self.header {
-            return Some(header.row(line)); // the last cells may be empty
+        } else if let Some(header) = &mut self.header {
+            let row = header.row(line); // the last cells may be empty
+            self.joined_on = self.joined_on.or(row.is_none().then_some(number));
+            return row;
         } else if let Some(header) = Header::of(text) {
             (self.header, self.begins) = (Some(header), true);
             return None;
@@ -78,7 +83,7 @@ impl Source {
             inside if inside == text && text.starts_with(['{', '[']) => Some(of_json(text)),
             inside if inside == text => Some(Err(format!("expected {ENTRY}"))),
             inside if edn::starts_form(inside) => Some(edn::read(inside)),
-            inside => self.entry(inside),
+            inside => self.entry(number, inside),
         }
     }
 }

@@ -18,26 +18,34 @@ impl Header {
         }
 
         b",;\t".iter().find_map(|delimiter| {
-            let names: Vec<String> =
-                cells(line, *delimiter)?.iter().map(|name| name.trim().to_lowercase()).collect();
+            let names: Vec<String> = names_in(&cells(line, *delimiter)?).collect();
             let has = |wanted: &str| names.iter().any(|name| name == wanted);
             (has("type") && has("process")).then_some(Header { names, delimiter: *delimiter })
         })
     }
 
-    pub(crate) fn row(&self, line: &str) -> Result<Datum, String> {
-        let cells = cells(line, self.delimiter).ok_or("expected a table row")?;
+    /// Parses a row. Returns `None` if it repeats the header, whose columns may now be in another order.
+    pub(crate) fn row(&mut self, line: &str) -> Option<Result<Datum, String>> {
+        let cells = cells(line, self.delimiter).unwrap_or_default();
         let expected = self.names.len();
         let found = cells.len();
         if found != expected {
-            return Err(format!("expected {expected} cells, as in the header; found {found}"));
+            return Some(Err(format!("expected {expected} cells, as in the header; found {found}")));
+        }
+        if self.names.iter().all(|name| names_in(&cells).any(|cell| cell == *name)) {
+            self.names = names_in(&cells).collect();
+            return None;
         }
 
         // An empty cell is a missing field, which doesn't always mean the same as null.
         let fields = self.names.iter().zip(cells.iter().map(|cell| cell.trim()));
         let fields = fields.filter(|(name, cell)| !name.is_empty() && !cell.is_empty());
-        Ok(Datum::Map(fields.map(|(name, cell)| (name.clone(), datum(name, cell))).collect()))
+        Some(Ok(Datum::Map(fields.map(|(name, cell)| (name.clone(), datum(name, cell))).collect())))
     }
+}
+
+fn names_in(cells: &[String]) -> impl Iterator<Item = String> {
+    cells.iter().map(|name| name.trim().to_lowercase())
 }
 
 fn cells(line: &str, delimiter: u8) -> Option<Vec<String>> {

@@ -48,7 +48,7 @@ pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, bad_respon
         Some(Conflict::Stale(late, known)) if late == bad_response.call && known < calls.len() => {
             let objection = match observed {
                 Some(observed) => format!("nobody wrote {observed} again"),
-                None => "no operation deletes a value".to_owned(),
+                None => "nobody had deleted it".to_owned(),
             };
             format!(
                 "{culprit} {} after {} had {}; {objection}",

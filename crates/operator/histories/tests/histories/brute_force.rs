@@ -45,8 +45,9 @@ fn expected(operations: &[Operation], entries: &[Entry], has_index: bool) -> Jud
     };
 
     let is_sorted = entries.is_sorted_by_key(|(operation, end)| operations[*operation].times[*end]);
+    let is_one_tick = operations.iter().all(|it| it.times == [operations[0].times[0]; 2]);
     if holds(None, if is_sorted { &by_lines } else { &by_time }) {
-        Judgement::Linearizable
+        if is_one_tick && !has_index { Judgement::Unknown } else { Judgement::Linearizable }
     } else if has_index || (0..MAX_KEYS).any(|key| !holds(Some(key), &by_time)) {
         Judgement::NotLinearizable
     } else {

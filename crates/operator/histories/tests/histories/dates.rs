@@ -32,6 +32,10 @@ fn dates_are_read_as_programs_and_spreadsheets_write_them() {
         ("3/1/2026, 12:30:00\u{202f}PM", "3/1/2026, 1:30:00\u{202f}PM"),
         ("28-Feb-2026 12:00:01", "1-March-2026 12:00:01"),
         ("[2026/02/28 12:00:01]", "[2026/03/01 12:00:01]"),
+        ("[3/1/2026 12:30:01 PM]", "[3/1/2026 1:30:01 PM]"),
+        ("2026-03-01 14:00:01 UTC +02:00", "2026-03-01 12:00:40 UTC +00:00"),
+        ("Sunday 2026-03-01 14:00:01 GMT +0200", "2026-03-01T12:00:40Z[UTC]"),
+        ("2026-03-01 16:00:01 +0400 +04 m=+0.5", "2026-03-01 09:00:02 GMT-0300 (GMT-03:00)"),
     ] {
         assert_eq!(checked(later, earlier).judgement, Judgement::NotLinearizable, "{earlier}");
         assert_eq!(checked(earlier, later).judgement, Judgement::Linearizable, "{earlier}");
@@ -43,6 +47,23 @@ fn a_time_without_a_date_is_read_as_spreadsheets_write_it() {
     for (earlier, later) in [("9:59:58", "10:00:00.5"), ("11:59:58 AM", "1:00:00 PM")] {
         assert_eq!(checked(earlier, later).judgement, Judgement::Linearizable, "{earlier}");
         assert_eq!(checked(later, earlier).judgement, Judgement::Unknown, "it may be on the next day");
+    }
+}
+
+#[test]
+fn a_time_is_not_read_in_part() {
+    for time in [
+        "2026-03-01 14:00:01 UTC +2",
+        "2026-03-01 14:00:01 UTC (+02:00)",
+        "2026-03-01 14:00:01 GMT Daylight Time",
+        "2026-03-01 14:00:01 Z +02:00",
+        "2026-03-01 14:00:01 +0000 +0200",
+        "2026-03-01 02:00:01 +02:00 PM",
+        "UTC+2 2026-03-01 14:00:01",
+        "PM 3/1/2026 2:00:01",
+    ] {
+        let text = checked(time, time).text;
+        assert!(text.starts_with("unknown: line 2 couldn't be checked: expected time"), "{time}: {text}");
     }
 }
 

@@ -96,7 +96,6 @@ fn the_order_of_the_lines_is_no_substitute_for_unusable_times() {
             3,
             "expected time in the same format as on line 1",
         ),
-        (field("time", "1.76723E+18 1.76723E+18 1.76723E+18 1.76723E+18"), 2, "the time 1.76723e"),
         (field("time", "30 4 10 2"), 2, "its time is before that of the same client on line 1"),
         (field("index", "3 2 0 1"), 2, "its index is before that of the same client on line 1"),
         (
@@ -118,6 +117,54 @@ fn the_order_of_the_lines_is_no_substitute_for_unusable_times() {
             assert_eq!((report.judgement, report.was_given_up), (Judgement::Unknown, false));
         }
     }
+}
+
+#[test]
+fn round_times_only_pass_if_they_order_the_clients() {
+    for [early, late] in [
+        [r#""3/1/2026\t12:00""#, r#""3/1/2026\t12:01""#],
+        [r#""2026-03-01T12:00:00Z""#, r#""2026-03-01T12:01:00Z""#],
+        ["1.76723E+18", "1.76724E+18"],
+    ] {
+        assert_sorted(|read| history(read, field("time", &[late, late, early, early].join(" "))));
+
+        let tied = history("null", field("time", &[early, early, early, late].join(" ")));
+        let text = check_history(&tied, BUDGET).expect("it has operations").text;
+        assert!(text.starts_with("unknown: line 3 couldn't be checked: it has the same time"), "{text}");
+    }
+}
+
+#[test]
+fn equal_times_only_pass_with_an_index() {
+    let times = "46082.5 46082.5 46082.5 46082.5";
+    let text = check_history(&history("null", field("time", times)), BUDGET).expect("it has operations").text;
+    assert!(text.contains("the times are too coarse to order the clients"), "{text}");
+
+    assert_sorted(|read| history(read, both("2 3 0 1", times)));
+}
+
+#[test]
+fn a_time_may_leave_out_zero_seconds_as_in_java() {
+    let times = field("time", r#""12:00" "12:00" "12:00" "12:00:01""#);
+    let report = check_history(&history("null", times), BUDGET).expect("it has operations");
+    assert_eq!(report.judgement, Judgement::Linearizable, "{}", report.text);
+}
+
+#[test]
+fn joined_tables_are_one_history_if_they_have_times() {
+    for second in [
+        "type,process,f,value,time\ninvoke,1,set,1,1\nok,1,set,1,2",
+        "\u{feff}sep=,\n\"Time\",type,process,value,f\n1,invoke,1,1,set\n2,ok,1,1,set",
+    ] {
+        assert_sorted(|read| {
+            format!("type,process,f,value,time\ninvoke,2,get,,3\nok,2,get,{read},4\n{second}")
+        });
+    }
+
+    let untimed =
+        "type,process,f,value\ninvoke,2,get,\nok,2,get,\ntype,process,f,value\ninvoke,1,set,1\nok,1,set,1";
+    let text = check_history(untimed, BUDGET).expect("it has operations").text;
+    assert!(text.starts_with("unknown: line 4 couldn't be checked: another file starts here"), "{text}");
 }
 
 #[test]

@@ -126,6 +126,16 @@ fn the_first_invalid_entry_is_named_and_the_others_are_counted() {
 }
 
 #[test]
+fn a_read_is_not_blamed_for_what_an_unsupported_operation_did() {
+    let history = checked(WRITE.to_owned() + &WRITE.replace("set", "delete") + READ + STALE);
+    let text = history.report().text;
+    assert!(text.starts_with("unknown: line 3 ") && text.lines().count() == 1, "{text}");
+
+    let picture = history.picture(0, None).expect("there is a key");
+    assert!(picture.why.is_none() && picture.bars.iter().all(|bar| bar.role.is_empty()), "{picture:?}");
+}
+
+#[test]
 fn a_violation_counts_unless_the_missing_entries_could_explain_it() {
     let garbage = "{\"type\":\"inv\n";
     let report = checked(format!("{WRITE}{READ}{STALE}{garbage}")).report();
