@@ -311,6 +311,7 @@ test.each([
   ["broken,retries,3,Progress,,,,,", { seed: 7 }, null],
   [`passed,retries,3,Progress,,overruled,,${linkTo("a")},`, {}, null],
   ["excused,,,,,,,,", {}, null],
+  [",,300,,,,,,", {}, null],
   ["invalid,elect,0,,,,,,", {}, "at stage elect"],
   ["passed,retries,5,,,,,,", {}, "with --schedules 5"],
   ["broken,retries,101,Progress,,,,,", {}, "with more than 100 schedules"],

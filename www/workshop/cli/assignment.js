@@ -43,6 +43,8 @@ export const recordsCommand = (row) => textOf(row.command ?? "") !== "";
  */
 function differenceInResult(row, settings) {
   const [verdict, stage, invariant] = [row.verdict, row.stage, row.invariant].map(textOf);
+  if (verdict === "") return null; // a teacher's own row, such as a total
+
   const schedules = Number(textOf(row.schedules));
   // A teacher may have overruled a failure by changing only the verdict.
   const isPass = verdict === "passed" && invariant === "" && schedules > 0;
