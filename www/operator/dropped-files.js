@@ -76,12 +76,11 @@ function rejectMixture(files, kinds) {
 
   const names = files.filter((_, n) => kinds[n] === kind).map(({ name }) => `“${name}”`);
   // Checking each client's file by itself would miss any violation between clients.
-  if (kind === "history" && names.length > 1)
-    throw new Error(
-      `The page checks one history at a time. If ${listed(names)} are from the same test, ` +
-        "join them into one file, and make sure that every entry has a time.",
-    );
-  throw new Error(`The page shows one ${kind} at a time, so drop it without other files: ${listed(names)}.`);
+  const isJoinable = kind === "history" && names.length > 1;
+  const advice = isJoinable
+    ? "if these are from the same test, join them into one file with a time in every entry"
+    : "drop it without other files";
+  throw new Error(`The page shows one ${kind} at a time, so ${advice}: ${listed(names)}.`);
 }
 
 /**

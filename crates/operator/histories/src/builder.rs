@@ -70,7 +70,6 @@ pub(crate) struct Builder {
     /// True once a read has returned a value. Until then, the results may be in another field.
     pub(crate) has_results: bool,
     pub(crate) misplaced: Option<Doubt>,
-    pub(crate) operations: usize,
     pub(crate) ignored: Ignored,
     pub(crate) unparsed: Unparsed,
     /// The first entry of an unsupported data type.
@@ -111,7 +110,7 @@ impl Builder {
 
     /// Returns true if the file doesn't appear to be the history of a key-value store.
     pub(crate) fn should_give_up(&self) -> bool {
-        self.unsupported.is_some() || (self.operations == 0 && self.unparsed.count >= MAX_UNPARSED)
+        self.unsupported.is_some() || (self.keys.is_empty() && self.unparsed.count >= MAX_UNPARSED)
     }
 
     /// Returns the index of a process, adding it if it's new.
@@ -248,7 +247,6 @@ impl Builder {
             end: End::Open,
         });
 
-        self.operations += 1;
         self.in_flight[process] = InFlight::Operation(key, position);
         if let Some(seq) = entry.seq {
             self.by_sequence.insert((process, seq), (key, position));

@@ -3,7 +3,6 @@
 //! Operations with equal times are concurrent, except that a client's own operations keep their order. No choice of
 //! times can express both, so a call also lists the calls that it comes after.
 
-use crate::order::Ties;
 use crate::{End, History, Request};
 use check::history::Call;
 use std::collections::BTreeMap;
@@ -19,7 +18,7 @@ impl History {
     /// Returns the calls to check for a key.
     pub(crate) fn calls(&self, key: usize) -> Calls {
         let time_of = |entry| self.time_of(entry);
-        if self.order.ties == Ties::None {
+        if !self.order.has_ties {
             let (indexes, calls) =
                 self.requests(key).map(|(index, it)| (index, call_of(it, time_of))).unzip();
             return Calls { indexes, calls };

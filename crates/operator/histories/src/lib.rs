@@ -53,10 +53,10 @@ pub use writer::history_of;
 
 use builder::Builder;
 use calls::Calls;
-use check::history::{Call, Response};
+use check::history::Response;
 use hidden_key::Candidates;
 use linearize::{Attempt, KeyVerdict};
-use order::{Order, Rival, Ties};
+use order::{Order, Rival};
 use protocol::Op;
 use source::Source;
 use std::sync::Arc;
@@ -177,27 +177,30 @@ impl HistoryParser {
         if *size > MAX_BYTES {
             return Err(too_large());
         }
-        if builder.operations == 0 || builder.should_give_up() {
+        if builder.keys.is_empty() || builder.should_give_up() {
             return Err(refusal(builder));
         }
 
         let misplaced = builder.misplaced.take().filter(|_| !builder.has_results);
         let candidates = std::mem::take(&mut builder.candidates);
-        let Builder { mut keys, processes, line_numbers, stamps, operations, ignored, unparsed, .. } =
-            self.builder;
+        let Builder { mut keys, processes, line_numbers, stamps, ignored, unparsed, .. } = self.builder;
         let notes = [notes.summary(), self.source.notes.summary()].into_iter().flatten().collect();
+        let operations = keys.iter().map(|key| key.operations.len()).sum();
         let facts = Facts { operations, candidates, ignored, unparsed, notes };
-        let joined_on = self.source.joined_on.filter(|_| processes.len() > 1);
-        let order = misplaced.map_or_else(|| stamps.order(&line_numbers, joined_on), Err);
+        let order = misplaced.map_or_else(|| stamps.order(&line_numbers), Err);
         keys.sort_by(|one, other| one.name.cmp(&other.name));
 
         let mut history = History { keys, processes, line_numbers, facts, ..History::default() };
-        match order {
-            Ok((order, rival)) => {
+        match (order, self.source.joined_on) {
+            (Ok((order, _)), Some(line)) if order.field.is_none() && history.processes.len() > 1 => {
+                let why = "another file starts here, so the order is unclear; give every entry a time";
+                history.obstacle = Some(Doubt { line, why: why.to_owned() });
+            }
+            (Ok((order, rival)), _) => {
                 history.rival = rival;
                 history.sort(order);
             }
-            Err(doubt) => history.obstacle = Some(doubt),
+            (Err(doubt), _) => history.obstacle = Some(doubt),
         }
         Ok(history)
     }
@@ -232,7 +235,7 @@ fn on_line<'a>(
         *size += text.len() as u64 + 1;
         // Lines above a table or Jepsen rows aren't part of the history, so their errors are dropped once
         // one of those begins.
-        let earlier_errors = (builder.operations == 0).then(|| std::mem::take(&mut builder.unparsed));
+        let earlier_errors = builder.keys.is_empty().then(|| std::mem::take(&mut builder.unparsed));
         source.line(number, text, &mut |number, entry| builder.take(number, entry));
         if let Some(errors) = earlier_errors.filter(|_| !std::mem::take(&mut source.begins)) {
             builder.unparsed.add(errors);
@@ -364,10 +367,7 @@ impl History {
             self.initial_values[key] = initial.cloned();
             self.check_key(key);
 
-            let other = self.verdicts[key]
-                .bad_response()
-                .filter(|_| initial.is_none())
-                .and_then(|it| self.likely_initial_value(&self.calls(key).calls, it));
+            let other = initial.is_none().then(|| self.likely_initial_value(key)).flatten();
             // Many stores don't distinguish an empty string from a missing value.
             if let Some(other) = other.filter(|other| self.is_in_use || other.is_empty()) {
                 self.initial_values[key] = Some(other);
@@ -375,7 +375,7 @@ impl History {
             }
         }
 
-        let needs_merge = self.order.ties == Ties::Concurrent && self.keys.len() > 1;
+        let needs_merge = self.order.has_ties && self.order.is_reordered && self.keys.len() > 1;
         if needs_merge && self.judgement_of_keys() == Judgement::Linearizable {
             self.tie = self.merge_keys();
         }
@@ -386,7 +386,8 @@ impl History {
         let steps = self.steps_for(self.requests(key).count());
 
         // The lines are one way to break the ties, so an order that follows them needs no second check.
-        let by_lines = (self.order.ties == Ties::Sorted).then(|| self.attempt_by_lines(key, u32::MAX, steps));
+        let has_sorted_ties = self.order.has_ties && !self.order.is_reordered;
+        let by_lines = has_sorted_ties.then(|| self.attempt_by_lines(key, u32::MAX, steps));
         self.verdicts[key] = match by_lines {
             None => linearize::check_calls(initial, &self.calls(key).calls, steps),
             Some(Attempt::Linearizable(order)) => KeyVerdict::Linearizable(order),
@@ -407,15 +408,14 @@ impl History {
     }
 
     /// If a response returned a value that nobody had written, and using it as the initial value makes the
-    /// history linearizable, returns that value.
-    fn likely_initial_value(
-        &self,
-        calls: &[Call],
-        bad_response: &linearize::BadResponse,
-    ) -> Option<Arc<str>> {
+    /// key linearizable, returns that value.
+    fn likely_initial_value(&self, key: usize) -> Option<Arc<str>> {
+        let bad_response = self.verdicts[key].bad_response()?;
         if bad_response.conflict != Some(linearize::Conflict::NeverWritten) {
             return None;
         }
+
+        let calls = &self.calls(key).calls;
         let value: Arc<str> = linearize::found(&calls[bad_response.call])??.into();
         let verdict = linearize::check_calls(Some(&value), calls, self.steps_for(calls.len()));
         matches!(verdict, KeyVerdict::Linearizable(_)).then_some(value)

@@ -16,23 +16,13 @@ pub(crate) struct Order {
     pub(crate) field: Option<&'static str>,
     /// True if the lines are out of order.
     pub(crate) is_reordered: bool,
-    pub(crate) ties: Ties,
+    /// True if some entries have the same time. Different clients' are then concurrent, but in a sorted file they may also
+    /// be in the order of their lines.
+    pub(crate) has_ties: bool,
     /// Set if the times are too coarse for a history to pass. They can still prove a violation.
     pub(crate) coarse: Option<Doubt>,
     /// The number of entries that are earlier than each one, unless that is simply its position.
     ranks: Option<Vec<u32>>,
-}
-
-/// What it means that entries have the same time.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Ties {
-    /// No entries do.
-    #[default]
-    None,
-    /// Different clients' tied entries are concurrent.
-    Concurrent,
-    /// The file is sorted, so they may be concurrent or in the order of their lines.
-    Sorted,
 }
 
 /// The order by `time`, where that contradicts the order by `index`.
@@ -153,24 +143,16 @@ impl Stamps {
         }
     }
 
-    /// Returns the order of the entries, given the line number of each, and any line on which a second file starts.
+    /// Returns the order of the entries, given the line number of each.
     ///
     /// # Errors
     /// Fails if the order can't be known.
-    pub(crate) fn order(
-        self,
-        lines: &[u32],
-        joined_on: Option<usize>,
-    ) -> Result<(Order, Option<Rival>), Doubt> {
+    pub(crate) fn order(self, lines: &[u32]) -> Result<(Order, Option<Rival>), Doubt> {
         let line = |entry: usize| lines[entry] as usize;
         let is_undated = self.times.first_line(Notation::Clock).is_some();
         let is_precise = self.times.is_precise;
-        let by_lines = |field| {
-            let why = "another file starts here, so the lines may be out of order; give every entry a time";
-            let doubt =
-                self.hidden_times.doubt().or(joined_on.map(|line| Doubt { line, why: why.to_owned() }));
-            doubt.map_or(Ok((Order { field, ..Order::default() }, None)), Err)
-        };
+        let by_lines =
+            |field| self.hidden_times.doubt().map_or(Ok((Order { field, ..Order::default() }, None)), Err);
         let by_time = |times: &[i128]| {
             if is_undated {
                 check_undated(times, lines)?;
@@ -265,15 +247,15 @@ impl Order {
 
         let is_reordered = !keys.is_sorted();
         let mut ranks = vec![0; keys.len()];
-        let mut ties = Ties::None;
+        let mut has_ties = false;
         for ([before, entry], rank) in sorted_by(keys).array_windows().zip(1..) {
             ranks[*entry] = rank;
             if keys[*before] == keys[*entry] {
                 ranks[*entry] = ranks[*before];
-                ties = if is_reordered { Ties::Concurrent } else { Ties::Sorted };
+                has_ties = true;
             }
         }
-        Order { field: Some(field), is_reordered, ties, coarse: None, ranks: Some(ranks) }
+        Order { field: Some(field), is_reordered, has_ties, coarse: None, ranks: Some(ranks) }
     }
 }
 

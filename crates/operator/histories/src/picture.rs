@@ -109,26 +109,16 @@ impl History {
     /// Summarizes the history. It must have been checked first.
     pub fn view(&self) -> HistoryView {
         let report = self.report();
-        let judge = |verdict: &KeyVerdict| match verdict {
-            KeyVerdict::Not(_) => Judgement::NotLinearizable,
-            KeyVerdict::Unknown => Judgement::Unknown,
-            KeyVerdict::Linearizable(_) => Judgement::Linearizable,
-        };
-        let judgements: Vec<Judgement> = self.verdicts.iter().map(judge).collect();
-        let rank = |key: &usize| match judgements[*key] {
-            Judgement::NotLinearizable => 0,
-            Judgement::Unknown => 1,
-            Judgement::Linearizable => 2,
-        };
+        let judgement = |key: usize| self.verdicts[key].judgement();
 
         let mut keys: Vec<usize> = (0..self.keys.len()).collect();
-        keys.sort_by_key(|key| (rank(key), usize::MAX - self.keys[*key].operations.len()));
+        keys.sort_by_key(|key| (judgement(*key), usize::MAX - self.keys[*key].operations.len()));
 
         let listed = keys.iter().take(MAX_KEYS).map(|key| HistoryKey {
             number: *key,
             name: clipped(&self.keys[*key].name),
             operations: self.keys[*key].operations.len(),
-            verdict: verdict_name(judgements[*key]),
+            verdict: verdict_name(judgement(*key)),
         });
 
         let [operations, clients, keys] =
@@ -207,7 +197,7 @@ impl History {
 }
 
 fn verdict_name(judgement: Judgement) -> &'static str {
-    ["linearizable", "not linearizable", "unknown"][judgement as usize]
+    ["not linearizable", "unknown", "linearizable"][judgement as usize]
 }
 
 /// Chooses the start of the window so that it shows the bad response, the evidence and some context.

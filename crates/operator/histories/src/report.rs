@@ -7,15 +7,15 @@ use check::history::Response;
 use protocol::Reply;
 use protocol::phrase::counted;
 
-/// The verdict on a history.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The verdict on a history or a key, from worst to best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Judgement {
-    /// There is an order of the operations that explains every response.
-    Linearizable,
-    /// There is no such order.
+    /// No order of the operations explains every response.
     NotLinearizable,
     /// The search ran out of budget, part of the file wasn't understood, or the order of its entries is unclear.
     Unknown,
+    /// There is an order of the operations that explains every response.
+    Linearizable,
 }
 
 /// A verdict and its explanation.
@@ -91,27 +91,14 @@ impl History {
             text += &format!("\n{note}");
         }
 
-        let in_use = first.is_some() && self.has_other_initial_values(&bad_responses, first.as_deref());
+        let mut initial_values = (0..self.keys.len()).filter_map(|key| self.likely_initial_value(key));
+        let in_use = first.as_deref().is_some_and(|first| initial_values.any(|other| *other != *first));
         HistoryReport { judgement, text, was_given_up, first, in_use }
     }
 
     /// Returns the verdict that the keys add up to, whatever wasn't understood.
     pub(crate) fn judgement_of_keys(&self) -> Judgement {
-        if self.verdicts.iter().any(|verdict| verdict.bad_response().is_some()) {
-            Judgement::NotLinearizable
-        } else if self.verdicts.contains(&KeyVerdict::Unknown) {
-            Judgement::Unknown
-        } else {
-            Judgement::Linearizable
-        }
-    }
-
-    /// Returns true if some key would be linearizable with an initial value other than `first`.
-    fn has_other_initial_values(&self, bad_responses: &[(usize, &BadResponse)], first: Option<&str>) -> bool {
-        bad_responses.iter().any(|(key, bad_response)| {
-            self.likely_initial_value(&self.calls(*key).calls, bad_response)
-                .is_some_and(|other| Some(&*other) != first)
-        })
+        self.verdicts.iter().map(KeyVerdict::judgement).min().unwrap_or(Judgement::Unknown)
     }
 
     fn linearizable(&self) -> String {
@@ -235,9 +222,8 @@ impl History {
         let culprit = self.describe(request(&bad_response.call));
         text += &format!("{name} then holds {held}, so this operation can't follow:\n  {culprit}");
 
-        if let Some(read) = self
-            .likely_initial_value(&calls.calls, bad_response)
-            .filter(|_| self.initial_values[*key_index].is_none())
+        if self.initial_values[*key_index].is_none()
+            && let Some(read) = self.likely_initial_value(*key_index)
         {
             text += &format!(
                 "\n{} was read before anybody had written it; was it the initial value?",

@@ -38,7 +38,9 @@ impl Source {
 
         if self.forms.is_open() || edn::starts_form(line) {
             self.forms.line(number, line, take);
-        } else if let Some(entry) = self.entry(number, line) {
+        } else if self.header.as_ref().is_some_and(|header| header.line == line.trim()) {
+            self.joined_on.get_or_insert(number);
+        } else if let Some(entry) = self.entry(line) {
             take(number, entry);
         }
     }
@@ -54,7 +56,7 @@ impl Source {
     }
 
     /// Parses a line that isn't EDN. Returns `None` if the line should be skipped.
-    fn entry(&mut self, number: usize, line: &str) -> Option<Result<Datum, String>> {
+    fn entry(&mut self, line: &str) -> Option<Result<Datum, String>> {
         let text = line.trim();
         if text.starts_with('{') {
             let json = of_json(text);
@@ -69,10 +71,8 @@ impl Source {
             return Some(Ok(row));
         } else if is_skippable(text) || (self.has_rows && !edn::resembles_row(text)) {
             return None;
-        } else if let Some(header) = &mut self.header {
-            let row = header.row(line); // the last cells may be empty
-            self.joined_on = self.joined_on.or(row.is_none().then_some(number));
-            return row;
+        } else if let Some(header) = &self.header {
+            return Some(header.row(line)); // the last cells may be empty
         } else if let Some(header) = Header::of(text) {
             (self.header, self.begins) = (Some(header), true);
             return None;
@@ -83,7 +83,7 @@ impl Source {
             inside if inside == text && text.starts_with(['{', '[']) => Some(of_json(text)),
             inside if inside == text => Some(Err(format!("expected {ENTRY}"))),
             inside if edn::starts_form(inside) => Some(edn::read(inside)),
-            inside => self.entry(number, inside),
+            inside => self.entry(inside),
         }
     }
 }

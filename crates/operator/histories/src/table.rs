@@ -5,6 +5,7 @@ use crate::datum::Datum;
 /// A table's column names and delimiter.
 #[derive(Clone, Debug)]
 pub(crate) struct Header {
+    pub(crate) line: String,
     names: Vec<String>,
     delimiter: u8,
 }
@@ -17,35 +18,27 @@ impl Header {
             return None;
         }
 
-        b",;\t".iter().find_map(|delimiter| {
-            let names: Vec<String> = names_in(&cells(line, *delimiter)?).collect();
+        b",;\t".iter().find_map(|&delimiter| {
+            let names: Vec<String> =
+                cells(line, delimiter)?.iter().map(|name| name.trim().to_lowercase()).collect();
             let has = |wanted: &str| names.iter().any(|name| name == wanted);
-            (has("type") && has("process")).then_some(Header { names, delimiter: *delimiter })
+            (has("type") && has("process")).then_some(Header { line: line.to_owned(), names, delimiter })
         })
     }
 
-    /// Parses a row. Returns `None` if it repeats the header, whose columns may now be in another order.
-    pub(crate) fn row(&mut self, line: &str) -> Option<Result<Datum, String>> {
-        let cells = cells(line, self.delimiter).unwrap_or_default();
+    pub(crate) fn row(&self, line: &str) -> Result<Datum, String> {
+        let cells = cells(line, self.delimiter).ok_or("expected a table row")?;
         let expected = self.names.len();
         let found = cells.len();
         if found != expected {
-            return Some(Err(format!("expected {expected} cells, as in the header; found {found}")));
-        }
-        if self.names.iter().all(|name| names_in(&cells).any(|cell| cell == *name)) {
-            self.names = names_in(&cells).collect();
-            return None;
+            return Err(format!("expected {expected} cells, as in the header; found {found}"));
         }
 
         // An empty cell is a missing field, which doesn't always mean the same as null.
         let fields = self.names.iter().zip(cells.iter().map(|cell| cell.trim()));
         let fields = fields.filter(|(name, cell)| !name.is_empty() && !cell.is_empty());
-        Some(Ok(Datum::Map(fields.map(|(name, cell)| (name.clone(), datum(name, cell))).collect())))
+        Ok(Datum::Map(fields.map(|(name, cell)| (name.clone(), datum(name, cell))).collect()))
     }
-}
-
-fn names_in(cells: &[String]) -> impl Iterator<Item = String> {
-    cells.iter().map(|name| name.trim().to_lowercase())
 }
 
 fn cells(line: &str, delimiter: u8) -> Option<Vec<String>> {

@@ -9,6 +9,7 @@ mod unique;
 
 pub(crate) use unique::{Conflict, found};
 
+use crate::Judgement;
 use check::history::{Call, Partial, Response, Verdict, check_linearizable_within};
 use protocol::{Op, Reply};
 use std::borrow::Borrow;
@@ -26,6 +27,14 @@ pub(crate) enum KeyVerdict {
 }
 
 impl KeyVerdict {
+    pub(crate) fn judgement(&self) -> Judgement {
+        match self {
+            KeyVerdict::Linearizable(_) => Judgement::Linearizable,
+            KeyVerdict::Not(_) => Judgement::NotLinearizable,
+            KeyVerdict::Unknown => Judgement::Unknown,
+        }
+    }
+
     /// Returns the order of all calls, or else that of the responses before the bad one.
     pub(crate) fn order(&self) -> &[usize] {
         match self {

@@ -154,7 +154,7 @@ fn a_time_may_leave_out_zero_seconds_as_in_java() {
 fn joined_tables_are_one_history_if_they_have_times() {
     for second in [
         "type,process,f,value,time\ninvoke,1,set,1,1\nok,1,set,1,2",
-        "\u{feff}sep=,\n\"Time\",type,process,value,f\n1,invoke,1,1,set\n2,ok,1,1,set",
+        "\u{feff}sep=,\ntype,process,f,value,time\r\ninvoke,1,set,1,1\r\nok,1,set,1,2",
     ] {
         assert_sorted(|read| {
             format!("type,process,f,value,time\ninvoke,2,get,,3\nok,2,get,{read},4\n{second}")
