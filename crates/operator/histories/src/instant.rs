@@ -51,7 +51,9 @@ impl Instant<'_> {
             Datum::Number(number) => {
                 Some(plain(i128::from(*number) * 10_i128.pow(DECIMALS.unsigned_abs()), Notation::Number))
             }
-            Datum::Real(text) => number(text, false),
+            // The parser has written out any exponent, so only its zeros are left to show the rounding.
+            Datum::Real(text) => number(text, false)
+                .map(|it| Instant { is_round: it.is_round || text.ends_with("000000.0"), ..it }),
             Datum::Text(text) if text.contains(':') => {
                 let instant = timestamp(text.trim())?;
                 let is_round = instant.readings.iter().flatten().all(|nanos| nanos % MINUTE == 0);

@@ -125,6 +125,7 @@ fn round_times_only_pass_if_they_order_the_clients() {
         [r#""3/1/2026\t12:00""#, r#""3/1/2026\t12:01""#],
         [r#""2026-03-01T12:00:00Z""#, r#""2026-03-01T12:01:00Z""#],
         ["1.76723E+18", "1.76724E+18"],
+        ["1.77237E+12", "1.77238E+12"],
     ] {
         assert_sorted(|read| history(read, field("time", &[late, late, early, early].join(" "))));
 
