@@ -27,6 +27,10 @@ export class DirectEngine {
   async all(calls) {
     const { run } = this;
     if (!run) throw new Error("No run is open.");
-    return calls.map(([method, args = []]) => Reflect.get(run, method).apply(run, args));
+
+    return calls.map(([method, args = []]) => {
+      const owner = method === "failedLines" ? this.maker : run;
+      return Reflect.get(owner, method).apply(owner, args);
+    });
   }
 }

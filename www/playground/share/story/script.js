@@ -2,7 +2,7 @@
 
 import { checkSize, fits, lengthProblem } from "./size.js";
 
-/** @import { Frame, Info, Shared } from "../../../engine/types" */
+/** @import { Frame, Info, Remark, Shared } from "../../../engine/types" */
 /** @import { Call } from "../../../engine/worker-host.js" */
 
 /**
@@ -191,6 +191,31 @@ export function storyText(pieces, title, steps) {
     return `${pieces[n]}${lines.join("\n")}\n`;
   });
   return written.join("").replace("\n", () => `\ntitle ${quoted(title)}\n`);
+}
+
+/**
+ * Returns the numbers of a story's lines that a figure would report.
+ * @param {Scratch} engine
+ * @param {string} story
+ */
+export async function failedLinesOf(engine, story) {
+  const [remarks] = /** @type {Remark[][]} */ (await engine.all([["failedLines", [story]]]));
+  return remarks.map(({ line }) => line);
+}
+
+/**
+ * Returns a story without the `look` lines that match nothing. A step can only show a message that ended after the
+ * step before it, so this depends on which steps the story has.
+ * @param {string} story
+ * @param {number[]} failed see `failedLinesOf`
+ */
+export function withoutEmptyLooks(story, failed) {
+  const isEmpty = (/** @type {string} */ line, /** @type {number} */ n) =>
+    failed.includes(n + 1) && line.match(LOOK_LINE);
+  return story
+    .split("\n")
+    .filter((line, n) => !isEmpty(line, n))
+    .join("\n");
 }
 
 /** @param {string} caption */
