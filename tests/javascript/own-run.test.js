@@ -96,7 +96,7 @@ test("a fault's step shows the message that it names", async () => {
   const run = Run.fromText("consensus 1\nprotocol raft\nfire n1 election\ndrop RequestVote n1->n2\n");
   run.seek(toScriptEnd(run));
   const { steps } = await storyOf(run);
-  expect(steps[0].looks).toEqual(["look message RequestVote n1->n2"]);
+  expect(steps.at(-1).looks).toEqual(["look message RequestVote n1->n2"]);
 });
 
 test("a heal doesn't show the messages that the partition has doomed", async () => {

@@ -25,6 +25,7 @@ export async function partitionStory(Run, protocol, seed) {
   run.act(`submit c2 -> ${leaderBut(old) ?? majority[0]} set x=3`);
   wait(600);
   run.act("heal");
+  run.run(run.frame().at + 1_500_000);
 
   const engine = new DirectEngine(Run);
   const draft = await Draft.propose(engine, run.toText(), run.frame());

@@ -18,7 +18,7 @@ clients 2
 seed 16
 option election-timeout-max 1200ms
 auto-retry off
-open at 3s
+open at 4s
 at 1s partition n4 n5 c1 | n1 n2 n3 c2
 submit c1 -> n5 set x=1
 at 2400ms submit c2 -> n3 set x=2
@@ -100,7 +100,7 @@ test("a run becomes a captioned figure on a static site that hosts the player it
 
 test("a story's list of events goes on after its last step", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await open(page, `#text=${encodeURIComponent(PARTITION.replace("open at 3s", "open at 6s"))}`);
+  await open(page, `#text=${encodeURIComponent(PARTITION.replace("open at 4s", "open at 6s"))}`);
   const dialog = await share(page, "More");
   await expect(steps(dialog).first()).toBeVisible();
   await dialog.getByText("Transcript", { exact: true }).click();
@@ -111,6 +111,15 @@ test("a story's list of events goes on after its last step", async ({ page, cont
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   const { position } = await runElement(page).evaluate(({ player }) => player.frame);
   expect(JSON.parse(copied.trim().split("\n").at(-1)).position).toBe(position);
+});
+
+test("Share says so if the story ends before the last action", async ({ page }) => {
+  await open(page, `#text=${encodeURIComponent(PARTITION.replace("open at 4s", "open at 2s"))}`);
+  const dialog = await share(page);
+  await expect(dialog).toContainText("This story ends before your last action.");
+
+  await dialog.getByRole("button", { name: "This moment", exact: true }).click();
+  await expect(dialog).not.toContainText("This story ends");
 });
 
 test("an untouched cluster is shared as a live figure, unless it gets a caption", async ({ page }) => {
@@ -197,7 +206,7 @@ test("on a public address, two clicks copy the embed code for a story", async ({
 test("acting on a shared story keeps its captions, and a replay asks before it drops them", async ({
   page,
 }) => {
-  const story = `${PARTITION.replace("open at 3s\n", "")}caption "My own words."\nstop\n`;
+  const story = `${PARTITION.replace("open at 4s\n", "")}caption "My own words."\nstop\n`;
   await open(page, `?sandbox#text=${encodeURIComponent(story)}`);
   await playToStop(page);
   await page.getByRole("button", { name: /^Submit( to leader)?$/ }).click();

@@ -28,6 +28,7 @@ import { checkSize } from "./size.js";
  * @property {(engine: Scratch) => Promise<Draft>} draft
  * @property {(engine: Scratch) => Promise<Draft>} afresh proposes a story as if nothing had been written yet
  * @property {boolean} hasCaptions true if the scenario has its own captions, so that a fresh proposal counts as an edit
+ * @property {number} [lastAction] the position of the run's last action, which may be after the moment on screen
  */
 
 export class SharedStory {
@@ -114,6 +115,16 @@ export class SharedStory {
   /** True if the draft was edited or comes from an existing story, instead of being an untouched proposal. */
   get isAuthored() {
     return Boolean(this.draft?.isEdited || this.draft?.original);
+  }
+
+  /** Says so if the story ends before the run's last action. Otherwise it's empty. */
+  get endNotice() {
+    const { source, draft } = this;
+    const lastAction = ("draft" in source && source.lastAction) || 0;
+    if (!draft || draft.steps.some(({ position }) => position >= lastAction)) return "";
+
+    const advice = lastAction > draft.end.position ? " To include it, share from a later moment." : "";
+    return `This story ends before your last action.${advice}`;
   }
 
   /** Replaces the draft with a fresh proposal, or brings back the one that was replaced. */

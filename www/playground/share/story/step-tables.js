@@ -55,10 +55,12 @@ export const shareChooser = new StepChooser({
   isBackdrop: (act) => keywordOf(act) === "partition",
   reactions: [
     ["elected", "recovered", "truncated", "stalled", "confirmed", "cannot-confirm"],
+    ["copied"],
     ["stepped-down", "cannot-commit", "caught-up", "committed", "checking"],
     ["cannot-win", "retried", "denied", "refused"],
     ["election", "split-vote", "outbid", "stored"],
   ],
+  isFiller: ({ kind, subject }) => kind === "election" && !subject,
   repairsOf: ({ info }) => info?.lastsUntil ?? null,
   // Simultaneous faults of one kind are one step. The ending may come later than the event whose position it has.
   isSameStep: (last, event) =>

@@ -11,11 +11,12 @@
 /**
  * A key event or a lesser one. `action` is the scenario line that was performed at its position, or empty, and `info`
  * says what kind of action that is. `isEnding` marks the event with which Share sums up a run.
- * Only Share sets the last three fields: events with different `subject`s don't repeat each other, one that
+ * Only Share sets the last four fields: events with different `subject`s don't repeat each other, one that
  * `isRequired` is told however long ago it happened, and a reaction is only told with the events whose IDs it `needs`.
+ * An event from an episode that is left out may still be told if it `mattersUntil` a position within the story.
  * @typedef {Omit<KeyEvent, "id" | "kind" | "sentence"> & Partial<Pick<KeyEvent, "id" | "sentence">>
- *   & { kind: KeyEventKind | "detail", action: string, info?: PastActionView["info"], isEnding?: boolean }
- *   & { subject?: string, isRequired?: boolean, needs?: StoryEvent["id"][] }} StoryEvent
+ *   & { kind: KeyEventKind | "detail" | "copied", action: string, info?: PastActionView["info"], isEnding?: boolean }
+ *   & { subject?: string, isRequired?: boolean, needs?: StoryEvent["id"][], mattersUntil?: number }} StoryEvent
  */
 
 /**
@@ -26,7 +27,8 @@
  * @property {(event: StoryEvent) => boolean} isResult true for an outcome that must be told
  * @property {(event: StoryEvent) => boolean} [isWorthTelling] true for an entry's event that counts although the entry
  *   changes no data
- * @property {KeyEventKind[][]} reactions the kinds of event that fill spare steps, in order of importance
+ * @property {StoryEvent["kind"][][]} reactions the kinds of event that fill spare steps, in order of importance
+ * @property {(event: StoryEvent) => boolean} [isFiller] true for a reaction that isn't worth making a story crowded
  * @property {(act: StoryEvent) => string[] | null} repairsOf the kinds of action that end a lasting one, or else null
  * @property {(act: StoryEvent) => boolean} [isBackdrop] true for a lasting fault that is told, with its repair, if any
  *   step shows it
@@ -101,7 +103,11 @@ export class StepChooser {
     for (const event of reactions.flatMap((tier) => tier.toReversed())) {
       const needed = events.filter(({ id }) => event.needs?.includes(id));
       const added = [event, ...needed.filter((one) => !selected.includes(one))];
-      if (this.fits([...selected, ...added])) selected.push(...added);
+      const more = [...selected, ...added];
+      const hasRoom = this.tables.isFiller?.(event)
+        ? this.#grouped(more).length <= MAX_STEPS
+        : this.fits(more);
+      if (hasRoom) selected.push(...added);
     }
 
     const steps = this.inSteps(events.filter((event) => selected.includes(event)));
@@ -116,9 +122,14 @@ export class StepChooser {
   /**
    * Groups events into steps. In a crowded story, a command also shares one with what came of it.
    * @param {StoryEvent[]} events
-   * @returns {StoryEvent[][]}
    */
-  inSteps(events, isCrowded = false) {
+  inSteps(events) {
+    const steps = this.#grouped(events);
+    return steps.length > MAX_STEPS ? this.#grouped(events, true) : steps;
+  }
+
+  /** @param {StoryEvent[]} events */
+  #grouped(events, isCrowded = false) {
     /** @type {StoryEvent[][]} */
     const steps = [];
     for (const event of events.toSorted((a, b) => a.position - b.position)) {
@@ -131,7 +142,7 @@ export class StepChooser {
       if (joins) step.push(event);
       else steps.push([event]);
     }
-    return steps.length > MAX_STEPS && !isCrowded ? this.inSteps(events, true) : steps;
+    return steps;
   }
 
   /**
@@ -154,7 +165,9 @@ export class StepChooser {
       lastBefore("committed", start),
     ];
 
-    const recent = outcomes.filter((event) => event.position >= start || scene.includes(event));
+    const recent = outcomes.filter(
+      (event) => (event.mattersUntil ?? event.position) >= start || scene.includes(event),
+    );
     const tiers = reactions.map((kinds) =>
       recent.filter((event) => kinds.some((kind) => kind === event.kind)),
     );
