@@ -61,7 +61,7 @@ export class Outputs {
           @click=${toggle("embed")}>${DOWN}</button>
       </span>`;
     const animation = html`<button @click=${() => this.saveAnimation()}>Save animation</button>`;
-    const status = sharing.error || dialog.status || sharing.notice;
+    const status = sharing.error || dialog.status || sharing.notices;
 
     return html`
       <div class="bottom">

@@ -126,6 +126,11 @@ export class Sharing {
     return this.scope === "steps" ? (this.draft?.title ?? "") : this.words.title;
   }
 
+  /** What the author should know about what they are sharing. */
+  get notices() {
+    return [this.notice, this.scope === "steps" && this.story?.endNotice].filter(Boolean).join(" ");
+  }
+
   /** What the dialog's outputs are made from. */
   get run() {
     return this.scope === "steps" ? this.steps : this.moment;
@@ -162,18 +167,24 @@ export class Sharing {
     return this.run;
   }
 
-  /** Returns the link to this moment, with the title and the names that are shown next to the steps. */
+  /** Returns the link that the moment's own tab would show. */
   async momentLink() {
     this.applyNames();
-    const { words, draft, names } = this;
-    const moment = await this.shareable.reword?.(draft?.title ?? words.title, words.sentence, names);
-    return (moment ?? this.moment).here;
+    this.shareTitle();
+    await this.writeMoment();
+    return this.moment.here;
+  }
+
+  /** Gives the moment the title that the author chose for the story, unless it has one of its own. */
+  shareTitle() {
+    const { draft } = this;
+    if (draft?.isEdited && !draft.isTitleProposed && !this.hasMomentTitle) this.words.title = draft.title;
   }
 
   /** @param {Scope} scope */
   setScope(scope) {
     this.typing?.run();
-    if (this.draft?.isEdited && !this.hasMomentTitle) this.words.title = this.draft.title;
+    this.shareTitle();
     this.scope = scope;
     this.notice = "";
     this.update(); // the names may have changed in the other scope
