@@ -7,9 +7,9 @@
 //!    of the Raft paper: a [`line::Line`]. It reads a log's rotated files as one and joined logs as several, and
 //!    also keeps each log's most recent warnings and errors.
 //! 2. `groups` selects one Raft group, preferring one with a violation, and `names` and `resolve` work out which IDs are
-//!    the same server. `second_starts` sets aside a process that failed to start beside a running one.
+//!    the same server.
 //! 3. `order` merges the files. Clocks differ, so terms and causality take precedence over timestamps. Then
-//!    `joins` takes back the ZooKeeper leaders that no quorum joined.
+//!    `joins` takes back the ZooKeeper leaders that no quorum joined, and `failed_starts` the starts that may be duplicates.
 //! 4. `check` tests each line against the [`rules`], using the per-server state that `cluster` tracks. `unchecked`
 //!    finds what the check couldn't cover.
 //! 5. `diagnosis` works out the cluster's state, the cause and the evidence, as typed data.
@@ -31,6 +31,7 @@ mod check;
 mod cluster;
 mod diagnosis;
 pub mod display;
+mod failed_starts;
 mod groups;
 mod joins;
 pub mod line;
@@ -42,7 +43,6 @@ mod program;
 mod render;
 mod resolve;
 pub mod rules;
-mod second_starts;
 mod unchecked;
 
 pub use check::{Verdict, Violation};
@@ -186,7 +186,7 @@ impl Observed {
         let left_out = selection.unattributed.drain(..).max_by_key(importance);
         let unattributed = logs.unattributed.into_iter().chain(left_out.clone()).max_by_key(importance);
         let group = selection.group.take();
-        let Merged { ordered, identities, mentioned, members } = Merged::of(selection);
+        let Merged { ordered, identities, mentioned, members, unnoticed } = Merged::of(selection);
         let Ordered { mut lines, times, start, clocks } = ordered;
         let servers: Vec<String> = identities.iter().map(|identity| identity.id.clone()).collect();
         let input = diagnosis::Input {
@@ -198,6 +198,7 @@ impl Observed {
             file_ends: &logs.file_ends,
             survivors: &logs.survivors,
             unclear_stop: left_out.as_ref().filter(|line| line.stops_server()),
+            unnoticed: &unnoticed,
             clocks: &clocks,
         };
 

@@ -368,6 +368,8 @@ pub struct Line {
     pub source: usize,
     /// The program that it's about, if the system journal names one.
     pub program: Option<String>,
+    /// True if systemd wrote it, about the server's unit.
+    pub is_from_systemd: bool,
     /// The file in which `grep` found it, numbered from 1, or 0 if it isn't the output of `grep`.
     pub matched_file: usize,
     /// Whether the server started or stopped.

@@ -4,9 +4,9 @@ use crate::groups::Selection;
 use crate::line::{Line, Members};
 use crate::names::Identity;
 use crate::order::{self, Ordered};
-use crate::{check, cluster, joins};
+use crate::{check, cluster, failed_starts, joins};
 use protocol::NodeId;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A group's lines in order, with its servers numbered as they are in the picture.
 #[derive(Debug)]
@@ -16,6 +16,8 @@ pub(crate) struct Merged {
     /// The servers that some line mentions.
     pub(crate) mentioned: BTreeSet<NodeId>,
     pub(crate) members: Option<Members>,
+    /// The line at which each server failed to start, if nothing shows that it had stopped or that it's still running.
+    pub(crate) unnoticed: BTreeMap<NodeId, usize>,
 }
 
 impl Merged {
@@ -32,9 +34,10 @@ impl Merged {
         }
 
         let mut ordered = order::merge(files, identities.len());
+        let unnoticed = failed_starts::settle(&mut ordered.lines, &ordered.times);
         joins::retract_failed(&mut ordered.lines, &ordered.times);
         cluster::infer_candidates_logs(&mut ordered.lines);
-        Merged { ordered, identities, mentioned, members }
+        Merged { ordered, identities, mentioned, members, unnoticed }
     }
 
     pub(crate) fn has_violation(&self) -> bool {

@@ -23,7 +23,6 @@ pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) -
         lines.retain_mut(|line| resolver.apply(line));
     }
     drop_other_containers(files, names);
-    crate::second_starts::retract(files);
     unattributed.extend(take_unclear_logs(files, names, logs));
     unattributed
 }

@@ -2,9 +2,9 @@
 
 use super::events::{self, Event};
 use super::leadership::{self, Leadership};
-use super::{MINUTE, Onset, Position, SECOND, Servers, strays};
+use super::{MINUTE, Onset, Position, Quote, SECOND, Servers, strays};
 use crate::cluster::Server;
-use crate::line::{Lifecycle, Line};
+use crate::line::{Lifecycle, Line, Symptom};
 use crate::order::Clocks;
 use crate::parse::{FileEnd, MAX_SHUTDOWN};
 use crate::{MAX_SKEW, MIN_VOTERS};
@@ -34,6 +34,8 @@ pub(crate) struct Input<'a> {
     pub(crate) survivors: &'a BTreeMap<(usize, usize), i64>,
     /// The last shutdown or crash that was left out, because its server isn't known.
     pub(crate) unclear_stop: Option<&'a Line>,
+    /// The line at which each server failed to start, if nothing shows that it had stopped or that it's still running.
+    pub(crate) unnoticed: &'a BTreeMap<NodeId, Position>,
     pub(crate) clocks: &'a Clocks,
 }
 
@@ -115,14 +117,39 @@ impl<'a> Context<'a> {
             return state.is_down;
         }
 
-        let Some(stop) = self.last_lifecycle(server) else { return true };
-        let Line { location, source, at, .. } = self.lines[stop];
+        self.last_lifecycle(server).is_none_or(|stop| self.ends_log(stop))
+    }
+
+    /// Returns true if a server's log doesn't go on for long after this stop or failure.
+    fn ends_log(&self, stop: Position) -> bool {
+        let Line { server, location, source, at, .. } = self.lines[stop];
         let last_line = self.last_line(server).map(|at| self.last_seen(at));
         let end = self.log_end(server).max(last_line.filter(|_| !self.lines[stop].is_time_borrowed));
         let survives =
             self.input.survivors.get(&(location.file, source)).is_some_and(|later| Some(*later) > at);
 
         !survives && end.is_none_or(|end| end.saturating_sub(self.times[stop]) <= MAX_SHUTDOWN)
+    }
+
+    /// Returns the failed starts that end a server's log, although neither it nor a peer had logged that it was gone.
+    pub(super) fn unnoticed_failures(&self) -> impl Iterator<Item = (NodeId, Position)> {
+        self.input.unnoticed.iter().map(|(server, at)| (*server, *at)).filter(|(_, at)| self.ends_log(*at))
+    }
+
+    /// Returns the errors of those that may have been duplicates, so that their servers may be running or not.
+    pub(super) fn unclear_starts(&self) -> impl Iterator<Item = Quote> {
+        let unclear = self.unnoticed_failures().filter(|(server, _)| !self.down.contains(server));
+        unclear.filter_map(|(server, at)| self.first_error(server, at))
+    }
+
+    /// Returns the first error that a server logged at or after a position.
+    pub(super) fn first_error(&self, server: NodeId, from: Position) -> Option<Quote> {
+        self.lines.iter().enumerate().skip(from).find_map(|(at, line)| match &line.symptom {
+            Some(Symptom::Error(message)) if line.server == server => {
+                Some(Quote { server, at, message: message.clone() })
+            }
+            _ => None,
+        })
     }
 
     /// Converts a timestamp from a file to microseconds since the first line. It's negative if it's earlier.

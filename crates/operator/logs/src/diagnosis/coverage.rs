@@ -8,7 +8,7 @@ use super::context::Context;
 use super::leadership::Leadership;
 use super::outage::LOG_LAG;
 use super::symptoms::{Search, Symptoms};
-use super::{Doubt, Fact, Finding, LeaderLoss, Position, Servers, State};
+use super::{Doubt, Fact, Finding, LeaderLoss, Position, Quote, Servers, State};
 use crate::line::{Lifecycle, Line, Role, Symptom};
 use protocol::NodeId;
 use std::collections::BTreeMap;
@@ -110,7 +110,7 @@ pub(super) fn vanished<'a>(
     let mut missed: Vec<(NodeId, Position)> = links.map(|(peer, link)| (*peer, link.first)).collect();
     missed.extend(loss.and_then(LeaderLoss::lost_contact));
     missed.extend(replaced_leader(context));
-    if let State::LastSeen { leader, doubt: Doubt::Lost { at, .. }, .. } = *state {
+    if let State::LastSeen { leader, doubt: Doubt::Lost { at, .. } | Doubt::FailedStart(Quote { at, .. }), .. } = *state {
         missed.push((leader, at));
     }
 
@@ -132,6 +132,7 @@ pub(super) fn vanished<'a>(
             let after = context.times.partition_point(|own| *own <= time);
             Some((server, after.min(context.lines.len() - 1)))
         }
+        Fact::UnclearStart(Quote { server, at, .. }) => Some((server, at)),
         _ => None,
     });
 

@@ -11,6 +11,7 @@ use super::outage::{LOG_LAG, MAX_DETECTION, Outage};
 use super::state::MAX_REPLY;
 use super::symptoms::{Search, Symptoms};
 use super::{Doubt, Position, Servers, State};
+use crate::MAX_SKEW;
 use crate::line::{Join, Line, Rejection, Role, Symptom};
 use protocol::NodeId;
 
@@ -57,8 +58,25 @@ pub(super) fn weaken(context: &Context, state: &State, open: Option<&Outage>) ->
     let doubt = absent_quorum(context, last, &absent)
         .or_else(|| lost_since(context, last, open))
         .or_else(|| disputed(context, last, &absent))
-        .or_else(|| unclear_stop(context, last))?;
+        .or_else(|| unclear_stop(context, last))
+        .or_else(|| failed_start(context, last))?;
     Some(last_seen(last, doubt))
+}
+
+/// Detects a failed start after which the leader hasn't been seen. If all servers die at once, none reports the others.
+fn failed_start(context: &Context, leadership: &Leadership) -> Option<Doubt> {
+    let leader = leadership.leader;
+    let last_line = context.last_line(leader).map(|at| context.last_seen(at));
+    let is_seen_since = |at: Position| {
+        let end = context.log_end(leader).max(last_line);
+        !context.lines[at].is_time_borrowed && end.is_some_and(|end| end.saturating_sub(context.times[at]) > MAX_SKEW)
+    };
+
+    let failures = context.unnoticed_failures().filter(|&(server, at)| {
+        server == leader || !(is_seen_since(at) || is_behind(context, leadership, server))
+    });
+    let (server, at) = failures.max_by_key(|&(server, at)| (server == leader, at))?;
+    context.first_error(server, at).map(Doubt::FailedStart)
 }
 
 /// Detects a stop that was left out because its server is unclear, and that may have been the leader's.

@@ -106,12 +106,7 @@ pub(super) fn crash_error(context: &Context, server: NodeId) -> Option<Quote> {
 /// Returns the error with which a server crashed, or which it gave as the reason for shutting down.
 fn exit_error(context: &Context, server: NodeId) -> Option<Quote> {
     let stop = first_stop(context, server)?;
-    let error = context.lines.iter().enumerate().skip(stop).find_map(|(at, line)| match &line.symptom {
-        Some(Symptom::Error(message)) if line.server == server => {
-            Some(Quote { server, at, message: message.clone() })
-        }
-        _ => None,
-    })?;
+    let error = context.first_error(server, stop)?;
 
     let is_same_line = context.lines[error.at].location == context.lines[stop].location;
     (has_crashed(context, stop) || is_same_line).then_some(error)
@@ -190,6 +185,7 @@ impl Collector<'_> {
         findings.extend(strays.map(|(&server, &at)| Fact::SeparateCluster(server).at(at)));
         findings.extend(self.lost_data());
         findings.extend(self.stopped_servers());
+        findings.extend(self.unclear_starts());
         findings.extend(self.removed_voters());
         findings.extend(self.quorum_searching());
         findings.extend(self.connections());
@@ -446,6 +442,10 @@ impl Collector<'_> {
         context.down.iter().filter_map(finding).collect()
     }
 
+    fn unclear_starts(&self) -> impl Iterator<Item = Finding> {
+        self.context.unclear_starts().map(|error| Fact::UnclearStart(error.clone()).at(error.at))
+    }
+
     /// Reports the servers that a leader took out of the configuration, as Consul's autopilot does.
     fn removed_voters(&self) -> Vec<Finding> {
         let mut removed: BTreeMap<NodeId, Position> = BTreeMap::new();
@@ -548,7 +548,8 @@ impl Collector<'_> {
             (_, Some(LossReason::Departed { error: Some(error), .. })) => Some(error.at),
             _ => None,
         };
-        let is_unreported = |quote: &Quote| Some(quote.at) != quoted;
+        let unclear: Servers = context.unclear_starts().map(|error| error.server).collect();
+        let is_unreported = |quote: &Quote| Some(quote.at) != quoted && !unclear.contains(&quote.server);
         // The error with which a server stopped is quoted there, unless it was the leader and shut down.
         let is_running = |quote: &&Quote| {
             let is_former_leader = self.reported_departure(quote.server).is_some();

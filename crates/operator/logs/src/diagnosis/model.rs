@@ -147,12 +147,14 @@ pub(crate) enum Doubt {
     Lost { server: NodeId, at: Position },
     /// Some server has stopped since its last line, and it's unclear which.
     UnclearStop,
+    /// A server failed to start with this error, without having been missed, and the leader hasn't been seen since.
+    FailedStart(Quote),
 }
 
 impl Doubt {
     pub(crate) fn position(&self) -> Option<Position> {
         match *self {
-            Doubt::Clocks { at } | Doubt::OlderTerm { at, .. } | Doubt::Lost { at, .. } => Some(at),
+            Doubt::Clocks { at } | Doubt::OlderTerm { at, .. } | Doubt::Lost { at, .. } | Doubt::FailedStart(Quote { at, .. }) => Some(at),
             Doubt::NotJoined | Doubt::NoQuorum(_) | Doubt::Disputed(_) | Doubt::UnclearStop => None,
         }
     }
@@ -375,6 +377,8 @@ pub(crate) enum Fact {
     Removed(NodeId),
     /// A server stopped, and hasn't logged a start since.
     Stopped { server: NodeId, has_crashed: bool, error: Option<Quote> },
+    /// A server failed to start with this error, but may already have been running.
+    UnclearStart(Quote),
     /// A Vault server started sealed, and hasn't logged that it was unsealed.
     Sealed(NodeId),
     /// A server's log ends well before the others.
@@ -415,7 +419,7 @@ impl Fact {
     }
 
     pub(crate) fn is_crash(&self) -> bool {
-        matches!(self, Fact::Stopped { has_crashed: true, .. })
+        matches!(self, Fact::Stopped { has_crashed: true, .. } | Fact::UnclearStart(_))
     }
 }
 

@@ -18,6 +18,7 @@ pub(super) fn build(
 ) -> Vec<(Position, Milestone)> {
     let mut milestones: Vec<(Position, Milestone)> =
         outages.iter().flat_map(|outage| symptoms(context, outage)).collect();
+    milestones.extend(context.unclear_starts().map(|error| (error.at, Milestone::Warning(error))));
 
     let first = outages.first().map(|outage| outage.previous.map_or(0, |previous| previous.from));
     let skipped = match first {

@@ -527,6 +527,7 @@ impl Logs {
             line.source = source;
             line.matched_file = matched_file;
             line.program = programs::subject(unwrapped);
+            line.is_from_systemd = unwrapped.program.as_deref() == Some("systemd");
             self.programs.add(&line);
             self.file.stops.add(&line);
 

@@ -92,6 +92,22 @@ fn advice(remedy: Remedy, text: impl Into<String>, lesson: impl Into<Option<Less
 
 impl Writer<'_> {
     pub(super) fn advice(&self) -> Option<Advice> {
+        let Diagnosis { state, findings, .. } = &self.logs.diagnosis;
+        let first = if findings.iter().any(|finding| matches!(finding.fact, Fact::UnclearStart(_))) {
+            self.ask_for_status() + " If one isn't running, fix the error that keeps it from starting."
+        } else if matches!(state, State::LastSeen { doubt: Doubt::FailedStart(_), .. }) {
+            self.ask_for_status()
+        } else {
+            return self.for_known_problems();
+        };
+
+        Some(match self.for_known_problems().filter(|advice| advice.remedy != Remedy::MoreEvidence) {
+            Some(advice) => Advice { text: format!("{first} {}", advice.text), ..advice },
+            None => advice(Remedy::MoreEvidence, first, None),
+        })
+    }
+
+    fn for_known_problems(&self) -> Option<Advice> {
         let mut advice = self.most_specific_advice()?;
         let needed = self.needed_servers();
 
@@ -165,7 +181,7 @@ impl Writer<'_> {
     /// Returns the finding that the next step responds to, if there is one.
     pub(super) fn decisive_finding(&self) -> Option<&Finding> {
         let Diagnosis { findings, expelled, .. } = &self.logs.diagnosis;
-        let remedy = self.advice()?.remedy;
+        let remedy = self.for_known_problems()?.remedy;
         let is_about_expelled = self.is_about_expelled_servers();
 
         findings.iter().find(|finding| match &finding.fact {

@@ -3,7 +3,7 @@
 use super::cause::Tense;
 use super::{Writer, duration, in_term, singular_or_plural};
 use crate::diagnosis::{
-    Citation, Departure, Diagnosis, Doubt, Fact, LeaderLoss, LossReason, MissingLogs, Onset, PastOutage,
+    Citation, Departure, Diagnosis, Doubt, Fact, Finding, LeaderLoss, LossReason, MissingLogs, Onset, PastOutage,
     Position, Quote, Servers, Span, State,
 };
 use crate::groups::Group;
@@ -30,11 +30,17 @@ impl Writer<'_> {
             clauses.push(self.doubt(*leader, doubt));
         }
 
+        let is_in_doubt = |finding: &&Finding| match (&finding.fact, state) {
+            (Fact::UnclearStart(error), State::LastSeen { doubt: Doubt::FailedStart(quoted), .. }) => error == quoted,
+            _ => false,
+        };
+
         // Failing writes matter most. Without a cause, the finding behind the next step takes its place.
         let lacks_cause = state.is_outage() && cause.is_none();
         let decisive = self.decisive_finding().filter(|_| lacks_cause);
         let (urgent, findings): (Vec<_>, Vec<_>) = findings
             .iter()
+            .filter(|finding| !is_in_doubt(finding))
             .partition(|finding| matches!(finding.fact, Fact::SpaceAlarm(_)) || Some(*finding) == decisive);
         clauses.extend(urgent.iter().map(|finding| self.finding(finding)));
 
@@ -185,6 +191,13 @@ impl Writer<'_> {
             Doubt::UnclearStop => {
                 format!("a server has stopped or failed to start, and it may have been {name}")
             }
+            Doubt::FailedStart(Quote { server, .. }) if self.logs.diagnosis.down.contains(server) => {
+                format!("{name} didn't log that {} was gone, so it may have stopped too", self.name(*server))
+            }
+            Doubt::FailedStart(error) => format!(
+                "{}: either it was already running and {name} still leads, or it had been killed and the cluster may be down",
+                self.failed_start(error)
+            ),
             Doubt::Lost { server, at } => {
                 let loss = self.did(*server, &format!("lost contact with {name}"), *at);
                 format!("{loss}, and nothing shows that {name} has been running since")

@@ -36,6 +36,10 @@ impl Writer<'_> {
         self.did(server, &action, at) + &parenthesised(error)
     }
 
+    pub(super) fn failed_start(&self, error: &Quote) -> String {
+        self.did(error.server, "couldn't start", error.at) + &parenthesised(Some(error))
+    }
+
     fn sealed(&self, server: NodeId) -> String {
         format!("{} last started sealed, and its log doesn't show it being unsealed", self.name(server))
     }
@@ -139,6 +143,7 @@ impl Writer<'_> {
             Fact::Stopped { server, has_crashed, ref error } => {
                 self.stopped(server, at, has_crashed, error.as_ref())
             }
+            Fact::UnclearStart(ref error) => self.failed_start(error) + ", but may already have been running",
             Fact::Sealed(server) => self.sealed(server),
             Fact::LogEnds(server) => {
                 format!("the log of {} ends at {}", self.name(server), self.when(at))

@@ -253,6 +253,7 @@ fn doubt_facts(doubt: &Doubt) -> Facts {
         Doubt::Disputed(servers) => about_all("disputed", servers),
         Doubt::Lost { server, .. } => about("lost-contact", *server),
         Doubt::UnclearStop => general("unclear-stop"),
+        Doubt::FailedStart(error) => about("failed-start", error.server),
     }
 }
 
@@ -325,6 +326,7 @@ fn finding_facts(finding: &Finding) -> Facts {
         Fact::Removed(server) => about("removed", server),
         Fact::Stopped { server, has_crashed: true, .. } => about("crashed", server),
         Fact::Stopped { server, .. } => about("stopped", server),
+        Fact::UnclearStart(ref quote) => about("failed-start", quote.server),
         Fact::Sealed(server) => about("sealed", server),
         Fact::LogEnds(server) => about("log-ends", server),
         Fact::Unreachable(ref links) => ("unreachable", links.from.clone(), links.to.clone()),

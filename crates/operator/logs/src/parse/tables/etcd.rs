@@ -16,8 +16,8 @@ use Meaning::{
 };
 
 /// The errors in which etcd's database or write-ahead log says that it is damaged. Any other may have another cause.
-pub(in crate::parse) const DAMAGED_DATA: [&str; 3] =
-    ["invalid database", "failed to get all reachable pages", "crc mismatch"];
+pub(in crate::parse) const DAMAGED_DATA: [&str; 4] =
+    ["invalid database", "failed to get all reachable pages", "crc mismatch", "wal: max entry size limit exceeded"];
 
 /// What etcd may log before its startup banner, or instead of it.
 pub(super) const FIRST_LINES: [&str; 9] = [
@@ -35,6 +35,8 @@ pub(super) const FIRST_LINES: [&str; 9] = [
 /// Patterns that capture a configured name that isn't any member's.
 pub(in crate::parse) const REJECTED_NAMES: [&str; 2] =
     [r#"couldn't find local name "$""#, r#"couldn't find local name \"$\""#];
+
+const OPENING_DATABASE: Meaning = Meaning::Both(&Meaning::Ineligible(Ineligibility::OpeningDatabase), &Error);
 
 pub(super) const UNMARKED: Rows = &[
     (
@@ -66,8 +68,8 @@ pub(super) const UNMARKED: Rows = &[
     ("[FATAL] discovery failed", FailedToStart),
     ("discovery failed&etcdmain/", FailedToStart),
     // It logs this after ten seconds, whether its database is locked or only large, and goes on waiting.
-    ("db file is flocked by another process", Meaning::Ineligible(Ineligibility::OpeningDatabase)),
-    ("another etcd process is using ", Meaning::Ineligible(Ineligibility::OpeningDatabase)),
+    ("db file is flocked by another process", OPENING_DATABASE),
+    ("another etcd process is using ", OPENING_DATABASE),
     ("cluster ID mismatch: peer[$]", ClusterMismatch),
     ("cluster ID mismatch: remote[$]", ClusterMismatch),
     ("cluster ID mismatch&remote-peer-id=$", ClusterMismatch),
