@@ -24,9 +24,7 @@ export const LEADERS = 200;
 export function renderDiagnosis(observed, seek) {
   const { details, unknown, advice, proof, errors, broken } = observed;
   const findings = [...details.slice(1), ...unknown].map((text) => html`<li>${text}</li>`);
-  const [lesson, title] = advice?.lesson ?? [];
-  // The user's files aren't kept, so Back couldn't restore the diagnosis.
-  const link = html`<a href=${playgroundUrl(`#${lesson}`)} target="_blank">${title}</a>`;
+  const lesson = advice?.lesson;
   const evidence = html`<section class="proof"><h3>Evidence</h3>${renderLines(proof, seek)}</section>`;
   const recentErrors = html`
     <section class="errors">
@@ -36,7 +34,7 @@ export function renderDiagnosis(observed, seek) {
 
   return html`
     ${findings.length ? html`<ul class="findings">${findings}</ul>` : nothing}
-    ${lesson ? html`<p>Related lesson: ${link}</p>` : nothing}
+    ${lesson ? html`<p>Related lesson: ${renderLink(...lesson)}</p>` : nothing}
     ${renderStall(observed)}
     ${proof.length && !broken.length ? evidence : nothing}
     ${errors.length ? recentErrors : nothing}`;
@@ -96,8 +94,17 @@ export function renderViolation({ text, rule, witnesses }, seek, order) {
 function renderStall({ pause, names }) {
   if (!pause) return nothing;
   const name = names[Number(pause.server.slice(1)) - 1];
-  const planner = html`<a href=${playgroundUrl(`#${pause.plan}`)}>Plan timeouts for it</a>`;
+  const planner = renderLink(pause.plan, "Plan timeouts for it");
   return html`<p>The longest stall was ${pause.length}, on ${name}. ${planner}</p>`;
+}
+
+/**
+ * Renders a link that opens in a new tab. The user's files aren't kept, so Back couldn't restore the diagnosis.
+ * @param {string} address
+ * @param {string} label
+ */
+function renderLink(address, label) {
+  return html`<a href=${playgroundUrl(`#${address}`)} target="_blank">${label}</a>`;
 }
 
 /**

@@ -17,11 +17,13 @@ pub(crate) fn settle(lines: &mut [Line], times: &[u64]) -> BTreeMap<NodeId, usiz
         // Each stretch begins with a line that shows the server in Raft, and has no other.
         for stretch in Vec::from_iter(own.chunk_by(|_, next| !is_in_raft(&lines[*next]))) {
             let Some(attempt @ &[.., failure]) = failed_attempt(lines, stretch) else { continue };
-            let mut later = own[own.partition_point(|at| *at <= failure)..].iter().copied();
-            let next = later.find(|at| lines[*at].starts_process() || is_running(&lines[*at]));
+            let later = own[own.partition_point(|at| *at <= failure)..].iter().copied();
+            let next = later.clone().find(|at| lines[*at].starts_process() || is_running(&lines[*at]));
+            let until = next.unwrap_or(lines.len());
 
             let is_duplicate = next.is_some_and(|next| !begins_with_start(&lines[next..]));
-            if !is_duplicate && is_missed(&lines[..next.unwrap_or(lines.len())], times, stretch[0], failure) {
+            let has_stopped = later.take_while(|at| *at < until).any(|at| lines[at].stops_server());
+            if !is_duplicate && (has_stopped || is_missed(&lines[..until], times, stretch[0], failure)) {
                 continue;
             }
             unnoticed.extend(next.is_none().then_some((server, failure)));

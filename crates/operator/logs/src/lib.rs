@@ -195,6 +195,12 @@ impl Observed {
             start,
             ids: &servers,
             mentioned: &mentioned,
+            logs: logs.files.len().max(logs.sources.len()),
+            anonymous: &mentioned
+                .iter()
+                .copied()
+                .filter(|server| identities[server.slot()].is_file_name)
+                .collect(),
             file_ends: &logs.file_ends,
             survivors: &logs.survivors,
             unclear_stop: left_out.as_ref().filter(|line| line.stops_server()),

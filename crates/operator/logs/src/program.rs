@@ -165,6 +165,11 @@ fn normalise(text: &str) -> String {
     plain + &text[copied..]
 }
 
+/// Returns the programs whose markers a line contains.
+pub(crate) fn marked_programs(text: &str) -> BTreeSet<Program> {
+    FINDER.all(&normalise(text)).map(|(_, program)| program).collect()
+}
+
 /// Counts the evidence for each program.
 #[derive(Debug, Default)]
 pub(crate) struct Recogniser {
@@ -180,7 +185,7 @@ impl Recogniser {
     }
 
     pub(crate) fn count_markers(&mut self, text: &str) {
-        for program in FINDER.all(&normalise(text)).map(|(_, program)| program).collect::<BTreeSet<_>>() {
+        for program in marked_programs(text) {
             *self.marked.entry(program).or_default() += 1;
         }
     }

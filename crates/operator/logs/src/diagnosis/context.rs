@@ -1,6 +1,6 @@
 //! The facts that every part of the diagnosis draws on: the lines, the voters, and each server's final state.
 
-use super::events::{self, Event};
+use super::events::{self, Event, EventKind};
 use super::leadership::{self, Leadership};
 use super::{MINUTE, Onset, Position, Quote, SECOND, Servers, strays};
 use crate::cluster::Server;
@@ -29,6 +29,10 @@ pub(crate) struct Input<'a> {
     pub(crate) ids: &'a [String],
     /// The servers that some line mentions.
     pub(crate) mentioned: &'a Servers,
+    /// The number of files that were given, or of the containers or hosts in them.
+    pub(crate) logs: usize,
+    /// The servers that are only known by the file they wrote.
+    pub(crate) anonymous: &'a Servers,
     pub(crate) file_ends: &'a [Option<FileEnd>],
     /// The time of a line that a source logged well after its server had stopped, by file and source.
     pub(crate) survivors: &'a BTreeMap<(usize, usize), i64>,
@@ -188,6 +192,27 @@ impl<'a> Context<'a> {
     /// Returns the time at which a line, or one of the repeats that were dropped, was last logged.
     pub(super) fn last_seen(&self, position: Position) -> u64 {
         self.times[position].saturating_add(self.lines[position].repeats_for())
+    }
+
+    /// Returns true if an event belongs to the outage that a leadership ended: it's a vote for that term or an earlier
+    /// one, or a problem that hasn't been logged since the election. Missing data and wrong addresses outlast elections.
+    pub(super) fn is_settled_by(&self, event: &Event, leadership: &Leadership) -> bool {
+        let election = &self.lines[leadership.from];
+        let is_earlier = election.shows_leader()
+            && !election.is_leader_only
+            && event.position < leadership.from
+            && self.last_seen(event.position) <= self.times[leadership.from];
+
+        match event.kind {
+            EventKind::ReceivedVoteRequest(_, term) => {
+                is_earlier || (term.is_some() && term <= leadership.term)
+            }
+            EventKind::Symptom(Symptom::LostData | Symptom::Moved { .. } | Symptom::ListensOnLoopback) => {
+                false
+            }
+            EventKind::Symptom(_) | EventKind::ReceivedOwnRequest => is_earlier && !event.kind.is_search(),
+            _ => false,
+        }
     }
 
     pub(super) fn is_recent(&self, position: Position) -> bool {

@@ -110,7 +110,12 @@ pub(super) fn vanished<'a>(
     let mut missed: Vec<(NodeId, Position)> = links.map(|(peer, link)| (*peer, link.first)).collect();
     missed.extend(loss.and_then(LeaderLoss::lost_contact));
     missed.extend(replaced_leader(context));
-    if let State::LastSeen { leader, doubt: Doubt::Lost { at, .. } | Doubt::FailedStart(Quote { at, .. }), .. } = *state {
+    if let State::LastSeen {
+        leader,
+        doubt: Doubt::Lost { at, .. } | Doubt::FailedStart(Quote { at, .. }),
+        ..
+    } = *state
+    {
         missed.push((leader, at));
     }
 
@@ -132,11 +137,10 @@ pub(super) fn vanished<'a>(
             let after = context.times.partition_point(|own| *own <= time);
             Some((server, after.min(context.lines.len() - 1)))
         }
-        Fact::UnclearStart(Quote { server, at, .. }) => Some((server, at)),
         _ => None,
     });
 
     // A later item replaces an earlier one, so each server keeps the first line at which it was missed.
     missed.sort_unstable_by(|one, other| other.cmp(one));
-    ended.chain(missed).collect()
+    ended.chain(context.unclear_starts().map(|error| (error.server, error.at))).chain(missed).collect()
 }

@@ -69,7 +69,8 @@ fn failed_start(context: &Context, leadership: &Leadership) -> Option<Doubt> {
     let last_line = context.last_line(leader).map(|at| context.last_seen(at));
     let is_seen_since = |at: Position| {
         let end = context.log_end(leader).max(last_line);
-        !context.lines[at].is_time_borrowed && end.is_some_and(|end| end.saturating_sub(context.times[at]) > MAX_SKEW)
+        !context.lines[at].is_time_borrowed
+            && end.is_some_and(|end| end.saturating_sub(context.times[at]) > MAX_SKEW)
     };
 
     let failures = context.unnoticed_failures().filter(|&(server, at)| {

@@ -12,7 +12,7 @@ use super::outage::{LOG_LAG, MAX_DETECTION, Outage, SAME_OUTAGE};
 use super::state::MAX_REPLY;
 use super::symptoms::{FailedLink, Search, Symptoms};
 use super::{
-    Cause, CauseKind, Citation, Departure, Fact, Finding, LONG_OUTAGE, LeaderLoss, LossReason, MINUTE,
+    Cause, CauseKind, Citation, Departure, Doubt, Fact, Finding, LONG_OUTAGE, LeaderLoss, LossReason, MINUTE,
     Position, Quote, Servers, State,
 };
 use crate::MAX_SKEW;
@@ -77,6 +77,7 @@ pub(super) fn current_symptoms(context: &Context, state: &State, open: Option<&O
             // A candidate's own log shows better whether it's still campaigning.
             EventKind::RejectedVote(candidate, _) => {
                 position >= from
+                    && !matches!(*state, State::LastSeen { leader, .. } if leader == candidate)
                     && leader
                         .is_none_or(|leader| leader != candidate && !context.observed.contains(&candidate))
             }
@@ -94,7 +95,11 @@ pub(super) fn current_symptoms(context: &Context, state: &State, open: Option<&O
         is_problem && is_in_period && context.is_recent(position)
     };
 
-    Symptoms::collect(context, context.events.iter().filter(is_current))
+    let is_settled = |event: &Event| {
+        !state.has_leader()
+            && context.leaderships.last().is_some_and(|last| context.is_settled_by(event, last))
+    };
+    Symptoms::collect(context, context.events.iter().filter(is_current).filter(|event| !is_settled(event)))
 }
 
 /// Returns the error with which a server crashed, if its log ends with a crash.
@@ -404,8 +409,14 @@ impl Collector<'_> {
         })
     }
 
+    /// An election among the other servers doesn't help one whose log ends with the loss of its data.
     fn servers_without_data(&self) -> BTreeMap<NodeId, Position> {
-        self.open.map_or_default(|open| open.symptoms.lost_data.clone())
+        let Context { observed, lines, .. } = self.context;
+        let last_lines =
+            observed.iter().filter_map(|&server| Some((server, self.context.last_line(server)?)));
+        let mut servers = self.open.map_or_default(|open| open.symptoms.lost_data.clone());
+        servers.extend(last_lines.filter(|(_, at)| lines[*at].symptom == Some(Symptom::LostData)));
+        servers
     }
 
     fn lost_data(&self) -> Vec<Finding> {
@@ -443,7 +454,11 @@ impl Collector<'_> {
     }
 
     fn unclear_starts(&self) -> impl Iterator<Item = Finding> {
-        self.context.unclear_starts().map(|error| Fact::UnclearStart(error.clone()).at(error.at))
+        let is_unreported = |error: &Quote| !matches!(self.state, State::LastSeen { doubt: Doubt::FailedStart(quoted), .. } if quoted == error);
+        self.context
+            .unclear_starts()
+            .filter(is_unreported)
+            .map(|error| Fact::UnclearStart(error.clone()).at(error.at))
     }
 
     /// Reports the servers that a leader took out of the configuration, as Consul's autopilot does.

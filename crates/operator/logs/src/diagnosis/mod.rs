@@ -232,11 +232,14 @@ fn leader_loss(
 }
 
 fn missing_logs(context: &Context) -> Option<MissingLogs> {
-    let missing = &context.voters.known - &context.observed;
-    if !missing.is_empty() {
-        return Some(MissingLogs::Of(missing));
+    let Context { input, voters, observed, .. } = context;
+    let missing = &voters.known - observed;
+    if missing.is_empty() {
+        return (input.logs.max(observed.len()) < voters.count).then_some(MissingLogs::OfUnknownServers);
     }
-    (context.observed.len() < context.voters.count).then_some(MissingLogs::OfUnknownServers)
+
+    // A log that couldn't be matched to a server may be one of theirs.
+    (input.logs <= observed.difference(input.anonymous).count()).then_some(MissingLogs::Of(missing))
 }
 
 /// Returns the lines at which the others miss or replace a leader that then logs nothing for a while, or until it starts.

@@ -154,7 +154,10 @@ pub(crate) enum Doubt {
 impl Doubt {
     pub(crate) fn position(&self) -> Option<Position> {
         match *self {
-            Doubt::Clocks { at } | Doubt::OlderTerm { at, .. } | Doubt::Lost { at, .. } | Doubt::FailedStart(Quote { at, .. }) => Some(at),
+            Doubt::Clocks { at }
+            | Doubt::OlderTerm { at, .. }
+            | Doubt::Lost { at, .. }
+            | Doubt::FailedStart(Quote { at, .. }) => Some(at),
             Doubt::NotJoined | Doubt::NoQuorum(_) | Doubt::Disputed(_) | Doubt::UnclearStop => None,
         }
     }

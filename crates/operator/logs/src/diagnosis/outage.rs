@@ -72,16 +72,12 @@ impl<'a> Outage<'a> {
             |margin: u64| times.partition_point(|time| time.saturating_add(margin) < times[from]);
         // Some programs log the replies to an election before they log that it failed.
         let mut symptoms = Symptoms::new(from, earlier_by(LOG_LAG).max(start));
-        let election = previous.map(|leadership| leadership.from).filter(|at| {
-            let line = &context.lines[*at];
-            line.shows_leader() && !line.is_leader_only
-        });
         for event in &events[index(earlier_by(SAME_OUTAGE))..index(limit.saturating_add(1))] {
             let is_relevant = match event.kind {
-                // A passing problem doesn't outlast an election, or explain one from minutes earlier.
+                _ if previous.is_some_and(|previous| context.is_settled_by(event, previous)) => false,
+                // A passing problem doesn't explain an outage from minutes earlier.
                 EventKind::Symptom(Symptom::DiskProblem(..) | Symptom::Stalled(_) | Symptom::Error(_)) => {
-                    election.is_none_or(|election| event.position >= election)
-                        && end.is_none_or(|end| context.between(end, event.position) <= 2 * SAME_OUTAGE)
+                    end.is_none_or(|end| context.between(end, event.position) <= 2 * SAME_OUTAGE)
                 }
                 _ if event.kind.is_search() => event.position >= from && recoveries.is_unresolved(event),
                 _ => true,

@@ -528,7 +528,7 @@ impl Logs {
             line.matched_file = matched_file;
             line.program = programs::subject(unwrapped);
             line.is_from_systemd = unwrapped.program.as_deref() == Some("systemd");
-            self.programs.add(&line);
+            self.programs.add(&line, input.message);
             self.file.stops.add(&line);
 
             if matches!(line.symptom, Some(Symptom::DiskProblem(..) | Symptom::Stalled(_))) {

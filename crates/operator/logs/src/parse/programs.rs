@@ -3,6 +3,7 @@
 
 use super::formats;
 use crate::line::{Lifecycle, Line};
+use crate::program::marked_programs;
 use files::Unwrapped;
 use std::collections::BTreeSet;
 
@@ -11,11 +12,14 @@ use std::collections::BTreeSet;
 pub(super) struct ServerPrograms(BTreeSet<String>);
 
 impl ServerPrograms {
-    /// Records a line's program if only a server could have written it.
-    pub(super) fn add(&mut self, line: &Line) {
+    /// Records a line's program if only a server could have written it. A server that runs in a container or a script
+    /// logs as `docker` or `sh`, so the product that its `text` comes from names its unit too.
+    pub(super) fn add(&mut self, line: &Line, text: &str) {
+        let Some(name) = &line.program else { return };
         let is_start = line.lifecycle == Some(Lifecycle::Started) && !line.is_failed_start;
-        if is_start || line.term.is_some() || line.role.is_some() {
-            self.0.extend(line.program.clone());
+        if is_start || line.term.is_some() || line.role.is_some() || self.0.contains(name) {
+            self.0.insert(name.clone());
+            self.0.extend(marked_programs(text).iter().map(|product| product.name().to_lowercase()));
         }
     }
 

@@ -93,17 +93,22 @@ fn advice(remedy: Remedy, text: impl Into<String>, lesson: impl Into<Option<Less
 impl Writer<'_> {
     pub(super) fn advice(&self) -> Option<Advice> {
         let Diagnosis { state, findings, .. } = &self.logs.diagnosis;
-        let first = if findings.iter().any(|finding| matches!(finding.fact, Fact::UnclearStart(_))) {
-            self.ask_for_status() + " If one isn't running, fix the error that keeps it from starting."
-        } else if matches!(state, State::LastSeen { doubt: Doubt::FailedStart(_), .. }) {
-            self.ask_for_status()
-        } else {
-            return self.for_known_problems();
-        };
+        let known = self.for_known_problems();
+        if !matches!(state, State::LastSeen { doubt: Doubt::FailedStart(_), .. })
+            && !findings.iter().any(|finding| matches!(finding.fact, Fact::UnclearStart(_)))
+        {
+            return known;
+        }
 
-        Some(match self.for_known_problems().filter(|advice| advice.remedy != Remedy::MoreEvidence) {
-            Some(advice) => Advice { text: format!("{first} {}", advice.text), ..advice },
-            None => advice(Remedy::MoreEvidence, first, None),
+        // Only the servers can tell whether a failed start was a duplicate, so asking them comes first.
+        let ask = self.ask_for_status();
+        Some(match known.filter(|advice| advice.remedy < Remedy::Network) {
+            Some(advice) => Advice { text: format!("{ask} {}", advice.text), ..advice },
+            None => advice(
+                Remedy::MoreEvidence,
+                ask + " If one isn't running, fix its error and start it again.",
+                None,
+            ),
         })
     }
 

@@ -3,7 +3,7 @@
 use super::cause::Tense;
 use super::{Writer, duration, in_term, singular_or_plural};
 use crate::diagnosis::{
-    Citation, Departure, Diagnosis, Doubt, Fact, Finding, LeaderLoss, LossReason, MissingLogs, Onset, PastOutage,
+    Citation, Departure, Diagnosis, Doubt, Fact, LeaderLoss, LossReason, MissingLogs, Onset, PastOutage,
     Position, Quote, Servers, Span, State,
 };
 use crate::groups::Group;
@@ -30,17 +30,11 @@ impl Writer<'_> {
             clauses.push(self.doubt(*leader, doubt));
         }
 
-        let is_in_doubt = |finding: &&Finding| match (&finding.fact, state) {
-            (Fact::UnclearStart(error), State::LastSeen { doubt: Doubt::FailedStart(quoted), .. }) => error == quoted,
-            _ => false,
-        };
-
         // Failing writes matter most. Without a cause, the finding behind the next step takes its place.
         let lacks_cause = state.is_outage() && cause.is_none();
         let decisive = self.decisive_finding().filter(|_| lacks_cause);
         let (urgent, findings): (Vec<_>, Vec<_>) = findings
             .iter()
-            .filter(|finding| !is_in_doubt(finding))
             .partition(|finding| matches!(finding.fact, Fact::SpaceAlarm(_)) || Some(*finding) == decisive);
         clauses.extend(urgent.iter().map(|finding| self.finding(finding)));
 

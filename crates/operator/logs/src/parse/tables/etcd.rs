@@ -16,8 +16,12 @@ use Meaning::{
 };
 
 /// The errors in which etcd's database or write-ahead log says that it is damaged. Any other may have another cause.
-pub(in crate::parse) const DAMAGED_DATA: [&str; 4] =
-    ["invalid database", "failed to get all reachable pages", "crc mismatch", "wal: max entry size limit exceeded"];
+pub(in crate::parse) const DAMAGED_DATA: [&str; 4] = [
+    "invalid database",
+    "failed to get all reachable pages",
+    "crc mismatch",
+    "wal: max entry size limit exceeded",
+];
 
 /// What etcd may log before its startup banner, or instead of it.
 pub(super) const FIRST_LINES: [&str; 9] = [
