@@ -105,7 +105,7 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
     let mut diagnosis = Diagnosis {
         log_ends: vanished.keys().filter_map(|server| Some((*server, context.log_end(*server)?))).collect(),
         vanished,
-        down: coverage::left_down(context),
+        down: context.down.clone(),
         crashes: context
             .down
             .iter()
