@@ -15,8 +15,6 @@ use std::collections::BTreeMap;
 pub struct ObservedView {
     /// The file names.
     pub files: Vec<String>,
-    /// Each server's ID or address in the logs, starting with `n1`.
-    pub servers: Vec<String>,
     /// The name by which the answer refers to each server, starting with `n1`.
     pub names: Vec<String>,
     /// The same names, shortened to fit in the picture.
@@ -27,18 +25,12 @@ pub struct ObservedView {
     pub lines: usize,
     /// The number of messages that both ends logged, apart from heartbeats.
     pub arrows: usize,
-    /// The formatted times of the first and last lines.
-    pub span: [String; 2],
-    /// The first line's local time in milliseconds since 1970, or null if it has no date.
-    pub begins: Option<f64>, // tidy: float because the page counts in milliseconds
     /// The formatted time of each line that has a caption, by its position.
     pub times: BTreeMap<u32, String>,
     /// For each server, the formatted times at which it leads, stops or ends its log, by their places on the time axis.
     pub lanes: Vec<BTreeMap<u64, String>>,
     /// Notes on how the files were read.
     pub notes: Vec<String>,
-    /// The whole answer: whether there is a leader, why not, and any other findings.
-    pub answer: String,
     /// The first sentence of the answer.
     pub headline: String,
     /// The other sentences of the answer.
@@ -169,9 +161,7 @@ pub(super) fn position(line: usize) -> u32 {
 }
 
 pub(super) fn view(Recording { observed, arrows, moments, .. }: &Recording) -> ObservedView {
-    let answer = observed.answer();
-    let text = answer.text();
-    let Answer { headline, details, advice, timeline, open_questions, program } = answer;
+    let Answer { headline, details, advice, timeline, open_questions, program } = observed.answer();
     let diagnosis = &observed.diagnosis;
 
     let step = |(at, text)| StepView { text, position: position(at), when: observed.when(at) };
@@ -184,18 +174,14 @@ pub(super) fn view(Recording { observed, arrows, moments, .. }: &Recording) -> O
 
     ObservedView {
         files: observed.given_files(),
-        servers: observed.servers.clone(),
         lines: observed.lines.len(),
         arrows: arrows.iter().filter(|arrow| !arrow.is_routine).count(),
-        span: observed.span(),
-        begins: observed.local_start().map(|begins| begins as f64 / 1e3), // tidy: float as above
         times: moments.iter().map(|line| (position(line.position), observed.when(line.position))).collect(),
         lanes: lane_times(observed),
         notes: observed.notes(),
         names: observed.names.to_vec(),
         labels: observed.names.labels(),
         program,
-        answer: text,
         headline,
         details,
         errors: diagnosis.errors.iter().map(|summary| errors_view(observed, summary)).collect(),

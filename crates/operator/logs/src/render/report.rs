@@ -100,7 +100,7 @@ impl Observed {
     }
 
     /// Returns the first line's local time in microseconds since 1970, or `None` if the logs have no dates.
-    pub fn local_start(&self) -> Option<i64> {
+    fn local_start(&self) -> Option<i64> {
         self.start.filter(|start| *start > MIN_DATE).map(|start| start.saturating_add(self.utc_offset))
     }
 
@@ -197,7 +197,7 @@ impl Observed {
     }
 
     /// Formats the earliest and latest times on the recognised lines, including repeats.
-    pub(crate) fn span(&self) -> [String; 2] {
+    fn span(&self) -> [String; 2] {
         let time = |line: &Citation| self.cited(*line).at;
         let first =
             (0..self.lines.len()).map(Citation::Line).min_by_key(|line| time(line).unwrap_or(i64::MAX));
