@@ -150,3 +150,17 @@ test("a drop that can't be opened is reported in every mode", async ({ page }) =
   await expect(alert).toContainText("can't be read");
   await expect(lines(page).locator(".first .what")).toHaveCount(0);
 });
+
+test("the planner opens in a new tab, so the diagnosis stays", async ({ page, context }) => {
+  const text = [
+    "08:00:01.100 a1 became leader at term 2",
+    "08:00:09.100 W | wal: sync duration of 4.1s, expected less than 1s",
+  ].join("\n");
+  await open(page);
+  await drop(page, [{ name: "a1.log", text }]);
+
+  const opened = context.waitForEvent("page");
+  await lines(page).getByRole("link", { name: "Plan timeouts for it" }).click();
+  await expect(await opened).toHaveURL(/#plan\/etcd/);
+  await expect(caption(page)).toContainText("a1 has been the leader");
+});

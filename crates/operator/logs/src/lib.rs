@@ -258,21 +258,8 @@ impl Observed {
         }
     }
 
-    /// Returns true if the logs show that the whole cluster has no working leader when they end.
-    pub fn is_leaderless(&self) -> bool {
-        matches!(
-            self.diagnosis.state,
-            diagnosis::State::NoLeader { .. } | diagnosis::State::LeaderWithoutQuorum { .. }
-        )
-    }
-
     /// Returns the locations of the recent warnings and errors that are listed with the answer.
     pub fn listed_errors(&self) -> impl Iterator<Item = line::Location> {
         self.diagnosis.errors.iter().flat_map(|summary| &summary.errors).map(|(_, error)| error.location)
-    }
-
-    /// Returns the lines that best support the answer, in order.
-    pub fn evidence(&self) -> impl Iterator<Item = &str> {
-        self.diagnosis.evidence.iter().map(|citation| self.cited(*citation).text)
     }
 }

@@ -137,7 +137,9 @@ impl<'a> Context<'a> {
 
     /// Returns the failed starts that end a server's log, although neither it nor a peer had logged that it was gone.
     pub(super) fn unnoticed_failures(&self) -> impl Iterator<Item = (NodeId, Position)> {
-        self.input.unnoticed.iter().map(|(server, at)| (*server, *at)).filter(|(_, at)| self.ends_log(*at))
+        // A failure without a timestamp may have come just before any later line.
+        let failures = self.input.unnoticed.iter().map(|(server, at)| (*server, *at));
+        failures.filter(|(_, at)| self.lines[*at].is_time_borrowed || self.ends_log(*at))
     }
 
     /// Returns the errors of those that may have been duplicates, so that their servers may be running or not.

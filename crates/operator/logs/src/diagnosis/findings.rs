@@ -258,9 +258,12 @@ impl Collector<'_> {
     /// Reports a cluster mismatch and a refused connection. A line that names the peer says more.
     fn misconfiguration(&self) -> Vec<Finding> {
         let is_cause = matches!(self.cause_kind(), Some(CauseKind::ClusterMismatch { .. }));
-        let mismatch = self.current.mismatches.iter().find_map(|(&server, peers)| {
-            peers.first_key_value().map(|(&peer, &at)| Fact::ClusterMismatch { server, peer }.at(at))
-        });
+        // The choice mustn't depend on the order of the files.
+        let reports = self.current.mismatches.iter().filter(|(_, peers)| !peers.is_empty());
+        let mismatch =
+            reports.min_by_key(|(server, _)| self.context.id(**server)).and_then(|(&server, peers)| {
+                peers.first_key_value().map(|(&peer, &at)| Fact::ClusterMismatch { server, peer }.at(at))
+            });
 
         let is_unreported =
             |kind: &LinkErrorKind| *kind != LinkErrorKind::Mismatch || (!is_cause && mismatch.is_none());

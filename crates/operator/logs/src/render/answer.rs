@@ -186,11 +186,15 @@ impl Writer<'_> {
                 format!("a server has stopped or failed to start, and it may have been {name}")
             }
             Doubt::FailedStart(Quote { server, .. }) if self.logs.diagnosis.down.contains(server) => {
-                format!("{name} didn't log that {} was gone, so it may have stopped too", self.name(*server))
+                format!(
+                    "{name} didn't log that {} was gone, so {name} may have stopped too",
+                    self.name(*server)
+                )
             }
             Doubt::FailedStart(error) => format!(
-                "{}: either it was already running and {name} still leads, or it had been killed and the cluster may be down",
-                self.failed_start(error)
+                "{}: either it was already running and {name} still leads, or {} had been killed and the cluster may be down",
+                self.failed_start(error),
+                self.name(error.server)
             ),
             Doubt::Lost { server, at } => {
                 let loss = self.did(*server, &format!("lost contact with {name}"), *at);

@@ -120,7 +120,7 @@ fn the_tail_of_a_log_never_denies_the_leader_that_the_whole_log_shows() {
         for start in 1..lines.len() {
             if let Ok(tail) = try_analyse(&[&lines[start..].join("\n")]) {
                 assert!(
-                    !tail.is_leaderless(),
+                    !crate::is_leaderless(&tail),
                     "{} from line {}: {}",
                     case.name,
                     start + 1,

@@ -145,7 +145,7 @@ fn servers_are_called_by_their_own_names_and_lines_are_quoted_verbatim() {
     ]);
     assert_eq!(observed.answer().headline, "node2 has been the leader in term 2 since 08:00:01.000.");
     assert_eq!(observed.servers, ["aa01", "ff03"], "n2 in the picture is node2");
-    assert_eq!(observed.evidence().collect::<Vec<_>>(), [elected]);
+    assert_eq!(observed.summary().state.evidence.map(|line| line.text).as_deref(), Some(elected));
 }
 
 #[test]
@@ -242,12 +242,11 @@ fn a_leader_whose_log_goes_on_is_not_declared_lost() {
         )
     };
     let is_leaderless = |end: &str| {
-        analyse(&[
+        crate::is_leaderless(&analyse(&[
             &format!("08:00:01 a1 became leader at term 2\n{end} compacted"),
             &misses("a2"),
             &misses("a3"),
-        ])
-        .is_leaderless()
+        ]))
     };
     assert_eq!(["08:00:59", "08:02:00"].map(is_leaderless), [true, false]);
 }
@@ -314,4 +313,51 @@ fn a_removed_etcd_member_is_added_again_but_only_after_the_stopped_members_are_s
 
     let stopped = follows("a3") + "08:00:06 received signal; shutting down";
     assert_mentions(&advice(&[&follows("a1"), &removed, &stopped]), &["Start a3 again"], &["a2"]);
+}
+
+#[test]
+fn a_log_is_only_asked_for_if_it_cannot_be_among_those_that_were_given() {
+    let campaigns = |id: &str, voters: &str| {
+        format!(
+            "08:00:00.100 {id} switched to configuration voters=({voters})\n08:00:01.100 {id} became candidate at term 2"
+        )
+    };
+    let own = campaigns("a1", "161 162 163");
+    let asks =
+        |others: &[&str]| analyse(&[&[own.as_str()], others].concat()).report().contains("fuller answer");
+
+    assert!(asks(&[]));
+    assert!(asks(&[&campaigns("a2", "161 162 163")]));
+    for unmatched in
+        [&campaigns("b2", "177 178 179"), "08:00:01.100 compacted", "08:00:01.100 slow fdatasync"]
+    {
+        assert!(!asks(&[unmatched]), "{unmatched}");
+    }
+}
+
+#[test]
+fn an_outage_is_not_explained_by_what_an_earlier_election_settled() {
+    let outage = |earlier: &str| {
+        let log = format!(
+            "08:00:00.100 a1 switched to configuration voters=(161 162 163)\n{earlier}\n\
+             08:00:05.000 raft.node: a1 elected leader a2 at term 4\n\
+             08:00:20.000 a1 became candidate at term 5\n08:00:22.000 a1 became candidate at term 6"
+        );
+        diagnose(&[&log])
+    };
+    let rivals = |term: u8| {
+        format!(
+            "08:00:0{term}.000 a1 [term: 1] received a MsgVote message with higher term from a2 [term: {term}]\n\
+             08:00:0{term}.000 a1 [term: 1] received a MsgVote message with higher term from a3 [term: {term}]\n"
+        )
+    };
+
+    for earlier in [
+        &(rivals(2) + &rivals(3) + &rivals(4)),
+        "08:00:02.000 W | rafthttp: peer a3 became inactive",
+        "08:00:02.000 E | rafthttp: request cluster ID mismatch",
+        "08:00:02.000 W | wal: sync duration of 4.1s, expected less than 1s",
+    ] {
+        assert_eq!(outage(earlier), outage(""), "{earlier}");
+    }
 }

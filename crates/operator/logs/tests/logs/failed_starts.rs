@@ -1,6 +1,6 @@
 //! Servers that crash or fail to start, and the next step for each of them.
 
-use crate::{analyse, assert_mentions};
+use crate::{analyse, assert_mentions, diagnose};
 
 /// Returns the log of one of three servers, up to its clean shutdown.
 fn stopped(id: &str) -> String {
@@ -172,32 +172,86 @@ const LOCKED: &str =
     "08:00:25.000 starting an etcd server\n08:00:35.000 db file is flocked by another process\n";
 
 #[test]
-fn a_start_that_fails_beside_a_running_server_does_not_stop_it() {
-    let lost = running("a3") + "08:00:20.000 W | rafthttp: peer a1 became inactive\n";
-    let regained = format!("{lost}08:00:21.000 I | rafthttp: peer a1 became active\n");
-
-    for start in [BUSY_PORT, BAD_FLAG, LOCKED] {
-        let [a1, a2] = ["a1", "a2"].map(|id| running(id) + start);
-        for a3 in [&running("a3"), &regained] {
-            let answer = whole_answer([&a1, &a2, a3]);
-            assert_mentions(
-                &answer,
-                &["a1 has been the leader"],
-                &["crashed", "failed to start", "Fix", "Wait"],
-            );
-        }
-
-        // The same lines follow a kill, which a peer notices.
-        assert_mentions(&whole_answer([&a1, &running("a2"), &lost]), &[], &["a1 has been the leader"]);
+fn a_failed_start_that_nothing_decides_gets_both_readings() {
+    for (start, error) in [(BUSY_PORT, "already in use"), (BAD_FLAG, "-bogus"), (LOCKED, "flocked")] {
+        let logs = [running("a1") + start, running("a2"), running("a3")];
+        let expected = ["may not be the leader", error, "already running", "killed", "Ask each server"];
+        assert_mentions(&whole_answer(logs.each_ref().map(String::as_str)), &expected, &[]);
     }
 }
 
 #[test]
-fn without_a_peer_to_ask_only_a_busy_port_or_a_later_line_shows_that_a_server_is_running() {
-    let later = format!("{BAD_FLAG}08:00:40.000 raft.node: a1 elected leader a1 at term 2");
-    for (start, is_running) in [(BUSY_PORT, true), (&later, true), (BAD_FLAG, false)] {
-        let observed = analyse(&[&(running("a1") + start)]);
-        assert_eq!(observed.leader().is_some(), is_running, "{start}");
+fn a_failed_start_is_decided_by_what_the_logs_show_of_its_server() {
+    const DOUBT: &str = "last-seen(a1); term 2; doubt failed-start(a2); next MoreEvidence";
+    const DOWN: &str = "leader(a1); term 2; crashed(a2); next FixCrash";
+    let lost = "08:00:20.000 W | rafthttp: peer a2 became inactive\n";
+    let regained = format!("{lost}08:00:21.000 I | rafthttp: peer a2 became active\n");
+
+    // The rest of the leader's log, what follows the failure in a2's, and the diagnosis.
+    for (leader, own, expected) in [
+        ("", "", DOUBT),
+        (&regained, "", DOUBT),
+        ("", "08:00:27.000 raft.node: a2 elected leader a1 at term 2", "leader(a1)"),
+        ("", "08:00:27.000 W | rafthttp: peer a3 became inactive", "leader(a1)"),
+        ("", "08:05:00.000 I | mvcc: finished scheduled compaction", "leader(a1)"),
+        ("", "08:00:27.000 I | mvcc: finished scheduled compaction", DOUBT),
+        ("08:00:40.000 I | mvcc: compacted", "", "leader(a1); term 2; failed-start(a2); next MoreEvidence"),
+        (lost, "", DOWN),
+    ] {
+        let logs = [running("a1") + leader, running("a2") + BUSY_PORT + own, running("a3")];
+        let found = diagnose(&logs.each_ref().map(String::as_str));
+        assert!(found.starts_with(expected), "{leader} {own}: {found}");
+    }
+}
+
+#[test]
+fn a_line_after_a_failure_without_a_timestamp_does_not_show_that_the_log_went_on() {
+    let log = running("a1") + "flag provided but not defined: -bogus\n09:00:00.000 exited with status 2";
+    assert_mentions(&diagnose(&[&log]), &["doubt failed-start(a1)"], &[]);
+}
+
+#[test]
+fn damaged_data_shows_that_a_server_was_down_and_casts_doubt_on_a_leader_that_did_not_notice() {
+    let damaged = |id| running(id) + &json("fatal", "discovery failed", "wal: max entry size limit exceeded");
+    let both = diagnose(&[&damaged("a1"), &damaged("a2"), &running("a3")]);
+    assert_mentions(&both, &["no-leader; cause down(a1, a2)"], &[]);
+
+    let follower = diagnose(&[&running("a1"), &damaged("a2"), &running("a3")]);
+    assert_eq!(follower, "last-seen(a1); term 2; doubt failed-start(a2); crashed(a2); next FixCrash");
+}
+
+#[test]
+fn a_peer_that_loses_a_server_much_later_does_not_date_the_loss_from_a_duplicate_start() {
+    let a1 = running("a1") + "08:00:01.100 a1 became leader at term 2\n" + BUSY_PORT;
+    let a2 = running("a2")
+        + "08:30:00.000 W | rafthttp: peer a1 became inactive\n08:30:01.000 a2 became leader at term 3";
+    assert_mentions(&diagnose(&[&a1, &a2]), &["leader(a2)"], &["restarted", "crashed"]);
+}
+
+#[test]
+fn an_election_among_the_others_does_not_hide_a_wiped_server() {
+    let wiped = running("a3") + "08:00:24.200 C | etcdmain: member a3 has already been bootstrapped";
+    let elected =
+        running("a2") + "08:00:26.000 a2 became candidate at term 3\n08:00:26.100 a2 became leader at term 3";
+    assert_mentions(&diagnose(&[&elected, &wiped]), &["leader(a2)", "lost-data(a3)", "RestoreData"], &[]);
+}
+
+#[test]
+fn the_exit_of_a_unit_counts_whichever_program_runs_its_server() {
+    let answer = |program: &str, rest: &str, unit: &str| {
+        let log = running("a1") + "08:00:02.000 I | etcdserver: published {Name:a1}\n" + rest;
+        let own =
+            Vec::from_iter(log.lines().map(|line| format!("Apr 02 08:00:01 a1 {program}[8]: {line}\n")));
+        let exit = format!("Apr 02 08:00:30 a1 systemd[1]: {unit}.service: Main process exited, code=exited");
+        diagnose(&[&(own.concat() + &exit)])
+    };
+
+    for program in ["etcd", "docker", "sh"] {
+        assert_mentions(&answer(program, "", "etcd"), &["crashed(a1)"], &[]);
+        assert_mentions(&answer(program, BUSY_PORT, "etcd"), &["crashed(a1)"], &["failed-start"]);
+        for other in ["consul", "backup-etcd", "docker"] {
+            assert_mentions(&answer(program, "", other), &["leader(a1)"], &["crashed"]);
+        }
     }
 }
 

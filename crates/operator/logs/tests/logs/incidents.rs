@@ -58,7 +58,10 @@ fn a_leader_that_cannot_connect_to_its_followers_still_leads_while_they_hear_fro
         + &refused("08:01:20.100", "a3");
     let follower = |id: &str, peer: &str| etcd(id) + &refused("08:01:20.100", peer);
     assert!(analyse(&[&leader, &follower("a2", "a3"), &follower("a3", "a2")]).leader().is_some());
-    assert!(analyse(&[&leader, &etcd("a2"), &etcd("a3")]).is_leaderless(), "these followers may be dead");
+    assert!(
+        crate::is_leaderless(&analyse(&[&leader, &etcd("a2"), &etcd("a3")])),
+        "these followers may be dead"
+    );
 }
 
 #[test]
@@ -93,6 +96,7 @@ fn a_follower_may_name_the_leader_first_in_a_shared_file() {
 fn a_failed_start_is_a_crash_even_if_the_server_shuts_down_cleanly() {
     let failing = |id: &str, error: &str| {
         etcd(id)
+            + "08:00:30.100 received signal; shutting down\n"
             + "08:01:00.100 starting an etcd server\n08:01:00.200 closing etcd server\n"
             + &format!("08:01:00.300 C | etcdmain: {error}\n")
     };

@@ -50,6 +50,11 @@ fn read_files(files: &[File], group: Option<&str>) -> Result<Observed, String> {
     Observed::read(files, group).inspect(support::check)
 }
 
+/// Returns true if the answer is that the whole cluster has no working leader.
+fn is_leaderless(observed: &Observed) -> bool {
+    matches!(observed.summary().state.kind, "no-leader" | "leader-without-quorum")
+}
+
 /// Formats a statement's typed fields as `kind(servers → peers)`.
 fn facts(Statement { kind, servers, peers, .. }: &Statement) -> String {
     match (servers.join(", "), peers.join(", ")) {
