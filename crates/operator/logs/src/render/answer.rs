@@ -192,9 +192,8 @@ impl Writer<'_> {
                 )
             }
             Doubt::FailedStart(error) => format!(
-                "{}: either it was already running and {name} still leads, or {} had been killed and the cluster may be down",
-                self.failed_start(error),
-                self.name(error.server)
+                "{}: either it was already running and the error is harmless, or it had been killed and the cluster may be down",
+                self.failed_start(error)
             ),
             Doubt::Lost { server, at } => {
                 let loss = self.did(*server, &format!("lost contact with {name}"), *at);
