@@ -152,8 +152,8 @@ impl Selection {
             // A server in the wrong cluster campaigns endlessly, so it may well have the most lines.
             let has_mismatch = self.files.iter().flatten().any(|line| line.mismatched_peer().is_some());
             let credibility = |lines: &BTreeSet<_>| {
-                let authors: BTreeSet<NodeId> = lines.iter().map(|at| line(at).server).collect();
-                has_mismatch.then(|| (authors.len(), lines.iter().any(|at| line(at).shows_leader())))
+                has_mismatch
+                    .then(|| (self.authors(lines).len(), lines.iter().any(|at| line(at).shows_leader())))
             };
             let default = partition.iter().max_by_key(|(name, lines)| {
                 (is_current(lines), credibility(lines), lines.len(), Reverse(*name))
@@ -169,15 +169,57 @@ impl Selection {
             .iter()
             .filter(|(other, _)| *other != name)
             .map(|(other, lines)| (other.clone(), lines.len()));
-        self.group =
-            Some(Group { name: name.clone(), others: busiest_first(others), is_requested: wanted.is_some() });
+        let foreigner = self.foreign_member(&partition, selected);
+        if foreigner.is_none() {
+            self.group = Some(Group {
+                name: name.clone(),
+                others: busiest_first(others),
+                is_requested: wanted.is_some(),
+            });
+        }
 
         for (file, lines) in self.files.iter_mut().enumerate() {
             let mut indexes = 0..;
             lines.retain(|_| indexes.next().is_some_and(|index| selected.contains(&(file, index))));
         }
 
+        if let Some((member, line)) = foreigner {
+            // Only one of its lines is kept, to show that its log was read. The rest is about another cluster.
+            self.names.copy_name(line.server, member);
+            let Line { location, text, at, source, matched_file, .. } = line;
+            let line =
+                Line { text, at, source, matched_file, is_sparse: true, ..Line::new(location, member) };
+            let lines = &mut self.files[location.file];
+            lines.insert(lines.partition_point(|other| other.location < location), line);
+        }
+
         Ok(())
+    }
+
+    fn lines<'a>(&'a self, group: &'a BTreeSet<(usize, usize)>) -> impl Iterator<Item = &'a Line> {
+        group.iter().map(|&(file, index)| &self.files[file][index])
+    }
+
+    fn authors(&self, group: &BTreeSet<(usize, usize)>) -> BTreeSet<NodeId> {
+        self.lines(group).map(|line| line.server).collect()
+    }
+
+    /// Recognises the only other group as a misconfigured member of the selected one. An etcd server with the
+    /// wrong token derives different IDs for itself and its peers. Returns the ID that its peers expect, and
+    /// the last line in which it reports the mismatch.
+    fn foreign_member(
+        &self,
+        partition: &Partition,
+        selected: &BTreeSet<(usize, usize)>,
+    ) -> Option<(NodeId, Line)> {
+        let other = partition.values().find(|lines| *lines != selected).filter(|_| partition.len() == 2)?;
+        let complaint = self.lines(other).filter(|line| line.mismatched_peer().is_some()).last()?;
+        let mismatched: BTreeSet<NodeId> = self.lines(selected).filter_map(Line::mismatched_peer).collect();
+        let without_log = &mismatched - &self.authors(selected);
+
+        let member =
+            without_log.first().filter(|_| without_log.len() == 1 && self.authors(other).len() == 1)?;
+        Some((*member, complaint.clone()))
     }
 
     fn partition<'a>(&self, group_of: impl Fn(&Line) -> &'a str) -> Partition {

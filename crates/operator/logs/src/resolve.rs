@@ -1,9 +1,9 @@
 //! Replaces the provisional servers in the parsed lines with the real ones, once all files have been read.
 
-use crate::SECOND;
 use crate::line::{Line, Role, Symptom};
 use crate::names::Names;
 use crate::parse::Logs;
+use crate::{MAX_SKEW, SECOND};
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -99,14 +99,34 @@ fn identify_leaders(files: &[Vec<Line>], names: &mut Names) {
         |line: &Line| line.leader.or(line.transfer_target()).filter(|leader| !authors.contains(leader));
     let by_time: BTreeMap<i64, &Line> =
         all().filter_map(|line| named_leader(line).and(line.at).zip(Some(line))).collect();
+    let peer = |line: &Line| match line.symptom {
+        Some(Symptom::LostLeader(peer) | Symptom::Unreachable(peer, _)) => Some(peer),
+        _ => named_leader(line),
+    };
+    let peers: BTreeSet<(NodeId, NodeId)> =
+        all().filter_map(|line| Some((line.server, peer(line)?))).collect();
 
     for line in reliable().filter(|line| line.role == Some(Role::Leader)) {
-        let at_once = || {
-            let window =
-                line.at?.saturating_sub_unsigned(SECOND / 10)..line.at?.saturating_add_unsigned(SECOND);
-            by_time.range(window).find_map(|(_, report)| named_leader(report))
+        let reports = |before: u64, after: u64| {
+            let window = line
+                .at
+                .map_or(0..0, |at| at.saturating_sub_unsigned(before)..at.saturating_add_unsigned(after));
+            by_time.range(window).map(|(_, report)| *report)
         };
-        if let Some(leader) = line.term.and_then(|term| by_term.get(&term).copied()).or_else(at_once) {
+        let at_once = || reports(SECOND / 10, SECOND).find_map(named_leader);
+        // A report by a skewed clock only counts if it can't be about the leader before or after this one.
+        let with_skew = || {
+            let mut named = reports(MAX_SKEW, MAX_SKEW)
+                .filter(|report| report.rejection.is_none())
+                .filter_map(named_leader);
+            named
+                .next()
+                .filter(|first| !peers.contains(&(line.server, *first)) && named.all(|other| other == *first))
+        };
+
+        if let Some(leader) =
+            line.term.and_then(|term| by_term.get(&term).copied()).or_else(at_once).or_else(with_skew)
+        {
             names.infer_writer(line.server, leader);
         }
     }

@@ -9,7 +9,7 @@ use super::leadership::Leadership;
 use super::outage::LOG_LAG;
 use super::symptoms::{Search, Symptoms};
 use super::{Doubt, Fact, Finding, LeaderLoss, Position, Quote, Servers, State};
-use crate::line::{Line, Role, Symptom};
+use crate::line::{Lifecycle, Line, Role, Symptom};
 use protocol::NodeId;
 use std::collections::BTreeMap;
 
@@ -69,13 +69,26 @@ pub(super) fn begins_searching(context: &Context, server: NodeId, search: &Searc
         && !context.lines[..search.first].iter().any(|line| line.server == server && is_settled(line))
 }
 
+/// Returns the servers whose logs end with a stop. If the next line of the same log is a start, the lines before
+/// it probably just failed to identify their server.
+pub(super) fn left_down(context: &Context) -> Servers {
+    let is_followed_by_start = |server: NodeId| {
+        let last = context.lines.iter().rfind(|line| line.server == server)?;
+        let is_same_log =
+            |line: &&Line| (line.location.file, line.source) == (last.location.file, last.source);
+        let later = context.lines.iter().filter(is_same_log).filter(|line| line.location > last.location);
+        Some(later.min_by_key(|line| line.location)?.lifecycle == Some(Lifecycle::Started))
+    };
+    context.down.iter().copied().filter(|server| is_followed_by_start(*server) != Some(true)).collect()
+}
+
 /// Returns the stopped servers that have logged their permanent removal since they last started.
 pub(super) fn expelled(context: &Context) -> Servers {
     let is_expelled = |server: &NodeId| {
         let own = context.lines.iter().rev().filter(|line| line.server == *server);
         own.take_while(|line| !line.starts_process()).any(|line| line.symptom == Some(Symptom::Expelled))
     };
-    context.down.iter().copied().filter(is_expelled).collect()
+    left_down(context).into_iter().filter(is_expelled).collect()
 }
 
 /// Returns the last leader but one, and the line at which it was replaced, unless it logged its departure.

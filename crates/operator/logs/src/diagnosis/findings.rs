@@ -10,7 +10,7 @@ use super::events::{Event, EventKind, MAX_TRANSFER};
 use super::leadership::Leadership;
 use super::outage::{LOG_LAG, MAX_DETECTION, Outage, SAME_OUTAGE};
 use super::state::MAX_REPLY;
-use super::symptoms::{FailedLink, Symptoms};
+use super::symptoms::{FailedLink, Search, Symptoms};
 use super::{
     Cause, CauseKind, Citation, Departure, Doubt, Fact, Finding, LONG_OUTAGE, LeaderLoss, LossReason, MINUTE,
     Position, Quote, Servers, State,
@@ -308,6 +308,14 @@ impl Collector<'_> {
         let mut findings = Vec::from_iter(voted.map(|at| Fact::AlreadyVoted(lines[at].server).at(at)));
 
         let Some(Outage { symptoms, .. }) = self.open else { return findings };
+        let are_pre_votes = symptoms.searches.values().any(Search::is_stuck_in_pre_vote);
+        if !are_pre_votes && !matches!(self.cause_kind(), Some(CauseKind::SplitVote(_))) {
+            findings.extend(symptoms.candidacies.iter().rev().find_map(|(&term, rivals)| {
+                let at = *rivals.values().max().filter(|_| rivals.len() > 1)?;
+                Some(Fact::SplitVote { candidates: rivals.keys().copied().collect(), term }.at(at))
+            }));
+        }
+
         let attempts = symptoms.searches.iter().map(|(&server, search)| {
             // Some programs log each election twice, so the terms are a better count.
             let elections = if search.terms.len() > 1 { search.terms.len() } else { search.elections };

@@ -105,7 +105,7 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
     let mut diagnosis = Diagnosis {
         log_ends: vanished.keys().filter_map(|server| Some((*server, context.log_end(*server)?))).collect(),
         vanished,
-        down: context.down.clone(),
+        down: coverage::left_down(context),
         crashes: context
             .down
             .iter()

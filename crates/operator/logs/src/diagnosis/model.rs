@@ -350,6 +350,8 @@ pub(crate) enum Fact {
     Elected(NodeId),
     /// A connection between servers was refused because of credentials or the cluster's identity.
     Refused(LinkErrorKind, Quote),
+    /// These servers were candidates in the same term.
+    SplitVote { candidates: Servers, term: u64 },
     /// A server has started this many elections or pre-votes in the current outage.
     RepeatedElections { server: NodeId, count: usize, is_pre_vote: bool },
     /// An unnamed candidate asked a server for its vote in a term in which it had already voted.

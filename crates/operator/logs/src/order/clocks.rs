@@ -4,6 +4,7 @@
 //! Any other delay between an election and its discovery may be real.
 
 use super::causality::{Constraint, LineIndex};
+use crate::MAX_SKEW;
 use crate::line::{Line, Location, Role};
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -59,6 +60,13 @@ struct Bound {
     location: Location,
 }
 
+impl Bound {
+    fn contradicts(&self, other: &Bound) -> bool {
+        (self.cause, self.effect) == (other.effect, other.cause)
+            && self.shift.saturating_add(other.shift) > TOLERANCE
+    }
+}
+
 impl Clocks {
     /// Returns the time by which a line is ordered.
     pub(super) fn time(&self, line: &Line) -> Option<i64> {
@@ -78,7 +86,13 @@ impl Clocks {
         }
 
         let sightings: Vec<Sighting> = streams.iter().flat_map(|lines| sightings(lines, &clock_of)).collect();
-        let bounds = bounds(streams, constraints, &clock_of);
+        let mut bounds = bounds(streams, constraints, &clock_of);
+        // A leader may return with a new log and followers that don't name it, which only the terms reveal.
+        let handovers = handovers(&sightings, servers);
+        if !handovers.iter().any(|handover| bounds.iter().any(|bound| bound.contradicts(handover))) {
+            bounds.extend(handovers);
+        }
+
         let groups = (0..servers).collect();
         let mut matcher = Matcher { sightings, bounds, shifts: vec![0; servers], groups, largest: None };
         while matcher.join_two_groups() {}
@@ -148,6 +162,37 @@ fn sightings(lines: &[Line], clock_of: &[usize]) -> Vec<Sighting> {
     }
 
     sightings.split_off(sightings.len().saturating_sub(MAX_MOMENTS))
+}
+
+/// Lets the order within each log stand in for terms. If a quorum's logs list the same leaders in the same order,
+/// and the others only end sooner, they describe the same elections. Each victory then precedes the reports of it.
+fn handovers(sightings: &[Sighting], servers: usize) -> Vec<Bound> {
+    let mut named: Vec<Sighting> = sightings.iter().copied().filter(|seen| seen.leader.is_some()).collect();
+    named.sort_by_key(|seen| (seen.clock, seen.at));
+    named.dedup_by_key(|seen| (seen.clock, seen.leader));
+    let logs: Vec<&[Sighting]> = named.chunk_by(|one, next| one.clock == next.clock).collect();
+
+    let longest = logs.iter().copied().max_by_key(|log| log.len()).unwrap_or_default();
+    let is_prefix =
+        |log: &&[Sighting]| log.iter().zip(longest).all(|(own, other)| own.leader == other.leader);
+    let complete = logs.iter().filter(|log| log.len() == longest.len()).count();
+    // If a leader comes back, a shorter log could match in more than one place.
+    let leaders: BTreeSet<_> = longest.iter().map(|seen| seen.leader).collect();
+    if complete * 2 <= servers || leaders.len() < longest.len() || !logs.iter().all(is_prefix) {
+        return Vec::new();
+    }
+
+    let bound = |log: &[Sighting], turn: usize| {
+        let winner = logs.iter().find(|log| log.get(turn).is_some_and(|seen| seen.is_election))?;
+        let delay = |turn: usize| winner[turn].at.saturating_sub(log[turn].at);
+        let is_late = |turn: usize| delay(turn) > MAX_SKEW.cast_signed();
+
+        // A log may begin with a re-election, or record a victory late, so one delay doesn't show a wrong clock.
+        let is_wrong = if turn == 0 { winner[0].at > log.get(1)?.at } else { (0..=turn).all(is_late) };
+        let Sighting { clock: effect, location, .. } = log[turn];
+        is_wrong.then_some(Bound { cause: winner[turn].clock, effect, shift: delay(turn), location })
+    };
+    logs.iter().flat_map(|log| (0..log.len()).filter_map(|turn| bound(log, turn))).collect()
 }
 
 /// Joins groups of clocks that are known to agree once shifted, until nothing links any two groups.

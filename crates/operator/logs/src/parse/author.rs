@@ -11,8 +11,8 @@ pub(super) enum Exit {
     #[default]
     NotLogged,
     Shutdown,
-    /// It crashed or failed to start.
-    Crash,
+    /// It crashed or failed to start, with this error.
+    Crash(Option<Symptom>),
 }
 
 /// The server that wrote a stretch of lines, as far as they show it.
@@ -60,10 +60,17 @@ impl Author {
     }
 }
 
-fn exit<'a>(mut lines: impl DoubleEndedIterator<Item = &'a Line>) -> Exit {
-    match lines.rfind(|line| line.lifecycle.is_some()) {
-        Some(line) if line.symptom == Some(Symptom::Crashed) => Exit::Crash,
-        Some(line) if line.stops_server() => Exit::Shutdown,
-        _ => Exit::NotLogged,
+fn exit<'a>(lines: impl DoubleEndedIterator<Item = &'a Line>) -> Exit {
+    // A crash's error is the event after it.
+    let mut next: Option<&Line> = None;
+    for line in lines.rev() {
+        if line.symptom == Some(Symptom::Crashed) {
+            return Exit::Crash(next.and_then(|next| next.symptom.clone()));
+        }
+        if line.lifecycle.is_some() {
+            return if line.stops_server() { Exit::Shutdown } else { Exit::NotLogged };
+        }
+        next = Some(line);
     }
+    Exit::NotLogged
 }

@@ -65,7 +65,7 @@ impl Trial {
     fn ends_before(&self, phrase: &str) -> bool {
         let author = Author::of(&self.logs, 0);
         if self.starts.is_empty() {
-            return !author.is_anonymous() || author.exit == Exit::Crash;
+            return !author.is_anonymous() || matches!(author.exit, Exit::Crash(_));
         }
 
         let has_run = || self.logs.current_lines().any(|line| !line.starts_process());
@@ -190,7 +190,8 @@ impl Logs {
         let has_shut_down = previous.exit == Exit::Shutdown && !previous.is_anonymous();
         let are_identified = !previous.is_anonymous() && !next.author.is_anonymous();
         let is_another = next.goes_back && (are_identified || (is_start && !has_shut_down));
-        let is_restart = is_first || previous.exit == Exit::Shutdown;
+        let is_crash_loop = matches!(previous.exit, Exit::Crash(_)) && previous.exit == next.author.exit;
+        let is_restart = is_first || is_crash_loop || previous.exit == Exit::Shutdown;
 
         if is_another || earlier.iter().any(|author| author.differs_from(&next.author)) {
             self.seams.is_joined = true;

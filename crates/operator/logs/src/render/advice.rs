@@ -542,7 +542,8 @@ impl Writer<'_> {
             if is_refused {
                 steps.push(format!("If so, check {}.", self.peer_addresses()));
             } else if running.is_empty() {
-                steps.push("If so, look for a stall, a firewall or a network partition.".to_owned());
+                let step = "If so, look for a stall, a firewall or a network partition.";
+                steps.push(self.trace_stop().unwrap_or(step.to_owned()));
             }
         } else if is_refused {
             steps.push(self.check_addresses());
@@ -554,7 +555,23 @@ impl Writer<'_> {
     }
 
     fn look_for_partition(&self, servers: &Servers) -> String {
-        format!("Look for a firewall or a network partition between {}.", self.joined_with_and(servers))
+        let step =
+            format!("Look for a firewall or a network partition between {}.", self.joined_with_and(servers));
+        self.trace_stop().unwrap_or(step)
+    }
+
+    /// Advises on a stop since the last election whose server isn't known. It explains failed connections better
+    /// than the network does.
+    fn trace_stop(&self) -> Option<String> {
+        let elected_at =
+            self.logs.diagnosis.leaderships.last().and_then(|last| self.logs.lines[last.from].at);
+        let may_be_since = |line: &Line| line.at.is_none() || line.at >= elected_at;
+        let stop =
+            self.logs.unattributed.as_ref().filter(|line| line.stops_server() && may_be_since(line))?;
+        Some(format!(
+            "Find out which server logged the shutdown or crash in {}.",
+            self.logs.location(stop.location)
+        ))
     }
 
     fn check_running(&self, servers: &Servers) -> String {

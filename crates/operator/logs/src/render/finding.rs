@@ -62,6 +62,13 @@ impl Writer<'_> {
         self.did(quote.server, &format!("logged “{}”", quote.message), quote.at)
     }
 
+    fn split_vote(&self, candidates: &Servers, term: u64) -> String {
+        format!(
+            "{} were rival candidates in term {term}, which can split the vote",
+            self.joined_with_and(candidates)
+        )
+    }
+
     fn repeated_elections(&self, server: NodeId, count: usize, is_pre_vote: bool) -> String {
         let attempts = counted(count, if is_pre_vote { "pre-vote" } else { "election" });
         format!("{} started {attempts} without taking office", self.name(server))
@@ -105,6 +112,7 @@ impl Writer<'_> {
         match finding.fact {
             Fact::SpaceAlarm(server) => self.space_alarm(server, at),
             Fact::Elected(server) => self.unjoined(server, at),
+            Fact::SplitVote { ref candidates, term } => self.split_vote(candidates, term),
             Fact::RepeatedElections { server, count, is_pre_vote } => {
                 self.repeated_elections(server, count, is_pre_vote)
             }

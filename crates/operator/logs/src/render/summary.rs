@@ -310,6 +310,7 @@ fn finding_facts(finding: &Finding) -> Facts {
         Fact::Elected(server) => about("not-joined", server),
         Fact::Refused(LinkErrorKind::Mismatch, ref quote) => about("cluster-mismatch", quote.server),
         Fact::Refused(_, ref quote) => about("credentials-rejected", quote.server),
+        Fact::SplitVote { ref candidates, .. } => about_all("split-vote", candidates),
         Fact::RepeatedElections { server, .. } => about("repeated-elections", server),
         Fact::AlreadyVoted(server) => about("already-voted", server),
         Fact::StaleLeader(server) => about("stale-leader", server),

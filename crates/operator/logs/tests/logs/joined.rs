@@ -260,12 +260,12 @@ fn lines_keep_their_numbers_in_the_joined_file() {
 }
 
 #[test]
-fn a_stop_among_interleaved_lines_is_pointed_out() {
+fn a_stop_among_interleaved_lines_is_pointed_out_and_no_firewall_is_blamed() {
     let logs = [etcd("a1", false, &CUT_OFF), etcd("a2", false, &[SHUTDOWN]), etcd("a3", false, &[SHUTDOWN])];
     let mut lines: Vec<&str> = logs.iter().flat_map(|log| log.lines()).collect();
     lines.sort_unstable();
-    let expected = [UNCLEAR, "the shutdown or crash in log 0, line 8."];
-    assert_mentions(&answer(&analyse(&[&lines.join("\n")])), &expected, &["was shut down"]);
+    let expected = [UNCLEAR, "Find out which server logged the shutdown or crash in log 0, line 8."];
+    assert_mentions(&answer(&analyse(&[&lines.join("\n")])), &expected, &["firewall", "was shut down"]);
 }
 
 #[test]

@@ -31,7 +31,7 @@ fn nats(name: &str, offset: i64, entries: &[Entry]) -> String {
 }
 
 #[test]
-fn a_wrong_clock_never_revives_the_leader_before_a_failover_without_terms() {
+fn the_order_within_the_logs_decides_a_failover_without_terms() {
     let failover = |[first, second, third]: [i64; 3]| {
         verdict(&[
             &nats("s1", first, &[(0, WINS)]),
@@ -40,9 +40,9 @@ fn a_wrong_clock_never_revives_the_leader_before_a_failover_without_terms() {
         ])
     };
     assert_eq!(failover([0, 0, 0]), "leader(s2)");
-    assert_eq!(failover([60, 0, 0]), "last-seen(s1)");
-    assert_eq!(failover([0, -60, 0]), "last-seen(s1)");
-    assert_eq!(failover([0, 60, 0]), "leader(s2)");
+    assert_eq!(failover([60, 0, 0]), "leader(s2); clocks-disagree(s1 → s2, s3)");
+    assert_eq!(failover([0, -60, 0]), "leader(s2); clocks-disagree(s2 → s1, s3)");
+    assert_eq!(failover([0, 60, 0]), "leader(s2); clocks-disagree(s2 → s1, s3)");
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn a_survivors_slow_clock_does_not_revive_the_last_leader() {
     let first = nats("s1", 0, &[(0, WINS)]);
     let second = nats("s2", 0, &[(0, FOLLOWS_S1), (20, WINS)]);
     let survivor = nats("s3", -60, &[(0, FOLLOWS_S1), (20, FOLLOWS_S2), (40, lost), (50, lost)]);
-    assert_eq!(verdict(&[&first, &second, &survivor]), "last-seen(s2)");
+    assert_eq!(verdict(&[&first, &second, &survivor]), "no-leader-on(s3); clocks-disagree(s3 → s1, s2)");
 }
 
 #[test]
