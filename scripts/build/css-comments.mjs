@@ -1,0 +1,16 @@
+// The minifier leaves template literals alone, so every figure would download the comments in its views' styles.
+
+/** Matches a `css` template, up to its end or to a template that is nested in it. */
+const STYLES = /\bcss`[^`]*`/g;
+/** Matches a comment on lines of its own, which can't be part of a value. */
+const COMMENT = /^ *\/\*[^*]*\*\/$/gm;
+
+/** @satisfies {import("vite").Plugin} */
+export const cssCommentsPlugin = {
+  name: "css-comments",
+  apply: "build",
+  transform: {
+    filter: { id: /\.js$/, code: "css`" },
+    handler: (code) => ({ code: code.replace(STYLES, (styles) => styles.replace(COMMENT, "")), map: null }),
+  },
+};
