@@ -58,7 +58,7 @@ export class LaneTrack extends Strip {
       clock: formatPosition(scale, scale === "time" ? Math.round(playhead / 1000) * 1000 : playhead),
       history: (geometry) => [
         sides.map((_, side) => renderSide(geometry, info, comparison, side)),
-        renderFaults(geometry, comparison, frame),
+        renderFaults(geometry, info, comparison, frame),
       ],
     });
 
@@ -102,15 +102,18 @@ function renderSide(geometry, info, { sides, until }, row) {
 /**
  * Renders the faults that all the runs share, and labels the failures.
  * @param {Geometry} geometry
+ * @param {Info} info
  * @param {Comparison} comparison
  * @param {import("../../engine/types").Frame | null} frame
  */
-function renderFaults(geometry, { faults }, frame) {
+function renderFaults(geometry, info, { faults }, frame) {
   const { end, height, x } = geometry;
   const isHeldBack = end === frame?.at && isToCome(end, sideOf(frame, 0));
   const ticks = groupedFaults(faults.filter(({ at }) => at < end || (at === end && !isHeldBack))).map(
     ({ at, isFailure, text }) =>
-      isFailure ? { x: x(at), label: text, className: "fault" } : { x: x(at), label: "", className: "" },
+      isFailure
+        ? { x: x(at), label: withNames(text, info), className: "fault" }
+        : { x: x(at), label: "", className: "" },
   );
   return renderTicks(geometry, ticks, height);
 }

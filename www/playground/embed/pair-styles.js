@@ -25,6 +25,16 @@ export const pairStyles = css`
   [data-pair="earlier"] .picture.live {
     visibility: hidden;
   }
+  .picture:has(.client-row) {
+    grid-template-rows: auto minmax(0, 1fr);
+  }
+  .picture .client-row {
+    margin: 4px 12px -6px 16px;
+  }
+  /* Lower entries leave room for a group's label between two rows. */
+  .client-row ~ playground-log-grid {
+    --max-cell: 20px;
+  }
   .heading {
     padding: 8px 12px 0 18px;
     font-size: var(--s1);

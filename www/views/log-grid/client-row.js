@@ -1,8 +1,8 @@
 // What the clients have been told, as a row above a log grid that has taken the ring's place. The difference between
-// two endings is often a client's answer, which the grid doesn't show.
+// two endings or protocols is often a client's answer, which the grid doesn't show.
 
 import { css, html } from "../../ui/element.js";
-import { shownOp, statesOf } from "../../views/stage/client-text.js";
+import { shownOp, statesOf } from "../stage/client-text.js";
 
 /** The longest state for which two clients fit in a column, in characters. */
 const MAX_STATE = 13;
@@ -24,14 +24,10 @@ export function renderClientRow(frame, info) {
 }
 
 export const clientRowStyles = css`
-  .picture:has(.client-row) {
-    grid-template-rows: auto minmax(0, 1fr);
-  }
   .client-row {
     display: flex;
     gap: 6px;
     height: 22px;
-    margin: 4px 12px -6px 16px;
     padding: 0;
     color: var(--dim);
     font-size: var(--s1);
@@ -61,9 +57,5 @@ export const clientRowStyles = css`
   .client-row [data-wrong] span {
     color: var(--red);
     font-weight: 650;
-  }
-  /* Lower entries leave room for a group's label between two rows. */
-  .client-row ~ playground-log-grid {
-    --max-cell: 20px;
   }
 `;
