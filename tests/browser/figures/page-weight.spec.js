@@ -54,8 +54,9 @@ test("a figure requests its engine after two round trips, and makes at most 20 r
   await player.close();
 });
 
-test("the player that an author copies has at most 90 files", () => {
-  expect(JSON.parse(read("www/dist/player-files.json")).files.length).toBeLessThanOrEqual(90);
+test("the player that an author copies has at most 100 files", () => {
+  const { files, forPrograms } = JSON.parse(read("www/dist/player-files.json"));
+  expect(files.length + forPrograms.length).toBeLessThanOrEqual(100);
 });
 
 /** Sums the page's layout shifts. Must be injected before the page's scripts run. */

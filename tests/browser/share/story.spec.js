@@ -1,13 +1,13 @@
 // The path from a run to a figure on the author's own site.
 
 import { readFile } from "node:fs/promises";
-import path from "node:path";
 import { unzipSync } from "fflate";
 import { startThirdPartySite } from "../figures/third-party-site.js";
 import { violations } from "../support/axe.js";
 import { open, ruleLine, share } from "../support/cluster.js";
 import { playToStop, runElement, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
+import { typeOf } from "../support/static-server.js";
 
 test.use({ asksOthers: true });
 
@@ -24,7 +24,6 @@ submit c1 -> n5 set x=1
 at 2400ms submit c2 -> n3 set x=2
 at 2900ms heal
 `;
-const TYPES = { ".js": "text/javascript", ".wasm": "application/wasm" };
 /** GitHub Pages runs Jekyll by default, which leaves these files and folders out of the site. */
 const SKIPPED_BY_JEKYLL = /(^|\/)[_.#~]|~$/;
 
@@ -77,7 +76,7 @@ test("a run becomes a captioned figure on a static site that hosts the player it
   const files = unzipSync(bytes);
   expect(Object.keys(files).filter((name) => SKIPPED_BY_JEKYLL.test(name))).toEqual([]);
   for (const [name, file] of Object.entries(files))
-    site.put(`/${name}`, Buffer.from(file), { "Content-Type": TYPES[path.extname(name)] ?? "text/plain" });
+    site.put(`/${name}`, Buffer.from(file), { "Content-Type": typeOf(name) });
   const requests = [];
   page.on("request", (request) => requests.push(request.url()));
   await page.goto(site.put("/posts/raft.html", `<!doctype html><title>Raft</title>${snippet}`));
@@ -91,6 +90,11 @@ test("a run becomes a captioned figure on a static site that hosts the player it
     await expect(figure.locator("playground-story")).toContainText(caption);
   }
   await figure.evaluate((element) => element.removeAttribute("show"));
+  await settled(figure);
+  await expect(figure.getByRole("link")).toHaveCount(0);
+
+  await page.goto(`${site.origin}/consensus/embed.html${/link="(.*?)"/.exec(snippet)[1]}`);
+  await expect(figure.locator("playground-story")).toContainText("1 of 12");
   await settled(figure);
   await expect(figure.getByRole("link")).toHaveCount(0);
   expect(requests.filter((url) => !url.startsWith(site.origin))).toEqual([]);

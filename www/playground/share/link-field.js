@@ -4,7 +4,9 @@ import { html } from "../../ui/element.js";
 import { isLocal, siteAddress } from "./site-address.js";
 
 const NORMAL_NOTE = "Anyone with this link sees the same run, event by event.";
-const LOCAL_NOTE = "Links to this copy of the playground only work on this computer.";
+const LOCAL_NOTE =
+  "Links to this copy only work on this computer. " +
+  "To share one, put the player on your own site: see the embed code.";
 const FILE_NOTE =
   "This page was opened from a file, so its links only work on this computer. " +
   "To open the run elsewhere, add the part starting with # to the file's address there.";

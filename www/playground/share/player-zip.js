@@ -11,9 +11,14 @@ import { PLAYER_FOLDER } from "./snippets.js";
  */
 
 const LIST = "player-files.json";
-const ENTRY = "embed.js";
-/** Tells the figures that there is no playground next to them to link to. */
-const DOWNLOADED = '\ncustomElements.get("consensus-playground").isDownloaded = true;\n';
+/**
+ * The endings that tell the figures that there is no playground next to them to link to.
+ * @type {Record<string, string>}
+ */
+const APPENDED = {
+  "embed.js": '\ncustomElements.get("consensus-playground").isDownloaded = true;\n',
+  "embed.html": '<script type="module" src="./embed.js"></script>\n',
+};
 
 /**
  * @param {(name: string) => Promise<Blob>} read returns one of the site's files
@@ -26,8 +31,7 @@ export async function playerZip(read, playsPrograms) {
 
   const entries = await Promise.all(
     names.map(async (name) => {
-      const file = await read(name);
-      const bytes = await (name === ENTRY ? new Blob([file, DOWNLOADED]) : file).arrayBuffer();
+      const bytes = await new Blob([await read(name), APPENDED[name] ?? ""]).arrayBuffer();
       return [`${PLAYER_FOLDER}/${name}`, new Uint8Array(bytes)];
     }),
   );
