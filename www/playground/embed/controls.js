@@ -42,10 +42,15 @@ export function figureContent(figure) {
  * @param {Content} content
  * @returns {Content}
  */
-function withAddedCaption({ player: { frame }, run, steps }, content) {
-  if (!frame?.caption?.authored || frame.onStory || run.text !== steps.opened) return content;
-  if (frame.caption.position !== frame.position) return content;
-  return { ...content, text: frame.caption.text, headline: "", detail: "", sentences: undefined, tone: "" };
+function withAddedCaption(figure, content) {
+  const text = addedCaption(figure);
+  return text ? { ...content, text, headline: "", detail: "", sentences: undefined, tone: "" } : content;
+}
+
+/** @param {Figure} figure */
+export function addedCaption({ player: { frame }, run, steps }) {
+  if (!frame?.caption?.authored || frame.onStory || run.text !== steps.opened) return "";
+  return frame.caption.position === frame.position ? frame.caption.text : "";
 }
 
 /**

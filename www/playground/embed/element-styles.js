@@ -16,14 +16,45 @@ export const ELEMENT_STYLES = `
     contain: style;
     column-rule-color: var(--consensus-background, Canvas); /* read by theme.js */
   }
-  /* The placeholder while the figure is loading. */
+  .placeholder {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  :host > .placeholder,
+  .placeholder:has(.pictured, .failure) {
+    height: 100%;
+  }
+  :host > .placeholder {
+    overflow: hidden;
+    border-radius: 12px;
+    outline: 1px solid #8884;
+    outline-offset: -1px;
+  }
   slot {
     display: block;
-    box-sizing: border-box;
-    height: 100%;
+    position: relative;
     padding: 12px;
-    border: 1px solid #8884;
-    border-radius: 12px;
+    overflow: hidden;
+  }
+  .pictured {
+    flex: auto;
+    padding: 0;
+  }
+  .pictured + .failure {
+    margin-block: 12px;
+  }
+  @media screen {
+    .pictured::slotted(:is(img, a)) {
+      position: absolute;
+      inset: 0;
+      width: 100% !important;
+      height: 100% !important;
+      margin: 0 !important;
+      padding: 0 !important;
+      object-fit: contain;
+      object-position: top;
+    }
   }
   :host([hidden]) {
     display: none;
@@ -33,12 +64,9 @@ export const ELEMENT_STYLES = `
       height: auto !important;
       break-inside: avoid;
     }
-    slot::before {
+    :host > .placeholder slot:only-child::before {
       content: "${UNLOADED_NOTE}";
       display: block;
-    }
-    slot:has(~ .failure) {
-      visibility: hidden;
     }
   }
   ${FAILURE_STYLES}`;

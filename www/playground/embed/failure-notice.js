@@ -12,16 +12,11 @@ const PROBE_TIMEOUT_MS = 3_000;
 
 export const FAILURE_STYLES = `
   .failure {
-    position: absolute;
-    inset: 50% 12px auto;
-    translate: 0 -50%;
-    z-index: 3;
     display: flex;
     flex-wrap: wrap;
     gap: 8px 16px;
     align-items: center;
-    max-width: 560px;
-    margin: 0 auto;
+    margin: auto max(12px, 50% - 297px);
     padding: 10px 16px;
     border: 1px solid GrayText;
     border-radius: 12px;
@@ -29,6 +24,12 @@ export const FAILURE_STYLES = `
     color: CanvasText;
     font-family: system-ui, sans-serif;
     line-height: 1.4;
+  }
+  :host > .failure {
+    position: absolute;
+    inset: 50% 0 auto;
+    translate: 0 -50%;
+    z-index: 3;
   }
   .failure p {
     flex: 1 1 240px;
@@ -57,10 +58,12 @@ export class FailureNotice {
 
   /**
    * @param {ShadowRoot} root
+   * @param {HTMLElement} placeholder gets the notice for as long as it's in the element
    * @param {() => boolean} isMuted true if a failure shouldn't interrupt a screen reader
    */
-  constructor(root, isMuted) {
+  constructor(root, placeholder, isMuted) {
     this.root = root;
+    this.placeholder = placeholder;
     this.isMuted = isMuted;
   }
 
@@ -100,7 +103,7 @@ export class FailureNotice {
     this.hide();
     this.#box = Object.assign(document.createElement("div"), { className: "failure" });
     this.#box.append(words, button);
-    this.root.append(this.#box);
+    (this.placeholder.parentNode ? this.placeholder : this.root).append(this.#box);
   }
 
   hide() {

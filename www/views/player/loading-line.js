@@ -22,7 +22,7 @@ class LoadingLine extends BaseElement {
       div {
         display: grid;
         gap: 8px;
-        width: fit-content;
+        width: var(--progress-width, fit-content);
         color: var(--dim);
         font-variant-numeric: tabular-nums;
       }
