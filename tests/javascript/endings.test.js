@@ -67,6 +67,13 @@ test.each([
   expect(headings).not.toContain("red");
 });
 
+test("a pair strikes out the rule on the side that lacks it", async () => {
+  const text = story("replay").replace("run 1s", "without one-vote-per-term\nrun 1s");
+  const svg = pictureFile(pairPicture(await stepsIn(text), 3, {}));
+  const [without, withRule] = svg.split(">With the rule<");
+  expect([without, withRule].map((side) => side.includes("line-through"))).toEqual([true, false]);
+});
+
 test("the picture command draws the pair at which a run opens or ends, unless the picture is narrow", async () => {
   const drawn = async (run, where, appearance = {}) =>
     nameOf(await pictureOf({ Run }, run, where, appearance));

@@ -51,7 +51,7 @@ test("it opens at the first caption and emits one set of events for all protocol
   );
 });
 
-test("it prints as a picture, or unchanged if the picture isn't ready", async ({ page, show }) => {
+test("it prints every step, or unchanged if the pictures aren't ready", async ({ page, show }) => {
   await show(figureWith(STORY));
   await playUntil(page, caption(page), "Both have a leader again.");
   const figure = page.locator("consensus-playground");
@@ -67,6 +67,7 @@ test("it prints as a picture, or unchanged if the picture isn't ready", async ({
       return (await picture.count()) && picture.locator("title").first().textContent();
     })
     .toContain("Both have a leader again.");
+  await expect(figure.locator(".print > svg")).toHaveCount(4);
   for (const name of ["Raft", "ZAB"]) await expect(picture.getByText(name, { exact: true })).toBeVisible();
   await expect(figure.getByRole("button")).toHaveCount(0);
   expect(await height()).toBeGreaterThan(300);
@@ -116,4 +117,20 @@ test("it shows a story that names no protocol", async ({ page, show }) => {
 
   await callFigure(page, "goToStep", 2);
   await expect(caption(page)).toContainText("Again.");
+});
+
+test("its logs come with their clients, and its time bar uses the servers' names", async ({ page, show }) => {
+  const story = `compare zab
+names east west north
+until leader within 3s
+cut east -> west
+submit c1 set x=1
+run 2s
+caption "Both have written index 1."
+stop
+run 1s
+caption "That was all."`;
+  await show(figureWith(story, 'height="560"'));
+  await expect(page.getByRole("list", { name: "Clients" })).toHaveText([/c1 x=1/, /c1 x=1/]);
+  await expect(page.locator("playground-lane-track")).toContainText("cut east → west");
 });

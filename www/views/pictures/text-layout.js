@@ -35,6 +35,7 @@ export const ENTRY_RULES = rulesOf(ENTRY_SVG_CSS);
  * @property {number} width
  * @property {string} colour
  * @property {boolean} [bold]
+ * @property {boolean} [isStruck]
  * @property {number} [maxLines] the maximum number of lines
  */
 
@@ -158,10 +159,11 @@ function cut(line, isWide) {
  * @param {Face} face
  */
 export function paragraph(sentence, x, top, face) {
-  const { size, colour, bold } = face;
+  const { size, colour, bold, isStruck } = face;
   const lineHeight = Math.round(size * 1.4);
   const lines = linesOf(sentence, face);
-  const style = { "font-weight": bold ? 600 : 400, fill: `var(--${colour})` };
+  const decoration = isStruck && { "text-decoration": "line-through" };
+  const style = { "font-weight": bold ? 600 : 400, fill: `var(--${colour})`, ...decoration };
   const hasChips = lines.flat().some(({ state }) => state);
   const isMirrored = isRightToLeft(textOf(lines.flat()));
 
