@@ -114,6 +114,28 @@ test("a link shows two settings side by side, and Share opens on that pair", asy
     .toMatch(/reads local: .* reads read-index: /);
 });
 
+test("Share has room for five servers' endings, saves the previewed pair and embeds the opening", async ({
+  page,
+}) => {
+  await open(page, "#rules/raft/commit-own-term-only/1");
+  const dialog = await share(page);
+  await callFigure(page, "goToStep", 8);
+  for (const name of ["Without the rule", "With the rule"]) await expect(ending(dialog, name)).toBeVisible();
+
+  await dialog.getByRole("button", { name: "Save picture" }).click();
+  await expect
+    .poll(() => dialog.locator("playground-picture").evaluate(({ svg }) => svg))
+    .toMatch(/<title>Without the rule: .* With the rule: /);
+
+  await dialog.getByRole("button", { name: "Show the embed code" }).click();
+  const code = dialog.getByLabel("Paste this into your page");
+  const [opening] = (await callFigure(page, "info")).story;
+  await expect(code).toHaveValue(/height="560".*<img alt=/);
+  expect(await code.inputValue()).toContain(`<img alt="${opening.text}"`);
+  await dialog.getByRole("checkbox", { name: "Include a picture" }).uncheck();
+  await expect(code).not.toHaveValue(/<img/);
+});
+
 /** Plays a figure's second ending, and returns what is wrong with it. It runs in the page. */
 async function faultsIn(element) {
   const { story, struck } = await element.info();

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { open, share } from "../support/cluster.js";
+import { settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 const LESSON = "#a-majority-is-not-enough-for-an-entry-of-an-older-term/5";
@@ -32,17 +33,17 @@ test("Share exports the current moment as a picture with a custom caption", asyn
 
 test("Share still offers the link if the picture can't be drawn", async ({ page }) => {
   await open(page, LESSON);
-  await page.evaluate(() => {
-    const { run } = document.querySelector("consensus-app");
-    const { all } = run;
-    run.all = (calls) =>
-      calls[0]?.[0] === "diagramEvents" ? Promise.reject(new Error("no messages")) : all.call(run, calls);
-  });
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByLabel("Opens at this moment", { exact: true })).toHaveValue(
     new RegExp(`${LESSON}$`),
   );
   await page.getByRole("checkbox", { name: "Diagram" }).check();
+  await settled(page);
+  await page.locator("playground-figure").evaluate(({ run }) => {
+    const { all } = run;
+    run.all = (calls) =>
+      calls[0]?.[0] === "diagramEvents" ? Promise.reject(new Error("no messages")) : all.call(run, calls);
+  });
   await page.getByRole("button", { name: "Save picture" }).click();
   await expect(page.getByText("This moment can't be drawn as a picture.")).toBeVisible();
 });

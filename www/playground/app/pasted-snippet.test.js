@@ -10,12 +10,15 @@ const embedding = (options) => ({
   link,
   title: "#1: n1's autoplay -> n2",
   ...attributesOf(options),
+  poster: options.omitsPoster
+    ? null
+    : { svg: `<svg>${"東京 ".repeat(20_000)}</svg>`, alt: 'See “x”, <a href="#y">' },
 });
 const CHOICES = [
   {},
   { servers: false, logs: false, messages: true, theme: "dark", autoplay: true },
   { logs: false, theme: "light", size: 1 },
-  { size: 2 },
+  { size: 2, omitsPoster: true },
 ].map((choice) => ({ ...DEFAULT_OPTIONS, ...choice }));
 const SURROUNDINGS = [
   (code) => code,

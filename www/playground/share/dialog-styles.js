@@ -4,6 +4,9 @@
 import { css, unsafeCSS } from "../../ui/element.js";
 import { CRAMPED } from "../../ui/media-queries.js";
 
+/** In pixels. */
+export const PREVIEW_HEIGHT = 420;
+
 /** The fields, options and buttons, which a page without a run has too. */
 export const formStyles = css`
   .name {
@@ -141,11 +144,11 @@ export const layoutStyles = css`
     grid-area: preview;
   }
   .preview consensus-playground {
-    max-height: 420px;
+    max-height: ${PREVIEW_HEIGHT}px;
     margin: 0 auto;
   }
   .placeholder {
-    height: 420px;
+    height: ${PREVIEW_HEIGHT}px;
     border: 1px solid var(--line);
     border-radius: 12px;
   }
@@ -342,6 +345,14 @@ export const layoutStyles = css`
       inset-inline: 8px;
       width: auto;
       max-height: calc(100dvh - 210px);
+    }
+  }
+  @media (width >= 640px) and (height >= 520px) {
+    .preview consensus-playground {
+      max-height: calc(${PREVIEW_HEIGHT}px / var(--scale));
+      margin-bottom: calc(${PREVIEW_HEIGHT}px * (1 - 1 / var(--scale)));
+      scale: var(--scale);
+      transform-origin: top;
     }
   }
   /* A phone in landscape keeps both columns, and shrinks the preview until its caption and buttons are in view. */

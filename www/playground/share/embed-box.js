@@ -28,6 +28,22 @@ const styles = css`
     flex: none;
     font-weight: 600;
   }
+  .links {
+    margin-top: 6px;
+  }
+  .poster {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 32px;
+  }
+  .poster input {
+    flex: none;
+    width: 16px;
+    height: 16px;
+    margin: 0;
+    accent-color: var(--ink);
+  }
   a {
     color: var(--ink);
   }
@@ -40,6 +56,7 @@ const styles = css`
 export class EmbedBox extends BaseElement {
   static properties = {
     embedding: { attribute: false },
+    poster: { attribute: false },
     status: { state: true },
   };
 
@@ -49,6 +66,8 @@ export class EmbedBox extends BaseElement {
     super();
     /** @type {Embedding | null} */
     this.embedding = null;
+    /** @type {import("./snippets.js").Poster | null} the picture that the code can include */
+    this.poster = null;
     /** @type {unknown} */
     this.status = "";
   }
@@ -75,9 +94,14 @@ export class EmbedBox extends BaseElement {
         <button @click=${() => this.downloadPlayer(embedding)}>Download the player</button>
       </p>
       ${this.renderSnippet("snippet", "2. Paste this into your page.", ownSiteSnippet(embedding), true)}
+      ${this.renderPosterChoice(embedding)}
       <p class="dim">
         If your site is in a subfolder such as <code>/blog</code>, change the script's path to
         <code>/blog/${PLAYER_FOLDER}/embed.js</code>.
+      </p>
+      <p class="dim links">
+        The player also plays links. Add a link's <code>#</code> part to your site's
+        <code>/${PLAYER_FOLDER}/embed.html</code>.
       </p>
       <details>
         <summary>Snippets that only work on this computer</summary>
@@ -90,7 +114,18 @@ export class EmbedBox extends BaseElement {
     return html`
       ${this.renderSnippet("frame", "As an iframe (works anywhere you can use HTML)", frameSnippet(embedding))}
       ${this.renderSnippet("element", "As a custom element (scriptable)", elementSnippet(embedding))}
+      ${isLocal(embedding.root) ? nothing : this.renderPosterChoice(embedding)}
       <p class="dim">On another site, the element only loads if this site's host allows cross-origin requests (CORS).</p>`;
+  }
+
+  /** @param {Embedding} embedding */
+  renderPosterChoice({ poster }) {
+    if (!this.poster) return nothing;
+    return html`
+      <label class="poster">
+        <input type="checkbox" .checked=${Boolean(poster)} @change=${() => this.emit("poster")}>
+        Include a picture, which readers see until the figure has loaded
+      </label>`;
   }
 
   /**

@@ -8,9 +8,11 @@ import "./transcript-box.js";
 import { copyText } from "../../ui/copy.js";
 import { html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
+import { track } from "../../ui/pending.js";
 import { pictureFile } from "../../views/pictures/markup.js";
 import { download } from "./download.js";
 import { appearanceOf } from "./figure-options.js";
+import { figurePicture, posterOf } from "./figure-picture.js";
 import { linkNote, renderLinkField } from "./link-field.js";
 import { renderCode } from "./qr-code.js";
 import { scenarioText } from "./scenario-text.js";
@@ -19,6 +21,7 @@ import { frameSnippet, ownSiteSnippet } from "./snippets.js";
 import { renderUses } from "./uses.js";
 
 /** @import { ShareDialog } from "./dialog.js" */
+/** @import { Embedding, Poster } from "./snippets.js" */
 /** @import { SharedRun, Sharing } from "./sharing.js" */
 
 /** @typedef {"embed" | "animation" | "picture" | "more"} Sheet */
@@ -26,6 +29,7 @@ import { renderUses } from "./uses.js";
 /** @type {Record<Sheet, string>} */
 const SHEET_NAMES = { embed: "Embed code", animation: "Animation", picture: "Picture", more: "More" };
 const DOWN = html`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M3 6l5 5 5-5"></path></svg>`;
+const DRAWING = html`<p class="dim">Drawing…</p>`;
 
 export class Outputs {
   /** @type {Sheet | null} */
@@ -34,6 +38,11 @@ export class Outputs {
   picture = /** @type {string | null} */ (null);
   /** @type {"one" | "all" | "diagram"} what that picture shows */
   subject = "one";
+  /**
+   * The picture for the embed code, which is null if it can't be drawn, and the figure that it was last drawn for.
+   * @type {{ key: string, poster: Poster | null } | null}
+   */
+  opening = null;
   /**
    * The animation that is being made.
    * @type {{ share: number, stop: AbortController } | null}
@@ -80,7 +89,7 @@ export class Outputs {
    */
   renderSheet(sheet, run) {
     const contents = {
-      embed: () => html`<playground-embed .embedding=${this.sharing.embedding}></playground-embed>`,
+      embed: () => this.renderEmbed(),
       animation: () => this.renderProgress(),
       picture: () => this.renderPicture(),
       more: () => this.renderMore(run),
@@ -89,6 +98,32 @@ export class Outputs {
       <section class="sheet" data-sheet=${sheet} tabindex="-1" aria-label=${SHEET_NAMES[sheet]}>
         ${contents[sheet]()}
       </section>`;
+  }
+
+  /** @returns {Embedding | null} null until the figure's picture has been drawn */
+  get embedding() {
+    const { embedding, options } = this.sharing;
+    if (!embedding || this.opening?.key !== JSON.stringify(embedding)) return null;
+    return { ...embedding, poster: options.omitsPoster ? null : this.opening.poster };
+  }
+
+  async drawPoster() {
+    const { embedding, options } = this.sharing;
+    if (!embedding || this.embedding) return;
+
+    // The code works without a picture.
+    const poster = await track(posterOf(embedding, appearanceOf(options))).catch(() => null);
+    this.opening = { key: JSON.stringify(embedding), poster };
+    this.dialog.requestUpdate();
+  }
+
+  renderEmbed() {
+    const { embedding, sharing } = this;
+    if (!embedding) return DRAWING;
+
+    const toggle = () => sharing.setOptions({ omitsPoster: !sharing.options.omitsPoster });
+    return html`<playground-embed .embedding=${embedding} .poster=${this.opening?.poster}
+      @poster=${toggle}></playground-embed>`;
   }
 
   renderProgress() {
@@ -120,9 +155,8 @@ export class Outputs {
     const shown = { one, all: "all steps", diagram: "the whole sequence diagram" }[subject];
     const box = html`<playground-picture .svg=${picture} .name=${sharing.title}
       .alt=${`A picture of ${shown}`}></playground-picture>`;
-    const placeholder = html`<p class="dim">Drawing…</p>`;
 
-    return html`${others.length > 0 ? choice : nothing}${picture === null ? placeholder : box}`;
+    return html`${others.length > 0 ? choice : nothing}${picture === null ? DRAWING : box}`;
   }
 
   /** @param {SharedRun} run */
@@ -161,17 +195,20 @@ export class Outputs {
     if (sheet && isNew) dialog.focusOn(".sheet");
     if (!sheet && hadFocus) dialog.focusOn(".bottom .first");
     if (sheet === "picture") await this.drawPicture();
+    if (sheet === "embed") await this.drawPoster();
   }
 
   /** Returns the SVG file of the chosen subject. */
   async pictureFile() {
     const { sharing, subject, dialog } = this;
-    const { story, scope, options, moment, run } = sharing;
+    const { story, shareable, options, moment, run } = sharing;
     const appearance = appearanceOf(options);
 
     if (subject === "diagram" && run?.diagram) return pictureFile(await run.diagram(appearance));
-    if (!story || (scope === "moment" && subject === "one")) return moment.picture(appearance);
-    return story.picture(subject === "all" ? "all" : await dialog.previewedStep(), appearance);
+    if (subject === "all" && story) return story.picture("all", appearance);
+    // No figure can show two branches, so they are drawn from the page.
+    if (shareable.onlyBranch || !dialog.preview) return moment.picture(appearance);
+    return track(figurePicture(dialog.preview, appearance)).then(pictureFile, () => "");
   }
 
   async drawPicture() {
@@ -203,7 +240,9 @@ export class Outputs {
     const embedding = (await sharing.latest()) && sharing.embedding;
     if (!embedding) return;
 
-    const isCopied = await copyText(isLocal() ? ownSiteSnippet(embedding) : frameSnippet(embedding));
+    if (isLocal()) await this.drawPoster();
+    const code = isLocal() ? ownSiteSnippet(this.embedding ?? embedding) : frameSnippet(embedding);
+    const isCopied = await copyText(code);
     if (isLocal() || !isCopied) await this.open("embed");
     if (isCopied) dialog.showStatus("Copied. Paste it into your page's HTML.");
     else dialog.showStatus("Your browser didn't allow copying. Copy the code from its field.");

@@ -16,6 +16,10 @@ const PERMISSIONS = "allow-scripts allow-same-origin allow-popups allow-popups-t
 const USUAL_HEIGHT = 420;
 /** The height to which that element grows on a phone. */
 const NARROW_HEIGHT = 480;
+/** The height that it gains below a width of 520 pixels. In padding, a percentage refers to the container's width. */
+const GROWTH = `clamp(0px, (520px - 100%) * 999, ${NARROW_HEIGHT - USUAL_HEIGHT}px)`;
+
+/** @typedef {{ svg: string, alt: string }} Poster the picture that an element shows until it has loaded */
 
 /**
  * @typedef {object} Embedding
@@ -29,6 +33,7 @@ const NARROW_HEIGHT = 480;
  * @property {boolean} [sandbox] true to show the sandbox instead of a figure
  * @property {boolean} [isUntouched] true for a cluster without a story or any actions
  * @property {string} [picture] the values of `show` that make up the picture. Without them, the figure chooses
+ * @property {Poster | null} [poster]
  */
 
 /**
@@ -68,9 +73,9 @@ export function frameSnippet(embedding) {
  * @param {Embedding} embedding
  */
 export function elementSnippet(embedding) {
-  const { root, link, title } = embedding;
+  const { root, link } = embedding;
   const page = new URL(pageOfLink(link) ?? `#${link}`, root);
-  const fallback = `<a ${attributes({ href: page.href })}>${escaped(title)}</a>`;
+  const fallback = `<a ${attributes({ href: page.href })}>${contentOf(embedding)}</a>`;
   return withScript(new URL("embed.js", root).href, elementOptionsOf(embedding), fallback);
 }
 
@@ -79,9 +84,25 @@ export function elementSnippet(embedding) {
  * @param {Embedding} embedding
  */
 export function ownSiteSnippet(embedding) {
-  const { link, title } = embedding;
-  const options = { ...standaloneOptionsOf(embedding), link: `#${link}` };
-  return withScript(`/${PLAYER_FOLDER}/embed.js`, options, escaped(title));
+  const options = { ...standaloneOptionsOf(embedding), link: `#${embedding.link}` };
+  return withScript(`/${PLAYER_FOLDER}/embed.js`, options, contentOf(embedding));
+}
+
+/**
+ * Returns what an element shows until its first frame, and to readers without scripts. The picture has the figure's
+ * size even before the element is defined, whatever the host page does to its images.
+ * @param {Embedding} embedding
+ */
+function contentOf({ poster, title, width, height }) {
+  if (!poster) return escaped(title);
+
+  const size = `box-sizing: content-box; max-width: 100%; height: ${height}px; max-height: 100%`;
+  const spacing = `margin: 0; padding: 0 0 ${height === USUAL_HEIGHT ? GROWTH : 0}`;
+  const style = `display: block; ${size}; ${spacing}; object-fit: contain; object-position: top`;
+  // Markdown, template languages and editors all leave Base64 alone.
+  const bytes = Array.from(new TextEncoder().encode(poster.svg), (byte) => String.fromCharCode(byte));
+  const src = `data:image/svg+xml;base64,${btoa(bytes.join(""))}`;
+  return `<img ${attributes({ alt: poster.alt, width, style, src })}>`;
 }
 
 /**

@@ -24,6 +24,15 @@ test("the title is escaped in both snippets", () => {
   expect(elementSnippet(embedding)).toContain('theme="dark" autoplay=""');
 });
 
+test("an element's picture is its SVG, and its caption stays text", () => {
+  const poster = { svg: "<svg>Zürich leads 東京</svg>", alt: '"><b>' };
+  for (const snippet of [elementSnippet, ownSiteSnippet]) {
+    const code = snippet({ root: "https://a.example/", link: "1", width: 640, height: 420, poster });
+    const [, alt, data] = /<img alt="(.*?)" .* src="data:image\/svg\+xml;base64,(.*?)">/.exec(code);
+    expect([alt, Buffer.from(data, "base64").toString()]).toEqual([escaped(poster.alt), poster.svg]);
+  }
+});
+
 test("the iframe keeps the playground's origin, so that figures share one download of the engine", () => {
   const embedding = { root: "https://a.example/", link: "1", title: "", width: 1, height: 1, theme: "auto" };
   expect(frameSnippet(embedding)).toContain('sandbox="allow-scripts allow-same-origin ');
