@@ -205,9 +205,9 @@ export class Outputs {
     const appearance = appearanceOf(options);
 
     if (subject === "diagram" && run?.diagram) return pictureFile(await run.diagram(appearance));
-    if (subject === "all" && story) return story.picture("all", appearance);
+    if (subject === "all" && story) return story.strip(appearance);
     // No figure can show two branches, so they are drawn from the page.
-    if (shareable.onlyBranch || !dialog.preview) return moment.picture(appearance);
+    if (shareable.onlyBranch || !dialog.preview) return moment.picture?.() ?? "";
     return track(figurePicture(dialog.preview, appearance)).then(pictureFile, () => "");
   }
 

@@ -20,8 +20,7 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {string} whole the URL that opens at the start
  * @property {string} fragment the link that an embedded figure opens
  * @property {string} text the scenario
- * @property {(appearance: import("../../views/pictures/story.js").Appearance) => Promise<string>} picture returns an SVG file
- *   of the moment, or an empty string
+ * @property {() => Promise<string>} [picture] returns an SVG file of a comparison, or an empty string
  * @property {SharedStory["diagram"]} [diagram] returns the whole sequence diagram, unless the run is a comparison
  * @property {import("./transcript-box.js").Write | null} write
  * @property {string[]} forms the transcript's formats
@@ -345,14 +344,12 @@ export class Sharing {
     const { here, phone } = this.shareable.locate(fragment);
     /** @type {import("./transcript-box.js").Write} */
     const write = (form, oncut) => story.transcript(form, here, oncut);
-    const picture = async () => ""; // a story has a picture for each step instead
     const diagram = story.diagram.bind(story);
     this.steps = {
       here,
       whole: here,
       fragment,
       text,
-      picture,
       diagram,
       write,
       forms: Object.keys(FORMS),

@@ -7,7 +7,6 @@ import { track } from "../../../ui/pending.js";
 import { pixelsOf } from "../../../views/draw/png.js";
 import { wholeDiagram, withDiagram } from "../../../views/pictures/diagram.js";
 import { pictureFile } from "../../../views/pictures/markup.js";
-import { stepPicture } from "../../../views/pictures/story.js";
 import { storyMoments } from "../../../views/pictures/story-moments.js";
 import { stripOf } from "../../../views/pictures/strip.js";
 import { FORMS, transcript } from "../transcript/transcript.js";
@@ -139,15 +138,14 @@ export class SharedStory {
   }
 
   /**
-   * Returns an SVG file of one step, or of all of them.
-   * @param {number | "all"} step
+   * Returns an SVG file of all the steps.
    * @param {Appearance} appearance
    */
-  picture(step, appearance) {
+  strip(appearance) {
     return this.withStory(async () => {
       const steps = await storyMoments(this.engine);
       const complete = await withDiagram(this.withPreset(appearance), this.engine, steps);
-      return pictureFile(step === "all" ? stripOf(steps, complete) : stepPicture(steps, step, complete));
+      return pictureFile(stripOf(steps, complete));
     });
   }
 
