@@ -34,11 +34,13 @@ export const ELEMENT_STYLES = `
   slot {
     display: block;
     position: relative;
+    max-height: 60%;
     padding: 12px;
     overflow: hidden;
   }
   .pictured {
     flex: auto;
+    max-height: none;
     padding: 0;
   }
   .pictured + .failure {
