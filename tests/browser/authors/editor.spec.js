@@ -1,7 +1,16 @@
 // Tests the scenario editor: actions on the stage appear as lines, and typed text is checked and run.
 
 import { readFile } from "node:fs/promises";
-import { halt, menuItem, open, openEditor, server, servers, stepUntilLeader } from "../support/cluster.js";
+import {
+  halt,
+  menuItem,
+  open,
+  openEditor,
+  server,
+  servers,
+  share,
+  stepUntilLeader,
+} from "../support/cluster.js";
 import { playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -71,7 +80,7 @@ async function playLesson(page) {
   await playToStop(page);
 }
 
-test("a story with two endings plays its first ending first", async ({ page }) => {
+test("a story with two endings plays its first ending first, and its link shows both", async ({ page }) => {
   const guide = await readFile(new URL("../../../docs/author.md", import.meta.url), "utf8");
   await openInEditor(page);
   await fill(page, /### Before and after.*?```scenario\n(.*?)```/s.exec(guide)[1]);
@@ -79,6 +88,9 @@ test("a story with two endings plays its first ending first", async ({ page }) =
   await playToStop(page);
   await expect(page.locator("playground-story")).toContainText("eu-b is cut off");
   await expect(page.locator("playground-story")).toContainText("Step 1 of 3");
+
+  const dialog = await share(page);
+  await expect(dialog.getByRole("textbox", { name: "Opens at this moment" })).toHaveValue(/^[^?]+#/);
 });
 
 const asksToLeave = (page) =>

@@ -53,9 +53,11 @@ export class Address {
   /**
    * @param {() => Promise<Description>} describe
    * @param {() => void} onlink called when the user opens another link or goes back to one
+   * @param {() => string[]} [unshared] returns the query parameters that a recipient of this run mustn't get
    */
-  constructor(describe, onlink) {
+  constructor(describe, onlink, unshared = () => []) {
     this.describe = describe;
+    this.unshared = unshared;
     onNavigate(onlink);
 
     const { link } = this.#copy;
@@ -75,7 +77,7 @@ export class Address {
    * @param {string} link
    */
   withLink(link) {
-    const here = addressWithout([PRESENT, ROUTE], pageAddress());
+    const here = addressWithout([PRESENT, ROUTE, ...this.unshared()], pageAddress());
     const site = isFile() && siteAddress();
     return (site ? site + here.search : here.href) + (link && `#${link}`);
   }

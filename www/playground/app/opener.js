@@ -33,6 +33,7 @@ export class PageOpener {
     this.address = new Address(
       () => describeScreen(app),
       () => this.openAddress(),
+      () => app.page.sandbox.unsharedOptions,
     );
     /** @type {Router} */
     this.router = new Router(this);

@@ -46,6 +46,12 @@ export class PageSandbox extends Sandbox {
     return this.app.screen.name === "sandbox" && !this.canClose;
   }
 
+  /** An author writes a story in the sandbox, but their readers need the screen that shows both of its endings. */
+  get unsharedOptions() {
+    const { info, frame, memory } = this.app.run;
+    return memory.ownText && info?.struck && frame?.onStory ? [OPTION] : [];
+  }
+
   get memory() {
     const { isChosen, chosenTab: tab, server, selectedLink, rule, logs, stepper } = this;
     const selection = { server, selectedLink, rule, logs };
