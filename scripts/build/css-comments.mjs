@@ -1,9 +1,9 @@
-// The minifier leaves template literals alone, so every figure would download the comments in its views' styles.
+// The minifier leaves template literals alone, so every figure would download the comments and indentation in its styles.
 
 /** Matches a `css` template, up to its end or to a template that is nested in it. */
 const STYLES = /\bcss`[^`]*`/g;
-/** Matches a comment on lines of its own, which can't be part of a value. */
-const COMMENT = /^ *\/\*[^*]*\*\/$/gm;
+/** Matches indentation, and a comment on lines of its own, which can't be part of a value. */
+const UNUSED = /^ *\/\*[^*]*\*\/$|^ +/gm;
 
 /** @satisfies {import("vite").Plugin} */
 export const cssCommentsPlugin = {
@@ -11,6 +11,6 @@ export const cssCommentsPlugin = {
   apply: "build",
   transform: {
     filter: { id: /\.js$/, code: "css`" },
-    handler: (code) => ({ code: code.replace(STYLES, (styles) => styles.replace(COMMENT, "")), map: null }),
+    handler: (code) => ({ code: code.replace(STYLES, (styles) => styles.replace(UNUSED, "")), map: null }),
   },
 };
