@@ -315,7 +315,7 @@ fn requiring_a_refused_operation_to_be_ok_gets_one_hint() {
             4,
         ),
         (
-            r#"caption "One."; invite "Again" replay with option pre-vote on; submit cas lock free me; run 2s; expect c1.last == ok"#,
+            r#"caption "One."; invite "Again" replay with option pre-vote on; submit cas lock free me; run 2s; expect c1.last == ok; caption "Two.""#,
             8,
         ),
     ] {

@@ -26,7 +26,7 @@ export async function previewLines(cursor, lines) {
  */
 export async function visit({ frame, run }, calls) {
   // The way back is in the same batch, so that no other call finds the cursor elsewhere. The run takes its last frame
-  // for the place to restore after a crash.
+  // for the moment to restore after a crash.
   const results = await run.all([...calls, seekCall(bookmarkOf(frame)), ["frame"]]);
   return results.slice(0, calls.length);
 }
