@@ -1,4 +1,4 @@
-// Tests that a bookmark, a link and saved branches all lead back to the same place in a story.
+// Tests that a bookmark, a link and saved branches all lead back to the same point in a story.
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,4 +1,4 @@
-// The user's exact place in a run, and the way back to it. A time isn't enough: several events can share it, a story
+// Records exactly where the user is in a run. A time isn't enough: several events can share it, a story
 // may wait there more than once, and each of a story's two endings has its own clock.
 
 /** @import { Frame } from "./types" */

@@ -1,7 +1,7 @@
-//! The user's exact place in a run, and the way back to it.
+//! Records exactly where the user is in a run, and returns there.
 //!
 //! A time isn't enough. Several events can share it, the story may wait there more than once, and each of a story's two
-//! endings has its own clock. Whatever returns to a place therefore uses a [`Bookmark`]. A link stores one as an
+//! endings has its own clock. Code that has to come back therefore uses a [`Bookmark`]. A link stores one as an
 //! [`Opening`], which doesn't depend on the script's line numbers.
 
 use crate::play::recorder::RecordTo;
@@ -10,7 +10,7 @@ use crate::play::session::RunSession;
 use protocol::Time;
 use scenario::{Invitation, Line, Moment, Opening, limits};
 
-/// A place in one branch of a run.
+/// An exact point in one branch of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bookmark {
     /// True in the second of a story's two endings.
@@ -24,7 +24,7 @@ pub struct Bookmark {
 }
 
 impl RunSession {
-    /// Returns the cursor's place.
+    /// Returns a bookmark for the cursor.
     pub(crate) fn bookmark(&self) -> Bookmark {
         Bookmark {
             in_ending: self.is_in_ending(),
@@ -34,7 +34,7 @@ impl RunSession {
         }
     }
 
-    /// Moves the cursor to a place. If its time and its position disagree, the earlier of the two applies.
+    /// Moves the cursor to a bookmark. If its time and its position disagree, the earlier of the two applies.
     pub(crate) fn seek_bookmark(&mut self, Bookmark { in_ending, position, at, waits_from }: Bookmark) {
         self.play_ending(in_ending);
         let at = at.min(limits::MOMENT);
@@ -56,7 +56,7 @@ impl RunSession {
         self.seek_bookmark(Bookmark { position, at, waits_from: 0, ..self.bookmark() });
     }
 
-    /// Returns the cursor's place in the form that links store.
+    /// Returns the cursor's bookmark in the form that links store.
     pub(crate) fn opening(&self) -> Opening {
         Opening { moment: self.moment(), passed: self.passed(), in_ending: self.is_in_ending() }
     }
