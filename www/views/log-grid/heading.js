@@ -1,5 +1,5 @@
 // Renders the log grid's heading. The title is followed by a slider while the logs are scrolled, and otherwise by the
-// commit bar's key and the switch for the leader's variables.
+// switch for the leader's variables.
 
 import { html, nothing, stopKeyPropagation } from "../../ui/element.js";
 
@@ -10,7 +10,7 @@ import { html, nothing, stopKeyPropagation } from "../../ui/element.js";
  * @param {NonNullable<LogGrid["shown"]>} shown
  * @param {Pick<LogGrid, "scroller" | "progressLabel" | "switchProgress">} host
  */
-export function renderHeading({ grid, title, barName, isNarrow, scroll, peerNames, showsProgress }, host) {
+export function renderHeading({ grid, title, scroll, peerNames, showsProgress }, host) {
   const { scroller, progressLabel } = host;
   /** @param {Event} event */
   const onSlide = ({ target }) => scroller.scrollTo(/** @type {HTMLInputElement} */ (target).valueAsNumber);
@@ -25,12 +25,11 @@ export function renderHeading({ grid, title, barName, isNarrow, scroll, peerName
     <button role="switch" aria-checked=${showsProgress} @click=${() => host.switchProgress(!showsProgress)}>
       <span>${progressLabel}</span><i></i>
     </button>`;
-  const key = html`<span class="commit" aria-hidden="true">${barName}</span>`;
 
   return html`
     <header>
       <h2>${title}</h2>
-      ${slider || [barName && !isNarrow ? key : nothing, peerNames.length > 0 ? toggle : nothing]}
+      ${slider || (peerNames.length > 0 ? toggle : nothing)}
     </header>`;
 }
 

@@ -58,6 +58,6 @@ export function proposalCells({ node, cells, accepted, isSeen }, input) {
   return [
     node.promised ? { kind: "promise", flags: ["plain"], text: node.promised, label } : EMPTY,
     accepted ? entry(accepted) : EMPTY,
-    held?.committed && node.up ? { ...entry({ ...held, durable: true }), mark: "" } : EMPTY,
+    held?.committed && node.up ? { ...entry({ ...held, durable: true }), mark: "", tab: undefined } : EMPTY,
   ];
 }
