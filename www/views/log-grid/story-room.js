@@ -6,7 +6,7 @@ import { gridOf } from "./model.js";
 import { wholeProposalWidth } from "./proposals.js";
 import { neededWidth, reserveFor, storyStateNeeds } from "./reserve.js";
 import { serverSpace } from "./servers.js";
-import { NAMES_EMS, namesWidth } from "./widths.js";
+import { NAMES_EMS, namesWidth, TWO_LINES } from "./widths.js";
 
 /** @import { Survey } from "./survey.js" */
 
@@ -32,13 +32,15 @@ const FOOTER_LINE = 1.45;
  */
 export function widthsFor(survey, room) {
   const { info, width, size, servers, hasStateColumn } = room;
+  const stacksNotes = room.row >= TWO_LINES * size;
   const steps = survey?.hasLogs ? survey.steps : null;
   const state = steps && hasStateColumn ? storyStateNeeds(steps, { size }).short : 0;
-  const logsWidth = steps && servers ? neededWidth(steps, room) - namesWidth(room) + state : width;
+  const logsWidth =
+    steps && servers ? neededWidth(steps, { ...room, stacksNotes }) - namesWidth(room) + state : width;
   const space = servers ? spaceFor(room, logsWidth) : null;
 
-  const grid = { info, width, size, names: space?.names, showsGroups: servers, hasStateColumn };
-  return { space, reserve: survey?.hasLogs ? reserveFor(survey, grid) : null };
+  const grid = { info, width, size, names: space?.names, showsGroups: servers, hasStateColumn, stacksNotes };
+  return { space, stacksNotes, reserve: survey?.hasLogs ? reserveFor(survey, grid) : null };
 }
 
 /**
@@ -61,12 +63,13 @@ export function fitStory(survey, box, larger) {
   const { info, width, height, size: usual, servers, hasFooter } = box;
   const rows = Math.max(...steps.map(({ frame }) => frame.nodes.length));
   const room = { ...box, row: (height - (HEAD + 2 * FOOTER_LINE) * usual) / rows };
-  const { space, reserve } = widthsFor(survey, room);
+  const { space, reserve, stacksNotes } = widthsFor(survey, room);
 
   const shown = {
     ...room,
     longest,
     reserve,
+    stacksNotes,
     names: space?.names,
     footerSize: hasValues ? usual : undefined,
     explainsRoles: space?.hasDetails === false,
