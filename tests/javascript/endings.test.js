@@ -108,3 +108,29 @@ test("a story's long Paxos values get the room to be drawn whole", async () => {
     6,
   );
 });
+
+test("a second ending strikes out what its own run has lost since the first pair began", async () => {
+  const steps = await stepsIn(`consensus 1
+protocol raft
+servers 5
+seed 16
+auto-retry off
+until leader == n5 within 2s
+run 300ms
+partition n4 n5 c1
+submit c1 -> n5 set x=1
+run 100ms
+caption "Only the minority has x=1."
+stop
+run 1s
+heal
+run 1s
+caption "It's discarded."
+invite "Again" replay with option pre-vote off
+replay
+caption "It's discarded here too."
+stop
+`);
+  const struck = [...steps.at(-1).moment.losses].map(([name, { cells }]) => `${name} ${cells[0].chip}`);
+  expect(struck.sort()).toEqual(["n4 x=1", "n5 x=1"]);
+});

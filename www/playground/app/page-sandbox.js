@@ -53,8 +53,8 @@ export class PageSandbox extends Sandbox {
   }
 
   get memory() {
-    const { isChosen, chosenTab: tab, server, selectedLink, rule, logs, stepper } = this;
-    const selection = { server, selectedLink, rule, logs };
+    const { isChosen, chosenTab: tab, server, selectedLink, rule, showsProgress, stepper } = this;
+    const selection = { server, selectedLink, rule, showsProgress };
     return {
       isInSandbox: isChosen,
       tab,

@@ -16,6 +16,17 @@ export const pairStyles = css`
   [data-pair="columns"] > .panes > .earlier {
     box-shadow: inset -1px 0 var(--line);
   }
+  .panes > playground-shared-legend {
+    grid-area: 3 / 1 / auto / -1;
+    box-sizing: content-box;
+    padding: 4px 16px;
+    border-top: 1px solid var(--line);
+  }
+  @container (width < 680px) {
+    .panes > playground-shared-legend {
+      --lines: 3;
+    }
+  }
   .heading[data-failure],
   .heading.earlier[data-failure] ~ .earlier,
   .heading.live[data-failure] ~ .live {
@@ -33,7 +44,7 @@ export const pairStyles = css`
   }
   /* Lower entries leave room for a group's label between two rows. */
   .client-row ~ playground-log-grid {
-    --max-cell: 20px;
+    --max-cell: 24px;
   }
   .heading {
     padding: 8px 12px 0 18px;

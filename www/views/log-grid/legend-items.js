@@ -71,3 +71,33 @@ export function serverItems(rows, { nodes }, term) {
   const isShared = nodes.every((node) => node.term === nodes[0].term);
   return isShared ? [...items, { words: `all in ${term} ${nodes[0].term}`, samples: [] }] : items;
 }
+
+/**
+ * Merges the legends of grids that are side by side. A mark is explained in the first grid's words, except where the
+ * protocols mean different things by it: an entry that Paxos has only accepted may have been chosen in a later ballot.
+ * @param {LegendItem[][]} legends
+ * @returns {LegendItem[]}
+ */
+export function mergedLegend(legends) {
+  // A remark without a sample is only true of its own grid.
+  const all = legends.flat().filter(({ samples }) => samples.length > 0);
+  const keyOf = (/** @type {LegendItem} */ { state, samples, text, words }) =>
+    state ?? (text ? words : samples[0]);
+
+  const merged = [...new Set(all.map(keyOf))].map((key) => {
+    const same = all.filter((item) => keyOf(item) === key);
+    const wordings = [...new Set(same.map(({ words }) => words))];
+    const samples = [...new Set(same.flatMap((item) => item.samples))].sort();
+    return { ...same[0], samples, words: key === "uncommitted" ? wordings.join(" or ") : wordings[0] };
+  });
+  return inOrder(merged);
+}
+
+/**
+ * Puts the entries' states first. The one with the longest words goes last, where it doesn't leave a line half empty.
+ * @param {LegendItem[]} items
+ */
+export function inOrder(items) {
+  const rank = (/** @type {LegendItem} */ { state }) => (state === "unlearned" ? 2 : state ? 0 : 1);
+  return items.toSorted((a, b) => rank(a) - rank(b));
+}

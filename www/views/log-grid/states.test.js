@@ -3,8 +3,6 @@ import { Run, toScriptEnd } from "../../../tests/javascript/engines.js";
 import { NO_MENTIONS } from "./mentions.js";
 import { gridOf, haveSameLogs } from "./model.js";
 import { reserveFor } from "./reserve.js";
-import { rowsOf } from "./rows.js";
-import { statesOf } from "./states.js";
 import { surveyOf } from "./survey.js";
 import { namesWidth, sum } from "./widths.js";
 
@@ -17,15 +15,18 @@ const submit = (command) => `submit c1 -> leader ${command}\nrun 300ms`;
 function played(lines, settings = "protocol raft") {
   const run = Run.fromText(`consensus 1\n${settings}\nservers 3\nrun 2s\n${lines.join("\n")}\n`);
   run.seek(toScriptEnd(run));
-  return { frame: run.frame(), info: run.info(), losses: new Map(), size: SIZE };
+  return { frame: run.frame(), info: run.info(), losses: new Map(), size: SIZE, footerSize: SIZE };
 }
 
-/** Returns the state column's title and its distinct labels. */
-function columnOf(input) {
-  const { columns, values, sideWidth, rows } = gridOf(input);
+/** Returns the distinct stores in the state column, and the parts of the line below the grid. */
+function stateOf(input) {
+  const { columns, values, sideWidth, rows, stateLine } = gridOf(input);
   const widths = [...columns, ...values].map(({ width }) => width);
   expect(namesWidth(input) + sideWidth + sum(widths)).toBeLessThanOrEqual(input.width);
-  return { title: values[0]?.title, texts: [...new Set(rows.map((row) => row.values[0]?.text))].sort() };
+  return {
+    column: [...new Set(rows.flatMap((row) => row.values))].sort(),
+    line: stateLine.map(({ label, pairs }) => [label.replace(/n\d/g, "n"), ...pairs].join(" ")),
+  };
 }
 
 test.each(["raft", "multi-paxos", "zab"])(
@@ -45,35 +46,47 @@ test.each(["raft", "multi-paxos", "zab"])(
       const base = { ...moment, width };
       const story = { ...survey.steps[0], longest: survey.longest, reserve: reserveFor(survey, base) };
       for (const input of [base, { ...base, ...story }]) {
-        const values = columnOf(input).texts.map((text) => text?.replace(`${key}=`, ""));
+        const { column, line } = stateOf(input);
+        const values = [...column, ...line].map((text) => text.split("=")[1]);
         expect(values, `at ${width}`).toEqual(["disabled", "enabled"]);
       }
     }
   },
 );
 
-test("a key that leaves no room for the entries becomes the column's title", () => {
-  const moment = played(["set locks/billing=worker-1", "get locks/billing"].map(submit));
-  expect(columnOf({ ...moment, width: 300 })).toEqual({ title: "locks/billing", texts: ["worker-1"] });
+test.each([
+  [900, { column: ["city=paris email=a@b.com name=alice x=1"], line: [] }],
+  [400, { column: [], line: ["state: city=paris email=a@b.com name=alice x=1"] }],
+  [260, { column: [], line: ["state: email=a@b.com x=1 and 2 more"] }],
+])("at a width of %i, the state is shown once, and says if it isn't whole", (width, shown) => {
+  expect(stateOf({ ...played(FOUR_KEYS.map(submit)), width })).toEqual(shown);
 });
 
-test("four keys fold the entries, and the column says that it only shows one of them", () => {
-  const moment = played(FOUR_KEYS.map(submit));
-  expect(columnOf({ ...moment, width: 300 })).toEqual({ title: "1 of 4 keys", texts: ["x=1 …"] });
+test("the line names the servers that differ, and only what is different", () => {
+  const before = ["set name=alice", "set city=paris"].map(submit);
+  const after = ["set city=rome", "set plan=pro"].map(submit);
+  expect(stateOf({ ...played([...before, "partition follower.1", ...after]), width: 400 }).line).toEqual([
+    "state: city=rome name=alice plan=pro",
+    "n differs: city=paris no plan",
+  ]);
+});
+
+test("a state that can't be compared with the other servers' is only called that server's", () => {
+  const moment = { ...played(FOUR_KEYS.map(submit)), width: 400 };
+  expect(stateOf({ ...moment, seenAs: "n2" }).line).toEqual([expect.stringMatching(/^n’s state: city/)]);
+
+  // The frame only has the first keys of a large store.
+  for (const node of moment.frame.nodes) node.hasMoreKeys = true;
+  delete moment.frame.nodes.find(({ kind }) => kind !== "leading").store.x;
+  expect(stateOf(moment).line).toEqual([expect.stringMatching(/^n’s state: .* and more$/)]);
 });
 
 test("a read that isn't logged still brings its key into view", () => {
   const [before, after] = [FOUR_KEYS, [...FOUR_KEYS, "get name"]].map((commands) =>
     played(commands.map(submit), "protocol raft\noption reads local"),
   );
-  expect(columnOf({ ...after, width: 300 }).texts).toEqual(["name=alice …"]);
+  expect(stateOf({ ...after, width: 240 }).line[0]).toContain("name=alice");
   expect(haveSameLogs(before.frame, { ...before.frame, clients: after.frame.clients })).toBe(false);
-});
-
-test("after the key that was touched last come those that the servers disagree on", () => {
-  const moment = played(["set a=0", "set balance=100", "set y=0"].map(submit));
-  moment.frame.nodes[0].store = { a: "1", balance: "100", y: "0" };
-  expect(statesOf(rowsOf(moment.frame, [], ""), moment.frame).keys).toEqual(["y", "a", "balance"]);
 });
 
 test.each([
@@ -84,25 +97,19 @@ test.each([
   const mentions = { ...NO_MENTIONS, commands: [`${key}=${value}`] };
 
   for (let width = 420; width < 1000; width += 20) {
-    const { rows, values } = gridOf({ ...moment, mentions, width });
-    expect(
-      rows[0].cells.map(({ text }) => text),
-      `at ${width}`,
-    ).toEqual(expect.arrayContaining(["x=1", "x=2"]));
-    expect(values, `at ${width}`).toHaveLength(1);
-    expect(rows[0].values[0].text, `at ${width}`).toContain(value.slice(0, 3));
+    const input = { ...moment, mentions, width };
+    const texts = gridOf(input).rows[0].cells.map(({ text }) => text);
+    expect(texts, `at ${width}`).toEqual(expect.arrayContaining(["x=1", "x=2"]));
+    expect(Object.values(stateOf(input)).join(), `at ${width}`).toContain(value.slice(0, 3));
   }
 });
 
-test("a long key that every command repeats gives way to the other entries and the state", () => {
+test("a long key that every command repeats gives way to the other entries, and is whole in the state", () => {
   const commands = ["off", "on", "beta"].map((value) => `flags/checkout/new-cart=${value}`);
   const moment = played(commands.map((command) => submit(`set ${command}`)));
-  const { rows } = gridOf({
-    ...moment,
-    mentions: { ...NO_MENTIONS, commands: commands.slice(-1) },
-    width: 420,
-  });
+  const input = { ...moment, mentions: { ...NO_MENTIONS, commands: commands.slice(-1) }, width: 340 };
 
-  expect(rows[0].cells.map(({ text }) => text)).toEqual(expect.arrayContaining(["…=off", "…=on", "…=beta"]));
-  expect(rows[0].values[0].text).toBe("beta");
+  const texts = gridOf(input).rows[0].cells.map(({ text }) => text);
+  expect(texts).toEqual(expect.arrayContaining(["…=off", "…=on", "…=beta"]));
+  expect(stateOf(input).line).toEqual([`state: ${commands[2]}`]);
 });

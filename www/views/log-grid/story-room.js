@@ -55,12 +55,12 @@ function spaceFor(room, logsWidth) {
  * Returns the lines that a story's footer needs at its longest, and the largest font size at which the grid still shows
  * everything that it does at the usual one.
  * @param {Survey} survey
- * @param {Omit<Room, "row"> & { height: number, hasFooter: boolean }} box
+ * @param {Omit<Room, "row"> & { height: number, hasFooter: boolean, hasLegend: boolean }} box
  * @param {number[]} larger the larger font sizes, smallest first
  */
 export function fitStory(survey, box, larger) {
   const { steps, longest, hasValues } = survey;
-  const { info, width, height, size: usual, servers, hasFooter } = box;
+  const { info, width, height, size: usual, servers, hasFooter, hasLegend } = box;
   const rows = Math.max(...steps.map(({ frame }) => frame.nodes.length));
   const room = { ...box, row: (height - (HEAD + 2 * FOOTER_LINE) * usual) / rows };
   const { space, reserve, stacksNotes } = widthsFor(survey, room);
@@ -79,7 +79,7 @@ export function fitStory(survey, box, larger) {
     const { stateLine, legend } = gridOf({ ...shown, ...step });
     // The survey doesn't have the leader's variables, but it knows which of them a step points at.
     const markers = step.mentions.variables.map((name) => ({ words: `n1’s ${name}`, samples: [""] }));
-    return footerLines({ stateLine, legend: [...legend, ...markers] }, room);
+    return footerLines({ stateLine, legend: hasLegend ? [...legend, ...markers] : [] }, room);
   };
   const lines = hasFooter ? Math.max(...steps.map(linesAt)) : 0;
 
