@@ -126,7 +126,7 @@ run 1s
 heal
 run 1s
 caption "It's discarded."
-invite "Again" replay with option pre-vote off
+invite "Again" replay with option check-quorum on
 replay
 caption "It's discarded here too."
 stop

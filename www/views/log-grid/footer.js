@@ -1,4 +1,5 @@
 // Renders what is below the log grid: the state, unless it has a column, and the legend of the marks on screen.
+// Screen readers get both from the rows instead.
 
 import { css, html, nothing } from "../../ui/element.js";
 import { tagStyle } from "../draw/entry.js";
@@ -49,7 +50,6 @@ export function footerLines({ stateLine, legend }, { width, size }) {
 }
 
 /**
- * Screen readers get each server's state from its row.
  * @param {Grid["stateLine"]} parts
  */
 export function renderStateLine(parts) {
@@ -58,7 +58,7 @@ export function renderStateLine(parts) {
   const items = parts.map(
     ({ label, pairs }) => html`<li>${label}${pairs.map((pair) => html`<b>${pair}</b>`)}</li>`,
   );
-  return html`<ul class="state-line" translate="no" aria-hidden="true">${items}</ul>`;
+  return html`<ul class="state-line" translate="no">${items}</ul>`;
 }
 
 /** @param {LegendItem[]} legend */
@@ -69,7 +69,7 @@ export function renderLegend(legend) {
     );
     return html`<li>${boxes}${words}</li>`;
   });
-  return html`<ul class="legend" aria-hidden="true">${items}</ul>`;
+  return html`<ul class="legend">${items}</ul>`;
 }
 
 export const footerStyles = css`

@@ -65,7 +65,9 @@ export function markItems(cells, term) {
  * @returns {LegendItem[]}
  */
 export function serverItems(rows, { nodes }, term) {
-  const roles = new Map(rows.flatMap(({ badge, role }) => (badge ? [[badge, role]] : [])));
+  const roles = new Map(
+    rows.flatMap(({ badge, role }) => (badge ? [[badge, badge === "stale" ? "stale leader" : role]] : [])),
+  );
   const items = [...roles].map(([badge, words]) => ({ words, samples: [badge] }));
 
   const isShared = nodes.every((node) => node.term === nodes[0].term);

@@ -20,6 +20,8 @@ export class SharedLegend extends BaseElement {
 
   connectedCallback() {
     super.connectedCallback();
+    // It may scroll, but has nothing for a screen reader or the keyboard.
+    Object.assign(this, { ariaHidden: "true", tabIndex: -1 });
     this.listening = new AbortController();
     this.parentElement?.addEventListener("drawn", () => this.requestUpdate(), this.listening);
   }
