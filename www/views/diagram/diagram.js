@@ -9,7 +9,7 @@ import { nameOf } from "../../ui/names.js";
 import { delay, track } from "../../ui/pending.js";
 import { ENTRY_SVG_CSS } from "../draw/entry.js";
 import { draw } from "../stage/svg.js";
-import { rowText } from "./labels.js";
+import { rowText, stalledIn } from "./labels.js";
 import { layoutOf } from "./layout.js";
 import { emphasisOf, HEADER, nameShapes, rowShapes } from "./shapes.js";
 import { DiagramSource, storyEndOf } from "./source.js";
@@ -287,13 +287,13 @@ export class Diagram extends BaseElement {
   /** @param {Row} row */
   renderRow(row) {
     const { top, bottom, left, right } = row;
-    const info = this.player?.info;
+    const { info, frame } = this.player ?? {};
     const isMarked = row === this.marked;
 
     // The marked row isn't `aria-selected`, because Orca jumps to any list whose selection changes.
     return html`<div class="row" role=${this.passive ? "listitem" : "option"} id=${isMarked ? "marked" : nothing}
       .style=${`top:${top}px;left:${left}px;width:${right - left}px;height:${bottom - top + 2}px`}
-      @click=${() => this.goTo(row)}>${info && rowText(row, info)}</div>`;
+      @click=${() => this.goTo(row)}>${info && frame && rowText(row, info, stalledIn(frame))}</div>`;
   }
 
   updated() {

@@ -61,6 +61,15 @@ test("a stale leader steps down and discards its entry", () => {
   expect(rowsOf(played(script, 2_600)).filter((row) => notes.includes(row))).toEqual(notes);
 });
 
+test("a committed read isn't gold, as a write is", () => {
+  const run = played(`${ELECTION}\nsubmit c1 -> n1 set x=1\nrun 100ms\nsubmit c1 -> n1 get x`, 500);
+  const chips = layoutOf(historyOf(run), run.info(), 640).rows.flatMap(({ note }) => note?.chips ?? []);
+  expect(chips).toMatchObject([
+    { text: "x=1", isNeutral: false },
+    { text: "get x", isNeutral: true },
+  ]);
+});
+
 test("a message that the network duplicates is marked as a copy", () => {
   const rows = rowsOf(played("fire n1 election\nduplicate RequestVote n1->n2", 1));
   expect(rows.at(-1)).toBe("n1 to n2 (in flight): RequestVote term 1 (copy)");

@@ -1,5 +1,6 @@
 // Decides what a sequence diagram shows of a run's events: which notes, which messages, and which replies are alike.
 
+import { isNeutralKind } from "../draw/entry.js";
 import { isQuery, NO_ANSWER } from "../stage/client-text.js";
 import { isActive, networkNote, openingNotes, serverNotes } from "./labels.js";
 
@@ -53,6 +54,8 @@ function withNotes(events, info) {
   let network = null;
   /** @type {Map<string, boolean>} whether each client's latest request is a read */
   const reads = new Map();
+  /** @type {Set<string>} the commands that aren't writes. Only the messages that carry them say so */
+  const neutral = new Set();
 
   return events.map((event) => {
     const notes = event.network && network ? [networkNote(network, event.network)] : [];
@@ -78,6 +81,10 @@ function withNotes(events, info) {
       });
     for (const { from, family, entries } of event.sent)
       if (family === "client") reads.set(from, entries.some(isQuery));
+
+    for (const entry of event.sent.flatMap(({ entries }) => entries))
+      if (isNeutralKind(entry)) neutral.add(entry.chip);
+    for (const chip of notes.flatMap(({ chips = [] }) => chips)) chip.isNeutral = neutral.has(chip.text);
     return { event, notes, changes, sent: [], ended: [] };
   });
 }

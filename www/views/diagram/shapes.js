@@ -8,7 +8,7 @@ import { shortened } from "../draw/shorten.js";
 import { entryHeight, entryShape, entryWidth } from "../stage/entry-shape.js";
 import { group, pressable, textShape } from "../stage/scene.js";
 import { CHIP_GAP, SIZE, SMALL } from "./columns.js";
-import { isActive, isClient } from "./labels.js";
+import { isActive, isClient, stalledIn } from "./labels.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Shape } from "../stage/scene.js" */
@@ -61,7 +61,8 @@ export function emphasisOf({ events }, frame, info) {
   const isInStory = onStory && info.story.length > 1 && (!scriptDone || caption?.position === position);
   const previous = isInStory ? events.findLast((event) => event.step && event.position < position) : frame;
   const looked = looks.flatMap((look) => (look.kind === "message" ? look.id : []));
-  return { position, since: previous?.position ?? 0, looked, current: termsOf(frame).current };
+  const since = previous?.position ?? 0;
+  return { position, since, looked, stalled: stalledIn(frame), current: termsOf(frame).current };
 }
 
 /**
@@ -167,7 +168,11 @@ function strengthOf({ message, start, end, isLost, hasEffect, track }, { since, 
 function arrowShapes(arrow, { x, gap }, view) {
   const { id, from, to, reply, verdict, family, term } = arrow.message;
   const top = arrow.row?.y ?? 0;
-  const { y = top, track = 0, isLost, isCopy } = arrow;
+  const { track = 0, isCopy } = arrow;
+  // A story knows how a stalled message will end, but for now it's only waiting.
+  const isStalled = view.stalled.includes(id);
+  const isLost = arrow.isLost && !isStalled;
+  const y = isStalled ? top : (arrow.y ?? top);
   const strength = strengthOf(arrow, view);
   const colour = verdict === "no" || family === "client" ? "ink" : toneOf(term, view);
   const tone = paled(arrow.isWrong ? "red" : colour, strength);
@@ -176,7 +181,7 @@ function arrowShapes(arrow, { x, gap }, view) {
   const leaves = x[to] >= x[from] ? 1 : -1;
   const enters = from === to ? -1 : leaves;
   const gutter = round(x[to] - enters * Math.min(15 + Math.min(7, gap / 12) * track, gap * 0.7));
-  const shortfall = isLost || arrow.y === undefined ? Math.min(26, gap * 0.3) : 3;
+  const shortfall = isLost || isStalled || arrow.y === undefined ? Math.min(26, gap * 0.3) : 3;
   const tip = isLost && y > top ? gutter : round(x[to] - enters * shortfall);
 
   // The line starts at its head, so that the dashes of replies on one row coincide.
@@ -205,9 +210,10 @@ function arrowShapes(arrow, { x, gap }, view) {
           fill: paint(hasEnded ? tone : "ground"),
         }),
       ];
+  const bar = isStalled ? [path("stop", `M${tip + enters * 4} ${y - 5}v10`, "ink", 2.5)] : [];
   const disc = rect("tail", [tail - radius, top - radius, 2 * radius, 2 * radius], radius, tone);
   const sign = verdict ? [path("verdict", `M${tail} ${top}${VERDICTS[verdict]}`, "on-now", 1.5)] : [];
-  return { line, ends: group(`${id}`, { "stroke-linecap": "round" }, [...head, disc, ...sign]) };
+  return { line, ends: group(`${id}`, { "stroke-linecap": "round" }, [...head, ...bar, disc, ...sign]) };
 }
 
 /**
@@ -231,17 +237,20 @@ function coloursOf(style, tone) {
  * @param {View} view
  */
 function labelShape({ key, arrows, note, position, y }, box, { width }, view) {
-  const { fill, edge, ink } = coloursOf(note?.style, toneOf(note?.server?.term, view));
+  // Only the future's words are faint. Those that a point of view can't know lose their colour, but stay legible.
+  const isFaint = position > view.position;
+  const isUnseen = note && view.seenAs && view.seenAs !== note.place;
+  const { fill, edge, ink } = coloursOf(isUnseen ? "fold" : note?.style, toneOf(note?.server?.term, view));
   if (arrows.length > 0) {
     const strength = Math.max(...arrows.map((arrow) => strengthOf(arrow, view)));
     const middle = y - (box.chips.length > 0 ? 14.5 : 12.5);
     const ground = rect("ground", [box.left - 1, middle - 7, box.width + 2, 14], 3, fill);
-    const text = textShapes(box, middle, arrows[0].isWrong ? "red" : ink, strength === 1);
-    return group(key, {}, [ground, group("label", strength === FAINT ? FAINT_LABEL : {}, text)]);
+    const colour = arrows[0].isWrong ? "red" : strength === FAINT && !isFaint ? "dim" : ink;
+    const text = textShapes(box, middle, colour, strength === 1);
+    return group(key, {}, [ground, group("label", isFaint ? FAINT_LABEL : {}, text)]);
   }
 
-  const isFaint = position > view.position || (view.seenAs && view.seenAs !== note?.place);
-  const isBold = !isFaint && position > view.since && note?.style !== "fold";
+  const isBold = !isFaint && !isUnseen && position > view.since && note?.style !== "fold";
   const padding = note ? 7 : 1;
   const rule = path(
     "rule",

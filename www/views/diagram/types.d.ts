@@ -102,6 +102,8 @@ export interface View {
   position: number;
   /** The IDs of other messages that are bold. */
   looked: number[];
+  /** The IDs of the messages that are waiting at a cut. */
+  stalled: number[];
   /** The terms that are blue. */
   current: Set<string>;
   /** Whatever this server or client can't know is faint. */

@@ -17,6 +17,8 @@ const DRAWN = new Set([
 ]);
 /** The attributes that only matter on an interactive page. */
 const INTERACTIVE = /^(class|tabindex|role|data-|aria-)/;
+/** Matches a comma in a list of selectors, but not one within `:is(…)`. */
+const BETWEEN_SELECTORS = /,(?![^(]*\))/;
 const CLEAR = ["none", "transparent"];
 
 /**
@@ -28,7 +30,7 @@ export function rulesOf(text) {
   const uncommented = text.replace(/\/\*.*?\*\//gs, "");
   const rules = [...uncommented.matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(([, selectors, body]) => {
     const values = valuesOf(body);
-    return selectors.split(",").flatMap((selector) => ruleOf(selector.trim(), values) ?? []);
+    return selectors.split(BETWEEN_SELECTORS).flatMap((selector) => ruleOf(selector.trim(), values) ?? []);
   });
   // On equal specificity the later rule wins, as in a browser.
   return rules.sort((a, b) => a.weight - b.weight);

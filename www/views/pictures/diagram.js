@@ -46,7 +46,7 @@ export async function wholeDiagram(engine, moment, { width = 640, colours = "aut
     key: "rows",
     tag: "desc",
     attrs: {},
-    text: rows.map((row) => rowText(row, info)).join("\n"),
+    text: rows.map((row) => rowText(row, info, view.stalled)).join("\n"),
   };
   const title = withNames(info.title, info) || "Sequence diagram";
   return svgImage(

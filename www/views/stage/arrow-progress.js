@@ -3,7 +3,7 @@
 import { distance, overlap, pointAt, squareAround } from "../draw/geometry.js";
 import { headOf } from "./layout.js";
 import { isFull } from "./scene.js";
-import { hasSpotlight } from "./spotlight.js";
+import { hasSpotlight, isWaiting } from "./spotlight.js";
 
 /** @import { Box, Point } from "../draw/geometry.js" */
 /** @import { MessageFrame } from "../../engine/types" */
@@ -26,6 +26,8 @@ const JUST_SENT = 26;
 const WAITING_BEHIND = 0.09;
 /** The gap between two messages in a still, in pixels, so that their heads don't overlap. */
 const STILL_BEHIND = 18;
+/** The distance between a stalled message and its bar, in pixels. */
+const BEFORE_BAR = 10;
 /** The distance by which a stopped arrowhead is moved at a time until it is clear of the labels, in pixels. */
 const NUDGE = 4;
 
@@ -36,7 +38,7 @@ const NUDGE = 4;
  */
 export function hasHead({ message, emphasis }, scene) {
   const isInSpotlight = emphasis !== "aside" && hasSpotlight(scene.frame);
-  return !message.routine || message.waiting || isInSpotlight || isFull(scene);
+  return !message.routine || isWaiting(message) || isInSpotlight || isFull(scene);
 }
 
 /**
@@ -91,9 +93,9 @@ export function leavesRoomForHeads(routes, scene, labels) {
  */
 function rangeOf({ message, path, end }) {
   const length = Math.max(1, distance(path.a, path.b));
-  // A lost message leaves room for its cross.
-  const gap = message.lost ? STILL_BEHIND : NUDGE;
-  const last = message.isPast ? end - Math.min(end / 4, gap / length) : end;
+  // A lost message leaves room for its cross, and a stalled one for its bar.
+  const gap = message.lost ? STILL_BEHIND : message.stalled ? BEFORE_BAR : NUDGE;
+  const last = message.isPast || message.stalled ? end - Math.min(end / 4, gap / length) : end;
   return [Math.min(end / 2, JUST_SENT / length), last];
 }
 
@@ -121,13 +123,13 @@ function clearOf(labels, path, t, [first, last], size) {
 
 /**
  * Returns a message's progress, from 0 to 1.
- * @param {Pick<MessageFrame, "sentAt" | "dueAt" | "waiting" | "isPast">} message
+ * @param {Pick<MessageFrame, "sentAt" | "dueAt" | "waiting" | "stalled" | "isPast">} message
  * @param {number} at
  * @param {boolean} still
  */
-export function progress({ sentAt, dueAt, waiting, isPast }, at, still) {
+export function progress({ sentAt, dueAt, waiting, stalled, isPast }, at, still) {
   if (waiting || isPast) return 1;
-  if (still) return STILL_AT;
+  if (still) return stalled ? 1 : STILL_AT;
   if (dueAt <= sentAt) return 1;
   return Math.max(0, Math.min(1, (at - sentAt) / (dueAt - sentAt)));
 }

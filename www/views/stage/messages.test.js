@@ -5,6 +5,7 @@ import { textBoxesOf } from "../../../tests/javascript/boxes.js";
 import { Run } from "../../../tests/javascript/engines.js";
 import { withEventMarked } from "../../playground/sandbox/step-event.js";
 import { distance, pointAt } from "../draw/geometry.js";
+import { asOnStage } from "../pictures/stage.js";
 import { computeLayout, layoutKey } from "./layout.js";
 import { fixedParts, picture } from "./picture.js";
 import { SANDBOX } from "./presets.js";
@@ -76,7 +77,7 @@ describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
     },
   );
 
-  test.each([3, 5, 9])("with %i servers, a step draws its card's messages and fades the rest", (servers) => {
+  test.each([3, 5, 9])("with %i servers, a step draws its card's messages and thins the rest", (servers) => {
     const run = openRun(protocol, servers);
     let deliveries = 0;
 
@@ -96,7 +97,7 @@ describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
   });
 });
 
-test("a step that highlights a server fades the other servers' messages and hides their labels", () => {
+test("a step that highlights a server thins the other servers' messages and hides their labels", () => {
   const run = Run.fromText("consensus 1\nprotocol raft\nfire n1 election\nfire n2 election\nlook n1\nstop\n");
   run.seekLine(3);
   const frame = run.frame();
@@ -111,4 +112,5 @@ test("a step that highlights a server fades the other servers' messages and hide
 
   expect(shapes.filter(isAside).map(senderOf)).toEqual(["n2", "n2"]);
   expect(shapes.filter(({ key }) => key.startsWith("label m")).map(senderOf)).toEqual(["n1"]);
+  expect(asOnStage(shapes).filter(({ attrs }) => "opacity" in attrs)).toEqual([]);
 });

@@ -2,13 +2,13 @@
 // says yes or no.
 
 import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
-import { curvePath, distance, overlap, pointAt, round, squareAround } from "../draw/geometry.js";
+import { curvePath, distance, pointAt, round } from "../draw/geometry.js";
 import { hasHead } from "./arrow-progress.js";
 import { discRadius } from "./layout.js";
 import { decorative, group, part } from "./scene.js";
 import { DISC_MARKS } from "./spotlight.js";
 
-/** @import { Box, Curve } from "../draw/geometry.js" */
+/** @import { Curve } from "../draw/geometry.js" */
 /** @import { Route } from "./routes.js" */
 /** @import { Scene, Shape } from "./scene.js" */
 
@@ -42,16 +42,14 @@ export function routesShape(routes, scene) {
 
 /**
  * Draws a disc where each reply starts. Unlike a label, it needs no free space. Replies on one link that say the same
- * share a disc, and those that differ stand side by side, the latest next to the sender.
+ * share a disc, and those that differ stand side by side, the latest next to the sender. A reply outside the spotlight has none.
  * @param {Route[]} routes
  * @param {Scene} scene
- * @param {Box[]} [labels] a reply that the step isn't about goes without its disc rather than cover one of these
  * @returns {Shape[]}
  */
-export function discShapes(routes, { layout, pointOfView = null }, labels = []) {
+export function discShapes(routes, { layout, pointOfView = null }) {
   const radius = discRadius(layout);
-  const latestFirst = routes.filter(({ disc }) => disc).reverse();
-  const replies = latestFirst.sort((a, b) => Number(a.emphasis === "aside") - Number(b.emphasis === "aside"));
+  const replies = routes.filter(({ disc, emphasis }) => disc && emphasis !== "aside").reverse();
 
   /** @type {Map<Curve, string[]>} */
   const drawn = new Map();
@@ -61,8 +59,6 @@ export function discShapes(routes, { layout, pointOfView = null }, labels = []) 
     drawn.set(path, [...before, disc]);
 
     const { x, y } = pointAt(path, (before.length * 2 * radius) / Math.max(1, distance(path.a, path.b)));
-    if (emphasis === "aside" && labels.some((box) => overlap(box, squareAround({ x, y }, radius)))) return [];
-
     const transform = `translate(${round(x)} ${round(y)}) scale(${round(radius) / DISC})`;
     const className = `vote ${disc} ${tone} ${emphasis}${unseenClass(knowsMessage(pointOfView, message))}`;
     return group(`disc ${message.from} ${message.to} ${disc}`, { ...decorative(className), transform }, [

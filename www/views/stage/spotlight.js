@@ -15,6 +15,12 @@ export function isLookedAt({ id }, { looks }) {
 }
 
 /**
+ * Whether a message can't arrive until something changes: it is held at its recipient, or stalled at a cut.
+ * @param {Pick<MessageFrame, "waiting" | "stalled">} message
+ */
+export const isWaiting = ({ waiting, stalled = false }) => waiting || stalled;
+
+/**
  * Returns the messages to draw: those that the step looks back at, followed by those in flight.
  * @param {Pick<Frame, "messages" | "pastMessages" | "looks">} frame
  * @returns {MessageFrame[]}
