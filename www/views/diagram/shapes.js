@@ -237,7 +237,7 @@ function coloursOf(style, tone) {
  * @param {View} view
  */
 function labelShape({ key, arrows, note, position, y }, box, { width }, view) {
-  // Only the future's words are faint. Those that a point of view can't know lose their colour, but stay legible.
+  // Only future labels are faint. A label that a point of view can't know loses its colour, but stays legible.
   const isFaint = position > view.position;
   const isUnseen = note && view.seenAs && view.seenAs !== note.place;
   const { fill, edge, ink } = coloursOf(isUnseen ? "fold" : note?.style, toneOf(note?.server?.term, view));
