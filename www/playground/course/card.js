@@ -103,10 +103,10 @@ const classedGroup = (key, className, ...shapes) => group(key, { class: classNam
  * @param {Sketch} sketch
  * @returns {Shape[]}
  */
-function bands({ frame: { majority, looks }, at, r }) {
+function bands({ frame: { majority, looks, nodes }, at, r }) {
   const named = looks.flatMap((look) => (look.kind === "group" ? [look.places] : []));
   const counted = majority && majority.nodes.length > 1 ? [majority.nodes.map((id) => `n${id}`)] : [];
-  const className = majority && !named.length ? bandClass(majority) : "named";
+  const className = majority && !named.length ? bandClass(majority, nodes) : "named";
   return (named.length ? named : counted).map((members, n) => {
     const d = outline(hull(members.map((name) => at[name])), r * 1.22);
     return classedGroup(`band ${n}`, className, part("band", "path", { d }));

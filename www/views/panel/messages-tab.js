@@ -49,12 +49,13 @@ export function messagesTab({ frame, info }, send) {
  * @param {Sender} send
  */
 function messageTemplate({ message, note }, isTimed, send) {
-  const { id, from, to, kind, says, lost, sentAt, dueAt } = message;
+  const { id, from, to, kind, says, lost, stalled, sentAt, dueAt } = message;
   const text = messageText(message);
-  const remark = [note, lost && "will be lost"].filter(Boolean).join(", ");
+  const remark = [note, lost && "will be lost", stalled && "waiting at the cut"].filter(Boolean).join(", ");
   /** @param {Event} event */
   const openMenu = (event) => send("ask", { target: `m${id}`, element: event.currentTarget })();
-  const times = `Sent at ${formatTime(sentAt)}, ${lost ? "lost" : "arrives"} at ${formatTime(dueAt)}.`;
+  const end = stalled ? "" : `, ${lost ? "lost" : "arrives"} at ${formatTime(dueAt)}`;
+  const times = `Sent at ${formatTime(sentAt)}${end}.`;
 
   return html`
     <li>
@@ -64,7 +65,7 @@ function messageTemplate({ message, note }, isTimed, send) {
         <p class="hint">${fieldsTextOf(message)}${says ? ". " : ""}${isTimed ? times : ""}</p>
       </details>
       <span class="moves">
-        <button class="plain" aria-label="Deliver ${text}" ?disabled=${lost}
+        <button class="plain" aria-label="Deliver ${text}" ?disabled=${lost || stalled}
           @click=${send("step", ["deliver", [id]])}>Deliver</button>
         <button class="plain" aria-label="Drop ${text}" @click=${send("do", ["drop", [id]])}>Drop</button>
         <button class="plain" aria-haspopup="menu" aria-label="More actions for ${kind} to ${to}${note && `, ${note}`}"

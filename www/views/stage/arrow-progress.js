@@ -26,7 +26,7 @@ const JUST_SENT = 26;
 const WAITING_BEHIND = 0.09;
 /** The gap between two messages in a still, in pixels, so that their heads don't overlap. */
 const STILL_BEHIND = 18;
-/** The distance between a stalled message and its bar, in pixels. */
+/** The distance between a waiting message and its bar, in pixels. */
 const BEFORE_BAR = 10;
 /** The distance by which a stopped arrowhead is moved at a time until it is clear of the labels, in pixels. */
 const NUDGE = 4;
@@ -93,9 +93,9 @@ export function leavesRoomForHeads(routes, scene, labels) {
  */
 function rangeOf({ message, path, end }) {
   const length = Math.max(1, distance(path.a, path.b));
-  // A lost message leaves room for its cross, and a stalled one for its bar.
-  const gap = message.lost ? STILL_BEHIND : message.stalled ? BEFORE_BAR : NUDGE;
-  const last = message.isPast || message.stalled ? end - Math.min(end / 4, gap / length) : end;
+  // A lost message leaves room for its cross, and a waiting one for its bar.
+  const gap = message.lost ? STILL_BEHIND : isWaiting(message) ? BEFORE_BAR : NUDGE;
+  const last = message.isPast || isWaiting(message) ? end - Math.min(end / 4, gap / length) : end;
   return [Math.min(end / 2, JUST_SENT / length), last];
 }
 

@@ -20,11 +20,14 @@ export function lossWords({ lost, up }, { nodes }) {
     return wasOnDisk ? `${what} lost with the disk` : `${what} lost: not on disk yet`;
   }
 
-  const there = nodes.find(({ name }) => name === lost.by)?.cells.find(({ index }) => index === first.index);
+  const theirs =
+    nodes.find(({ name }) => name === lost.by)?.cells.filter(({ index }) => index >= first.index) ?? [];
+  const there = theirs.find(({ index }) => index === first.index);
   if (!there) return `${what} lost: not in ${lost.by}'s log`;
   const same = there.term === first.term && there.text === first.text;
   if (same) return `${what} lost, though ${lost.by} has ${others.length ? "them" : "it"}`;
-  // The command survives, in an entry from another term.
-  if (there.text === first.text) return `${what} lost, but ${lost.by} has its own copy`;
+  // The command survives, in an entry from another term. A client's retry may have put it at a later index.
+  const copies = first.plain ? [there] : theirs;
+  if (copies.some(({ text }) => text === first.text)) return `${what} lost, but ${lost.by} has its own copy`;
   return isRead(there) ? `${what} was overwritten` : `${what} lost: ${lost.by} has ${there.text} there`;
 }

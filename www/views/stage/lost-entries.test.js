@@ -18,6 +18,8 @@ test("the note says what the leader's log has at that index", () => {
 
 test("the note says so if the leader has the same command in another entry", () => {
   expect(wordsFor([cell("x=1", "2")])).toBe("x=1 lost, but n2 has its own copy");
+  const retried = [cell("no-op", "2"), { ...cell("x=1", "2"), index: 2 }];
+  expect(wordsFor(retried)).toBe("x=1 lost, but n2 has its own copy");
 });
 
 test("a loss in a crash is explained by the disk, and there is no note without a loss", () => {

@@ -3,6 +3,7 @@
 import { isManualText } from "../../../engine/manual-mode.js";
 import { CLIENT_KINDS, MESSAGE, WIDTHS } from "../../../engine/window-format.js";
 import { counted, formatTime } from "../../../ui/format.js";
+import { stalledIn } from "../../../views/diagram/labels.js";
 import { rows } from "../../../views/timeline/window.js";
 import { latenessNote } from "./late.js";
 
@@ -29,6 +30,7 @@ import { latenessNote } from "./late.js";
  *   sentIn: number,
  *   endedIn: number | null,
  *   lost: string,
+ *   isStalled?: boolean,
  *   term: string,
  *   sent: string,
  * }} Message
@@ -118,7 +120,10 @@ function addMessageDetails({ info, frame, events, messages }, links) {
   const lines = new Map(events.map((event) => [event.position, event]));
   const ended = new Map(events.flatMap((event) => event.ended).map((end) => [end.id, end]));
   const inFlight = new Map(frame.messages.filter(({ hue }) => hue > 0).map(({ id, term }) => [id, term]));
+  const stalled = stalledIn(frame);
   for (const message of messages) {
+    if (stalled.includes(message.id)) message.isStalled = true;
+
     const { loss, term = inFlight.get(message.id) } = ended.get(message.id) ?? {};
     if (loss) message.lost = LOSSES[loss];
     else if (term && isBetweenServers(message)) message.term = `${info.protocol.term} ${term}`;

@@ -63,11 +63,12 @@ export const noteStep = (text, place) => ({ kind: "note", place, text });
  * @param {Partial<Message>} [journey]
  * @returns {MessageStep}
  */
-function messageStep(arrow, info, { lost, sent } = {}) {
+function messageStep(arrow, info, { lost, sent, isStalled } = {}) {
   const { from, to, reply, verdict } = arrow.message;
   const fate = arrow.isLost ? "lost" : Number.isFinite(arrow.end) ? "arrived" : "in flight";
   const cause = arrow.isLost && lost && lost !== LOST ? `: ${lost}` : "";
-  const remarks = [fate !== "arrived" && fate + cause, sent].filter(Boolean).join(", ");
+  const outcome = isStalled ? "waiting at the cut" : fate + cause;
+  const remarks = [fate !== "arrived" && outcome, sent].filter(Boolean).join(", ");
 
   // Brackets keep the entries apart from an index before them, as chips do in a picture.
   const { text, aside, chips = [] } = labelOf([arrow], info);

@@ -178,6 +178,12 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
   },
 );
 
+test("a message that is stalled at a cut is waiting, rather than lost or in flight", async () => {
+  const cut =
+    "consensus 1\nprotocol zab\nrun 1s\npartition leader c1\nsubmit c1 -> leader set x=1\nrun 100ms\n";
+  expect(await written(cut, "mermaid")).toMatch(/PROPOSAL.*\(waiting at the cut\)/);
+});
+
 test("plain text shows each message's sender and receiver", async () => {
   const { text } = await written(BROKEN, "text");
   expect(text).toMatch(/^ *event \d+ {2}n1 -> n2 {4}RequestVote term 1$/m);

@@ -9,7 +9,7 @@ use crate::play::cluster::{Cluster, Server};
 use crate::play::script::ScriptRunner;
 use crate::play::session::RunSession;
 use check::{Checker, Chosen};
-use protocol::{Cell, Content, Index, Members, NodeSet, SentEntry, Table, Term};
+use protocol::{Cell, Content, Index, Members, NodeSet, Preset, SentEntry, Table, Term};
 use serde::Serialize;
 
 /// The range of log indexes that fits in a frame.
@@ -146,6 +146,7 @@ fn cell_view(
         None => Match::Open,
     };
     let members = server.members().filter(|_| !cell.acks.is_empty());
+    let is_placeholder = content.is_some() && is_placeholder(&session.scenario.config.presets, &cell);
 
     CellView {
         index: cell.index,
@@ -160,6 +161,7 @@ fn cell_view(
         chip: content.and_then(chip).unwrap_or_else(|| cell.text.clone()),
         text: cell.text,
         plain: content.is_none_or(|content| content.command().is_none()),
+        is_placeholder,
         brief: content.and_then(Content::members).map(Members::brief),
         durable: cell.durable,
         committed: cell.committed,
@@ -170,6 +172,12 @@ fn cell_view(
         count: members.map(|members| members.count(NodeSet::of(cell.acks.iter().copied()))),
         acks: cell.acks,
     }
+}
+
+/// Whether a preset gives an entry without a command. Servers store it as a no-op, but no leader appended it as one.
+fn is_placeholder(presets: &[Preset], cell: &Cell) -> bool {
+    let mut entries = presets.iter().flat_map(|preset| (1..).zip(&preset.log));
+    entries.any(|(index, (term, op))| index == cell.index && Term::new(*term) == cell.term && op.is_none())
 }
 
 /// Describes an entry inside a message, in the same state as a copy in a server's log would have.
