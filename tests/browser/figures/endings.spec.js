@@ -168,7 +168,7 @@ async function faultsIn(element) {
     await goTo(line);
     pictures.add(placeOf(".picture.live"));
     const isCovered = all(".picture").some((picture) =>
-      boxes(".tag, .band b", picture).some((note) =>
+      boxes("svg .tag, .band b", picture).some((note) =>
         boxes(".log .entry, td .cell:not(.empty)", picture).some((entry) => overlap(note, entry)),
       ),
     );
