@@ -26,7 +26,7 @@ pub(crate) static ZAB: ProtocolSpec = ProtocolSpec {
     term: "epoch",
     index: "index",
     committed: "committed",
-    support: "acknowledgement",
+    support: "epoch ACK",
     leads: "leads",
     has_leader: true,
     finds_leader: false,
