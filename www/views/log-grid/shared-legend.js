@@ -1,7 +1,7 @@
 // One legend for several log grids that are side by side. It explains the marks of all the grids in its parent element.
 
 import { BaseElement, css, define, unsafeCSS } from "../../ui/element.js";
-import { base } from "../../ui/styles.js";
+import { base, scrolling } from "../../ui/styles.js";
 import { ENTRY_CSS } from "../draw/entry.js";
 import { footerStyles, renderLegend } from "./footer.js";
 import { mergedLegend } from "./legend-items.js";
@@ -10,8 +10,7 @@ const styles = css`
   :host {
     display: block;
     height: calc(var(--lines, 2) * (1.2 * var(--s1) + 3px));
-    overflow: hidden auto;
-    scrollbar-width: thin;
+    ${scrolling}
   }
 `;
 
