@@ -6,14 +6,15 @@
 //
 // `chrt` gives them real-time priority. Otherwise a busy machine delays heartbeats and distorts the results.
 
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import net from "node:net";
 import path from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import { fileURLToPath } from "node:url";
+import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
+import { HOST, Link, restartInNamespace } from "./network.mjs";
 import { SYSTEMS } from "./systems.mjs";
 
 /** @import { Client, Server } from "./systems.mjs" */
@@ -39,13 +40,10 @@ const [name, executable] = positionals;
 const [timeout, roundTrip] = [values.timeout, values.rtt].map(Number);
 const system = SYSTEMS[name];
 const SERVERS = [0, 1, 2];
-const HOST = "127.0.0.1";
 /** The interval between writes during failover. A write forwarded to the dead leader may never return. */
 const RETRY_MS = 20;
 /** A sample is discarded if this script's event loop lagged by more than this while it was taken. */
 const MAX_LAG_MS = timeout / 20;
-
-const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 class Cluster {
   constructor() {
@@ -94,14 +92,8 @@ class Cluster {
     for (const [, peerPort, proxyPort] of this.ports) {
       const proxy = net.createServer((downstream) => {
         const upstream = net.connect(peerPort, HOST);
-        for (const [from, to] of [
-          [downstream, upstream],
-          [upstream, downstream],
-        ]) {
-          from.setNoDelay();
-          from.on("data", (bytes) => setTimeout(() => to.writable && to.write(bytes), roundTrip / 2));
-          from.on("close", () => setTimeout(() => to.destroy(), roundTrip / 2)).on("error", () => {});
-        }
+        new Link(roundTrip / 2).forward(downstream, upstream);
+        new Link(roundTrip / 2).forward(upstream, downstream);
       });
       proxy.listen(proxyPort, HOST);
     }
@@ -251,13 +243,6 @@ async function measureAndCleanUp() {
     process.exitCode = 1;
   }
   await exit();
-}
-
-/** Runs this script again in a network namespace that has only a loopback interface. */
-function restartInNamespace() {
-  const script = [process.execPath, "--single-threaded", fileURLToPath(import.meta.url), "--inside"];
-  const shell = ["sh", "-c", 'ip link set lo up && exec "$@"', "sh", ...script, ...process.argv.slice(2)];
-  process.exitCode = spawnSync("unshare", ["--net", ...shell], { stdio: "inherit" }).status ?? 1;
 }
 
 if (!system || !executable) {

@@ -1,5 +1,7 @@
 // How to start three local servers of each system, and how to query them over HTTP.
 
+import { HOST } from "./network.mjs";
+
 /**
  * @typedef {object} Server
  * @property {string} name
@@ -23,7 +25,6 @@
  * @property {(client: Client, successor: Client) => Promise<unknown>} [transferLeadership]
  */
 
-const HOST = "127.0.0.1";
 const portsOf = (/** @type {Server} */ { ports, n }) => ports[n];
 const url = (/** @type {number} */ port) => `http://${HOST}:${port}`;
 
