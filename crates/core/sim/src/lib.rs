@@ -22,7 +22,7 @@
 //! directions, or partitioned into arbitrary groups, and a cut loses the messages in flight. Servers can
 //! crash, restart and pause. Disks can be slow, hang, be wiped, corrupt an entry or tear a write during a
 //! crash. Clocks can drift and jump. A protocol that asks for FIFO channels gets ordered connections that
-//! a crash closes and a cut breaks silently. One server of a user's program can lie; see `twin.rs`.
+//! a crash closes and a cut only stalls. One server of a user's program can lie; see `twin.rs`.
 //!
 //! **Observation.** A [`Watch`] is notified of every event, message, write and rule firing. The trace, the
 //! fingerprint and the invariant checker are all built on it. `()` observes nothing and has no runtime cost.

@@ -378,7 +378,10 @@ impl<'a> EventSummary<'a> {
         match loss {
             Loss::Dropped => format!("{message} is dropped."),
             Loss::Chance => format!("{message} is lost in transit."),
-            // These two doom a message in advance, so the link or the channel may be working again by now.
+            // These doom a message in advance, so the link or the channel may be working again by now.
+            Loss::Cut if self.spec().is_fifo() && row.from.max(row.to) < self.session.trace.servers => {
+                format!("{message} is lost because the link was cut and their channel closed.")
+            }
             Loss::Cut => format!("{message} is lost because the link was cut."),
             Loss::Closed => format!("{message} is lost because their channel was closed."),
             Loss::Down => format!("{message} is lost because {to} is down."),
