@@ -337,7 +337,7 @@ impl Parser<'_> {
         if let Some(server) = self.given_name_before_field()? {
             return self.server_value(server);
         }
-        if let Some(word) = self.cursor.non_ascii_word() {
+        if let Some(word) = self.cursor.word_with_hash().or_else(|| self.cursor.non_ascii_word()) {
             return self.unquoted_text(word, at);
         }
         let Some(word) = self.cursor.peek_word() else { return self.numeral() };

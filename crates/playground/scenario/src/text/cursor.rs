@@ -34,28 +34,45 @@ const HINTS: [(&str, &str); 5] = [
     (";", "one statement per line"),
     ("is ", "`==` for a comparison"),
 ];
-const COMMENT: &str = "a comment starting with `#` and a space";
+const COMMENT: &str = "a comment starting with `#` between spaces";
 const DOUBLE_QUOTES: &str = "the whole string in double quotes";
+
+/// Where `#` and `//` start a comment.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Comments {
+    /// They are ordinary characters.
+    Nowhere,
+    /// At the start of a line or after whitespace.
+    AfterSpace,
+    /// Even at the end of a word, as up to engine 8.
+    Anywhere,
+}
+
+impl Comments {
+    /// Returns the rule for a scenario of this engine version.
+    pub(super) fn of(engine: u16) -> Comments {
+        if engine <= 8 { Comments::Anywhere } else { Comments::AfterSpace }
+    }
+}
 
 #[derive(Clone, Copy)]
 pub(crate) struct Cursor<'a> {
     text: &'a str,
     at: usize,
     line: u32,
-    /// False if `#` and `//` are ordinary characters.
-    has_comments: bool,
+    comments: Comments,
     /// Collects errors, warnings and completions.
     diagnostics: Option<&'a Diagnostics>,
 }
 
 impl<'a> Cursor<'a> {
     pub(crate) fn new(text: &'a str, line: u32) -> Cursor<'a> {
-        Cursor { text, at: 0, line, has_comments: true, diagnostics: None }
+        Cursor { text, at: 0, line, comments: Comments::AfterSpace, diagnostics: None }
     }
 
-    /// Returns a copy of the cursor that does or doesn't recognise comments.
-    pub(super) fn with_comments(self, has_comments: bool) -> Cursor<'a> {
-        Cursor { has_comments, ..self }
+    /// Returns a copy of the cursor with another rule for comments.
+    pub(super) fn with_comments(self, comments: Comments) -> Cursor<'a> {
+        Cursor { comments, ..self }
     }
 
     /// Returns a copy of the cursor that reports to the given collector.
@@ -111,10 +128,22 @@ impl<'a> Cursor<'a> {
         let mut chars = self.rest().chars();
         match chars.next() {
             None => true,
-            Some(_) if !self.has_comments => false,
+            Some(_) if !self.allows_comment() => false,
             Some('#') => !chars.next().is_some_and(|c| c.is_ascii_digit()),
             Some('/') => chars.next() == Some('/'),
             Some(_) => false,
+        }
+    }
+
+    /// Returns true if a comment could start at the cursor.
+    fn allows_comment(&self) -> bool {
+        match self.comments {
+            Comments::Nowhere => false,
+            Comments::AfterSpace => {
+                self.at == 0
+                    || self.text.get(..self.at).is_some_and(|before| before.ends_with(char::is_whitespace))
+            }
+            Comments::Anywhere => true,
         }
     }
 
@@ -168,9 +197,22 @@ impl<'a> Cursor<'a> {
     /// Reads an unquoted key or value. It may contain `#` wherever that can't start a comment.
     pub(crate) fn unquoted(&mut self) -> Option<&'a str> {
         self.here();
-        let continues = |c| is_unquoted(c) || (c == '#' && !self.has_comments);
+        if self.rest().starts_with('#') && self.allows_comment() {
+            return None;
+        }
+
+        let continues = |c| is_unquoted(c) || (c == '#' && self.comments != Comments::Anywhere);
         let length = self.rest().find(|c| !continues(c)).unwrap_or(self.rest().len());
         (length > 0).then(|| self.advance(length))
+    }
+
+    /// Reads an unquoted value if it contains a `#`, such as `C#`.
+    pub(super) fn word_with_hash(&mut self) -> Option<&'a str> {
+        let mut ahead = *self;
+        let word =
+            ahead.unquoted().filter(|word| word.starts_with(char::is_alphabetic) && word.contains('#'))?;
+        *self = ahead;
+        Some(word)
     }
 
     /// Reads up to the character `c` or the end of the line.
@@ -310,7 +352,8 @@ impl<'a> Cursor<'a> {
         };
 
         let hint = HINTS.iter().find(|(chars, _)| self.rest().starts_with(chars));
-        let hint = hint.map(|(_, hint)| *hint).filter(|hint| self.has_comments || *hint != COMMENT);
+        let hint =
+            hint.map(|(_, hint)| *hint).filter(|hint| self.comments != Comments::Nowhere || *hint != COMMENT);
         let hint = hint.or_else(|| self.piece().contains(SINGLE).then_some(DOUBLE_QUOTES));
         match hint {
             Some(hint) if !self.at_end() => self.error(at, message, &format!("{expected}, or {hint}")),

@@ -1,6 +1,8 @@
 //! Checks that common alternative notations are accepted wherever they're unambiguous.
 
 use crate::common::{TOY, read, specs};
+use protocol::ENGINE;
+use scenario::link::{Fragment, from_fragment, text_fragment};
 use scenario::{offers, parse_action, parse_without_comments, print, print_action};
 
 #[test]
@@ -115,8 +117,41 @@ fn an_action_on_its_own_is_read_whole_or_refused() {
 }
 
 #[test]
+fn a_comment_only_starts_at_the_beginning_of_a_line_or_after_whitespace() {
+    for (typed, meant) in [
+        ("submit lang=C#", r#"submit lang="C#""#),
+        ("submit lang=C# # is fun", r#"submit lang="C#""#),
+        ("submit colour=#fff\t# white", r##"submit colour="#fff""##),
+        ("submit url=https://a.example/docs#intro // a link", r#"submit url="https://a.example/docs#intro""#),
+        ("submit incr hits#home", r#"submit incr "hits#home""#),
+        ("expect n1.kv[a#b] == C# and leader", r#"expect n1.kv["a#b"] == "C#" and leader"#),
+        ("#run 1s\n  //run 2s\nrun 3s #later", "run 3s"),
+        ("drop AppendEntries n1->n2#2", "drop AppendEntries n1->n2 #2"),
+    ] {
+        let scenario = read(typed);
+        assert_eq!(scenario, read(meant));
+        assert_eq!(scenario::parse(&print(&scenario, &TOY), &specs), Ok(scenario));
+    }
+
+    for typed in ["run 1s# wait", "run 1s// wait", "names C# F# Go", "submit x= #fff", "submit x=1# one"] {
+        assert!(scenario::parse(&format!("consensus 1\nprotocol raft\n{typed}"), &specs).is_err(), "{typed}");
+    }
+}
+
+#[test]
+fn up_to_engine_8_a_comment_can_start_inside_a_word() {
+    let meant = read("engine 8\nclients 2\nsubmit lang=C\nexpect n1.kv[lang] == C");
+    let script = "submit lang=C# is fun\nexpect n1.kv[lang] == C#";
+    assert_eq!(read(&format!("clients 2# two\nengine 8# old\n{script}")), meant);
+
+    let link = text_fragment(&format!("consensus 1\nprotocol raft\nservers 5\nclients 2# two\n{script}"));
+    let link = link.replace(&format!("text{ENGINE}="), "text8=");
+    assert_eq!(from_fragment(&link, &specs), Ok(Fragment::Text(meant)));
+}
+
+#[test]
 fn only_a_written_scenario_has_comments() {
-    assert_eq!(read("submit lang=C# is fun"), read("submit lang=C"));
+    assert_eq!(read("submit lang=C # is fun"), read("submit lang=C"));
 
     let assembled =
         |servers| parse_without_comments(&format!("consensus 1\nprotocol raft\nservers {servers}"), &specs);
