@@ -363,6 +363,23 @@ fn a_scenario_that_passes_with_an_older_engine_gets_a_conditional_hint() {
 }
 
 #[test]
+fn a_question_whose_right_answer_differs_on_the_previous_engine_gets_a_hint() {
+    let text = |engine: &str, cut: &str| {
+        format!(
+            "consensus 1\nprotocol zab\n{engine}run 1s\npartition n3 | n1 n2\nask \"Is n3 replaced?\"\n\
+             answer \"Yes\" if wins > 1\nanswer \"No\" if wins == 1\nrun {cut}\nheal\nrun 1s\nstop\n"
+        )
+    };
+
+    let hint = "2 hint: if this scenario was written for engine 8, add `engine 8` below this line; \
+                with that version, the right answer on line 5 is “Yes”";
+    assert_eq!(verified(&text("", "20ms")), [hint]);
+    for (engine, cut) in [("engine 8\n", "20ms"), ("engine 9\n", "20ms"), ("", "2s")] {
+        assert_eq!(verified(&text(engine, cut)), [""; 0], "{engine}{cut}");
+    }
+}
+
+#[test]
 fn a_rival_is_verified_like_the_first_run() {
     let text = |script: &str| {
         format!("consensus 1\nprotocol raft\nrun 1s\nrival\nconsensus 1\nprotocol raft\n{script}\n")

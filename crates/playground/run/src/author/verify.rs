@@ -87,10 +87,11 @@ impl Protocols {
         // If this engine couldn't check something, an older one can't either. Nor is a run that has reached a
         // limit played again, which would take as long for each engine.
         let has = |kind| found.iter().any(|remark| remark.kind == kind);
-        let only_fails = has("failure") && !has("unknown") && !has("error");
-        let may_be_older = mistakes.is_empty() && only_fails;
+        let may_be_older = mistakes.is_empty() && !has("unknown") && !has("error");
         if may_be_older && opened.run.scenario().config.engine == ENGINE && !opened.run.frame().ended {
-            remarks.extend(self.older_engine(text));
+            let hint =
+                if has("failure") { self.older_engine(text) } else { self.changed_answer(text, &answers) };
+            remarks.extend(hint);
         }
 
         // Don't report a failure on a line that already has an error, because it is just a consequence.
@@ -171,27 +172,49 @@ impl Protocols {
         }
     }
 
-    /// Returns a hint if a failing scenario passes under an older engine. That may be a coincidence, so the hint
-    /// doesn't claim that the scenario was written for that engine.
+    /// Returns a hint if a failing scenario passes under an older engine.
     fn older_engine(&self, text: &str) -> Option<Remark> {
-        let text = scenario::with_line_feeds(text);
-        let names_protocol = |line: &str| line.trim_start().starts_with("protocol");
-        let line = u32::try_from(text.lines().position(names_protocol)? + 1).ok()?;
-
-        let holds = |engine: &u16| {
-            let with_engine = |line| {
-                if names_protocol(line) { format!("{line}\nengine {engine}\n") } else { format!("{line}\n") }
-            };
-            let older: String = text.lines().map(with_engine).collect();
-            self.verify(&older).remarks.iter().all(|remark| remark.kind == "hint")
-        };
-
-        let engine = (1..ENGINE).rev().find(holds)?;
-        let said = format!(
-            "if this scenario was written for engine {engine}, add `engine {engine}` below this line; it passes with that version"
-        );
-        Some(Remark::at(Some(&TextPlace { line, column: 1 }), "hint", said))
+        let engine = (1..ENGINE).rev().find(|engine| self.answers_on(*engine, text).is_some())?;
+        engine_hint(text, engine, "it passes with that version")
     }
+
+    /// Returns a hint if a question has another right answer under the previous engine, which its captions may rely on.
+    fn changed_answer(&self, text: &str, answers: &[RightAnswer]) -> Option<Remark> {
+        if answers.is_empty() {
+            return None;
+        }
+
+        let engine = ENGINE - 1;
+        let earlier = self.answers_on(engine, text)?;
+        let (now, before) = answers.iter().zip(&earlier).find(|(now, before)| now.text != before.text)?;
+        let reason = format!("with that version, the right answer on line {} is “{}”", now.line, before.text);
+        engine_hint(text, engine, &reason)
+    }
+
+    /// Verifies a scenario with an added `engine` line. Returns its right answers, or `None` if it doesn't pass.
+    fn answers_on(&self, engine: u16, text: &str) -> Option<Vec<RightAnswer>> {
+        let with_engine = |line| {
+            if names_protocol(line) { format!("{line}\nengine {engine}\n") } else { format!("{line}\n") }
+        };
+        let older: String = scenario::with_line_feeds(text).lines().map(with_engine).collect();
+
+        let Verified { remarks, answers, .. } = self.verify(&older);
+        remarks.iter().all(|remark| remark.kind == "hint").then_some(answers)
+    }
+}
+
+fn names_protocol(line: &str) -> bool {
+    line.trim_start().starts_with("protocol")
+}
+
+/// Suggests an `engine` line. The reason may be a coincidence, so the hint doesn't claim that the scenario was written
+/// for that engine.
+fn engine_hint(text: &str, engine: u16, reason: &str) -> Option<Remark> {
+    let line = u32::try_from(scenario::with_line_feeds(text).lines().position(names_protocol)? + 1).ok()?;
+    let message = format!(
+        "if this scenario was written for engine {engine}, add `engine {engine}` below this line; {reason}"
+    );
+    Some(Remark::at(Some(&TextPlace { line, column: 1 }), "hint", message))
 }
 
 /// Returns the failures of the lines that a run has played, each with the index of its line.
