@@ -118,7 +118,7 @@ impl<'a> Why<'a> {
         match &self.event.what {
             Happening::Acted(_) | Happening::Configured(_) | Happening::Departed { .. } => {}
             Happening::Campaigned { node, start, .. } => self.campaign(*node, *start),
-            Happening::LostLeader { nodes, leader } => self.lost_leader(*nodes, *leader),
+            Happening::LostLeader { nodes, leader, .. } => self.lost_leader(*nodes, *leader),
             Happening::CannotWin { node, reach, .. }
             | Happening::CannotCommit { node, reach, .. }
             | Happening::Read { node, stuck: Some(reach), .. } => self.minority(*node, *reach),

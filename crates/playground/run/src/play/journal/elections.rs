@@ -205,25 +205,24 @@ impl Journal {
         self.push(Happening::Campaigned { node, term, start });
     }
 
-    /// Reports that a server has left its leader, in one row with the others that have just done so.
+    /// Reports that a server has left its leader, in one row with the others on its side that have just done so.
     fn note_lost_leader(&mut self, node: NodeId, leader: Option<NodeId>) {
         let has_settled = |other: NodeId| self.server(other).role == Some(RoleKind::Idle);
         let earlier = self
             .recent()
             .take_while(|event| !matches!(event.what, Happening::Elected { .. } | Happening::Acted(_)))
             .find_map(|event| match event.what {
-                Happening::LostLeader { nodes, leader: other } if other == leader => {
-                    Some((event.series, nodes))
+                Happening::LostLeader { all, leader: other, .. } if other == leader => {
+                    Some((event.series, all))
                 }
                 _ => None,
             })
             .filter(|(_, others)| !others.iter().any(has_settled));
 
         let (series, others) = earlier.unzip();
-        self.push_in_series(
-            series,
-            Happening::LostLeader { nodes: others.unwrap_or_default().with(node), leader },
-        );
+        let all = others.unwrap_or_default().with(node);
+        let nodes = NodeSet::of(all.iter().filter(|other| self.server(node).reach.has(*other)));
+        self.push_in_series(series, Happening::LostLeader { nodes, all, leader });
     }
 
     fn note_denial(&mut self, cx: &Context<'_>, voter: NodeId) {

@@ -19,7 +19,7 @@ pub(crate) struct RunPosition {
 pub(crate) struct KeyEvent {
     /// The event's index in the journal.
     pub(crate) id: usize,
-    /// The ID of the first event that this one repeats, or its own ID. A feed shows one row per series.
+    /// The ID of the first event that this one repeats, or its own ID. A feed numbers one row per series.
     pub(crate) series: usize,
     pub(crate) moment: RunPosition,
     /// The ID of the message that was delivered or dropped at that moment.
@@ -96,8 +96,9 @@ pub(crate) enum Happening {
     Departed { node: NodeId, firing: Firing },
     /// A server started trying to become the leader.
     Campaigned { node: NodeId, term: Term, start: Start },
-    /// Followers left their leader, in a protocol where they then look for one together.
-    LostLeader { nodes: NodeSet, leader: Option<NodeId> },
+    /// Followers left their leader, in a protocol where they then look for one together. `nodes` can reach each other,
+    /// and `all` adds those that have left it on other sides of a partition.
+    LostLeader { nodes: NodeSet, all: NodeSet, leader: Option<NodeId> },
     /// A server that can't reach a majority tried to become the leader again.
     CannotWin { node: NodeId, term: Term, is_new_term: bool, reach: Reach },
     /// The votes of a term are spread so that no candidate can get a majority. `votes` pairs each candidate
@@ -295,6 +296,16 @@ impl Happening {
             | Happening::Read { .. } => true,
             Happening::CaughtUp { behind, .. } => behind.returned.is_none(),
             _ => false,
+        }
+    }
+
+    /// Whether this event's row makes that of an earlier event in its series redundant.
+    pub(crate) fn covers(&self, earlier: &Happening) -> bool {
+        match (self, earlier) {
+            (Happening::LostLeader { nodes, .. }, Happening::LostLeader { nodes: others, .. }) => {
+                others.difference(*nodes).is_empty()
+            }
+            _ => true,
         }
     }
 

@@ -1,6 +1,7 @@
 //! Checks that the headline after each step of the classic partition experiment is about that step. The
 //! shorter sequences are all in `tests/data/expected/openings`.
 
+use super::decisions::why;
 use super::{assert_committed, assert_title, mentions, played, text_of};
 use playground::{HeadlineKind, HeadlineView, KeyEventKind};
 
@@ -119,4 +120,39 @@ fn the_headline_and_the_feed_name_the_same_cause_of_a_step_down() {
         relayed += usize::from(title.contains("passed on"));
     }
     assert!(relayed > 0, "no leader heard of the term from a server other than its candidate");
+}
+
+#[test]
+fn a_closed_connection_is_blamed_on_the_fault_that_stalled_it_even_if_that_has_ended() {
+    let causes = |settings: &str, script: &str, kind| {
+        let script = format!("until leader == n3 within 2s\nrun 200ms\n{script}");
+        why(played(settings, &script).as_mut(), kind).join(" ")
+    };
+    let names_fault = |causes: String, fault: &str| assert!(causes.contains(fault), "{causes}");
+
+    // n1's clock is slow, so only the leader gives up during the cut.
+    let dropped =
+        "clock n1 25%\nrun 100ms\ncut n1<->n3\nrun 700ms\nheal\nuntil n1.role == Looking within 50ms";
+    names_fault(causes("zab", dropped, KeyEventKind::Election), "n1 and n3 was cut");
+
+    let steps_down = "until n3.role == Looking within 50ms";
+    let brief = format!("partition n3 | n1 n2\nrun 20ms\nheal\n{steps_down}");
+    names_fault(causes("zab\nengine 8", &brief, KeyEventKind::SteppedDown), "n3 was isolated");
+    let paused = format!("pause n3\nrun 1s\nresume n3\n{steps_down}");
+    names_fault(causes("zab", &paused, KeyEventKind::SteppedDown), "n3 paused");
+
+    let unrelated =
+        format!("partition n3 | n1 n2\nrun 100ms\nheal\nrun 5ms\ncrash n1\ncrash n2\n{steps_down}");
+    let unrelated = causes("zab", &unrelated, KeyEventKind::SteppedDown);
+    assert!(unrelated.contains("n2 crashed") && !unrelated.contains("isolated"), "{unrelated}");
+}
+
+#[test]
+fn each_side_of_a_partition_starts_an_election_in_its_own_row_but_only_one_is_numbered() {
+    let script = "until leader == n5 within 2s\nrun 200ms\npartition n4 n5 | n1 n2 n3\nrun 1s";
+    let events = played("zab\nservers 5", script).feed(0, usize::MAX).events;
+
+    let rows = events.iter().rev().filter(|event| text_of(&event.sentence).contains("stopped following"));
+    let rows: Vec<_> = rows.map(|event| (event.servers.join(" "), event.is_unnumbered)).collect();
+    assert_eq!(rows, [("n1 n2 n3".to_owned(), true), ("n4".to_owned(), false)]);
 }

@@ -189,7 +189,7 @@ impl<'a> Why<'a> {
     /// Explains why a follower left its leader: it either refused the leader's message, or lost contact.
     pub(super) fn lost_leader(&mut self, nodes: NodeSet, leader: Option<NodeId>) {
         if self.usual_rule() {
-            self.faults(nodes, NodeSet::of(leader));
+            nodes.iter().for_each(|node| self.lost_contact(node, NodeSet::of(leader)));
         } else {
             self.rule = self.fired_rule(Verdict::Refused);
         }
@@ -219,7 +219,7 @@ impl<'a> Why<'a> {
             self.rule = self.fired_rule(Verdict::Held).or(self.rule);
             if reason == StepDown::NoQuorum {
                 let servers = NodeSet::of(self.narrator.journal.servers.iter().map(|server| server.id));
-                self.faults(NodeSet::of([node]), servers.without(node));
+                self.lost_contact(node, servers.without(node));
 
                 // The server was elected in spite of any earlier faults.
                 let election = self.history().find(

@@ -2,14 +2,38 @@
 
 use super::Why;
 use crate::explain::why::at;
-use crate::play::journal::{Happening, KeyEvent, UserAction, server_of};
+use crate::play::journal::{Happening, KeyEvent, RunPosition, UserAction, server_of};
 use protocol::{NodeId, NodeSet};
-use sim::Addr;
+use sim::{Addr, Fate};
 
 impl Why<'_> {
     /// Adds the faults that still keep `servers` from reaching `peers`: the peers' crashes and pauses, and the cuts
     /// between a server and a peer that is up.
-    pub(super) fn faults(&mut self, servers: NodeSet, mut peers: NodeSet) {
+    pub(super) fn faults(&mut self, servers: NodeSet, peers: NodeSet) {
+        self.faults_since(self.event.moment, servers, peers);
+    }
+
+    /// Adds the faults that made a server lose contact with these peers. A connection can close after the fault that
+    /// stalled it has ended, so every fault counts since a peer sent the last message that got through.
+    pub(super) fn lost_contact(&mut self, server: NodeId, peers: NodeSet) {
+        let own = NodeSet::of([server]);
+        self.faults(own, peers);
+        if !self.narrator.spec.is_fifo() {
+            return;
+        }
+
+        for peer in peers.iter() {
+            let mut sent = self.messages().filter(|row| row.from + 1 == peer.0 && row.to + 1 == server.0);
+            let heard = sent.find(|row| matches!(self.end_of(row), Some((_, Fate::Delivered))));
+            if let Some(row) = heard.filter(|_| !self.is_down(peer)) {
+                // The server's own pause counts too.
+                self.faults_since(self.after(row.sent_in), own, own.with(peer));
+            }
+        }
+    }
+
+    /// Like [`Why::faults`], but includes the faults that have ended after `since`.
+    fn faults_since(&mut self, since: RunPosition, servers: NodeSet, mut peers: NodeSet) {
         let running = NodeSet::of(peers.iter().filter(|peer| !self.is_down(*peer)));
         let links = || servers.iter().flat_map(|server| running.iter().map(move |peer| [server, peer]));
         let mut is_healed = false;
@@ -17,13 +41,22 @@ impl Why<'_> {
 
         for event in self.history() {
             let Happening::Acted(action) = &event.what else { continue };
+            let can_end_faults = event.moment.position <= since.position;
             let is_cause = match action {
+                UserAction::Restart(_)
+                | UserAction::Resume(_)
+                | UserAction::Restore(..)
+                | UserAction::Heal
+                    if !can_end_faults =>
+                {
+                    false
+                }
                 UserAction::Crash(node) | UserAction::Wipe(node) => peers.has(*node),
                 // A crash ends any earlier pause.
                 UserAction::Pause(node) | UserAction::PauseFor(node, _) if !running.has(*node) => false,
                 UserAction::Pause(node) => peers.has(*node),
                 UserAction::PauseFor(node, length) => {
-                    peers.has(*node) && event.moment.at + *length > self.event.moment.at
+                    peers.has(*node) && event.moment.at + *length > since.at
                 }
                 UserAction::Restart(node) | UserAction::Resume(node) => {
                     peers = peers.without(*node);
@@ -31,7 +64,9 @@ impl Why<'_> {
                 }
                 // A partition replaces all earlier cuts.
                 UserAction::Partition(_) => {
-                    !std::mem::replace(&mut is_healed, true)
+                    let is_in_force = !is_healed;
+                    is_healed |= can_end_faults;
+                    is_in_force
                         && links().any(|link| !restored.contains(&link) && self.separates(event, link))
                 }
                 UserAction::Cut { from, to } => {
