@@ -134,8 +134,8 @@ export function sidesToWriteTo(frame, info) {
 }
 
 /**
- * True while a stranded leader is waiting for its write, in a protocol where that has to come first. Such a leader steps
- * down before the majority has replaced it.
+ * True while a stranded leader is waiting for its write, in a protocol where that has to come first. With the default timers,
+ * such a leader steps down before the majority has replaced it.
  * @param {Parameters<typeof sidesToWriteTo>[0]} frame
  * @param {Info} info
  */

@@ -16,7 +16,7 @@ const FURTHER_SAMPLE = 14;
 const SAMPLE_GAP = 5;
 const ITEM_GAP = 13;
 /** The widths below which the legend of a run without a story gets another line, in pixels. */
-const BREAKS = [900, 480];
+const BREAKS = [900, 600];
 
 /**
  * Returns the number of lines to keep for a run that could come to any mark, so that the rows don't move.

@@ -20,7 +20,7 @@ import { difference, rangeOf } from "./positions.js";
 /** @typedef {{ word: string, what: string }} Offer */
 
 /** Matches a line's first word, a quoted string or a comment. */
-const PARTS = /^[ \t]*(?:([a-z][\w-]*)|(?:#|\/\/).*)|"(?:[^"\\\n]|\\.)*"?|#(?!\d).*/gm;
+const PARTS = /^[ \t]*(?:([a-z][\w-]*)|(?:#|\/\/).*)|"(?:[^"\\\n]|\\.)*"?|(?<=\s)#(?!\d).*/gm;
 const WORD = Decoration.mark({ class: "word" });
 const COMMENT = Decoration.mark({ class: "comment" });
 
