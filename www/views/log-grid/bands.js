@@ -15,8 +15,7 @@ import { sum } from "./widths.js";
  * @property {number} bottom the last row
  * @property {string} text the group's label, if `row` is in this band
  * @property {number} row the row that the label belongs to
- * @property {{ width: number, after: number }} [slot] the free width for the label in that row, if it fits, and that
- *   of the columns after it
+ * @property {number} [room] the free width for the label at the end of that row, if it fits
  */
 
 /** The space after a row's last value, which keeps it clear of a band's edge. In pixels. */
@@ -81,7 +80,6 @@ export function labelWidth({ text }, size) {
  * @returns {Band[]}
  */
 export function placeLabels(bands, { rows, columns, sideWidth, values }, size) {
-  const after = sum(values.map(({ width }) => width));
   const taken = new Set();
   const room = rows.map(({ cells }) => {
     const empty = cells.length - 1 - cells.findLastIndex(({ kind }) => kind !== "empty");
@@ -106,6 +104,6 @@ export function placeLabels(bands, { rows, columns, sideWidth, values }, size) {
     if (row === undefined) return band;
 
     taken.add(row);
-    return { ...band, row, slot: { width: fitsAfterColumns ? sideWidth : room[row], after } };
+    return { ...band, row, room: fitsAfterColumns ? sideWidth : room[row] };
   });
 }

@@ -5,14 +5,12 @@ import { css, html, nothing } from "../../ui/element.js";
 import { tagStyle } from "../draw/entry.js";
 import { textWidth } from "../draw/labels.js";
 import { PAIR_GAP, pairsWidth } from "./states.js";
-import { sum } from "./widths.js";
 
 /** @import { LegendItem } from "./legend-items.js" */
 /** @import { Grid } from "./model.js" */
 
-/** In pixels: the width of an item's first sample and of a further one, the gap after them, and that between items. */
+/** In pixels: the usual width of a sample, the gap after it, and that between items. */
 const SAMPLE = 20;
-const FURTHER_SAMPLE = 14;
 const SAMPLE_GAP = 5;
 const ITEM_GAP = 13;
 /** The widths below which the legend of a run without a story gets another line, in pixels. */
@@ -31,10 +29,8 @@ export const usualLines = (width) => 2 + BREAKS.filter((limit) => width < limit)
  */
 export function footerLines({ stateLine, legend }, { width, size }) {
   /** @param {LegendItem} item */
-  const itemWidth = ({ words, samples, text = "" }) => {
-    const first = Math.max(SAMPLE, textWidth(text, size) + 6) + SAMPLE_GAP;
-    return textWidth(words, size) + sum(samples.map((_, n) => (n === 0 ? first : FURTHER_SAMPLE)));
-  };
+  const itemWidth = ({ words, sample, text = "" }) =>
+    textWidth(words, size) + (sample ? Math.max(SAMPLE, textWidth(text, size) + 6) + SAMPLE_GAP : 0);
   /** @param {number[]} widths */
   const linesOf = (widths) => {
     let [lines, used] = [0, Number.POSITIVE_INFINITY];
@@ -63,11 +59,9 @@ export function renderStateLine(parts) {
 
 /** @param {LegendItem[]} legend */
 export function renderLegend(legend) {
-  const items = legend.map(({ words, samples, text, tab }) => {
-    const boxes = samples.map(
-      (sample) => html`<i class=${sample} .style=${tab ? tagStyle(tab) : ""} translate="no">${text}</i>`,
-    );
-    return html`<li>${boxes}${words}</li>`;
+  const items = legend.map(({ words, sample, text, tab }) => {
+    const box = html`<i class=${sample} .style=${tab ? tagStyle(tab) : ""} translate="no">${text}</i>`;
+    return html`<li>${sample ? box : nothing}${words}</li>`;
   });
   return html`<ul class="legend">${items}</ul>`;
 }
@@ -88,6 +82,9 @@ export const footerStyles = css`
     align-items: center;
     white-space: nowrap;
   }
+  .state-line {
+    margin-bottom: 3px;
+  }
   .state-line b {
     margin-left: ${PAIR_GAP}em;
     color: var(--ink);
@@ -103,14 +100,18 @@ export const footerStyles = css`
     font-style: normal;
     line-height: 1;
   }
-  .legend i + i {
-    min-width: ${FURTHER_SAMPLE - 2}px;
-    margin-left: ${2 - SAMPLE_GAP}px;
-  }
   .legend .tag {
     padding-inline: 3px;
     background: var(--tag);
     color: var(--on-tag);
+  }
+  .legend .stripe {
+    min-width: 4px;
+    padding: 0;
+    border-radius: 4px 0 0 4px;
+  }
+  .legend .highlight {
+    border: 3px solid var(--mat);
   }
   .legend .unsaved {
     font-style: italic;

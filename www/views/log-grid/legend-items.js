@@ -7,17 +7,16 @@ import { SHORT_NO_OP } from "./cells.js";
 /** @import { GridCell } from "./cells.js" */
 
 /**
- * `samples` has the CSS classes of each box that is drawn before the words, and the first box contains `text`.
  * @typedef {object} LegendItem
  * @property {string} words
- * @property {string[]} samples
- * @property {string} [text]
+ * @property {string} [sample] the CSS classes of the box before the words. A remark has none
+ * @property {string} [text] what the box contains
  * @property {EntryState} [state] if it explains an entry's state
  * @property {GridCell["tab"]} [tab] if it explains the tags
  */
 
 /**
- * Explains the states of some cells. A state has a sample of its gold and its neutral form, if they are on screen.
+ * Explains the states of some cells. A state is shown in its gold form, unless only neutral entries are in it.
  * @param {Pick<GridCell, "state" | "isNeutral">[]} cells
  * @param {Record<EntryState, string>} wordsOfState
  * @returns {LegendItem[]}
@@ -25,10 +24,9 @@ import { SHORT_NO_OP } from "./cells.js";
 export function stateItems(cells, wordsOfState) {
   const states = /** @type {[EntryState, string][]} */ (Object.entries(wordsOfState));
   return states.flatMap(([state, words]) => {
-    const shown = cells
-      .filter((cell) => cell.state === state)
-      .map(({ isNeutral }) => entryClasses({ state, isNeutral: isNeutral && state !== "conflicts" }));
-    return shown.length > 0 ? { state, words, samples: [...new Set(shown)].sort() } : [];
+    const shown = cells.filter((cell) => cell.state === state);
+    const isNeutral = shown.every((cell) => cell.isNeutral);
+    return shown.length > 0 ? { state, words, sample: entryClasses({ state, isNeutral }) } : [];
   });
 }
 
@@ -40,19 +38,25 @@ export function stateItems(cells, wordsOfState) {
  */
 export function markItems(cells, term) {
   const tagged = cells.find(({ mark }) => mark);
+  const striped = cells.find(({ mark, tab }) => tab && !mark);
   const has = (/** @type {string} */ flag) => cells.some(({ flags }) => flags?.includes(flag));
   const isShrunk = cells.some(({ noOp, text }) => noOp && text === SHORT_NO_OP);
+  const committed = cells.filter(({ state }) => state === "committed");
+  const isMixed = new Set(committed.map(({ isNeutral }) => Boolean(isNeutral))).size > 1;
 
+  const grey = { words: "not a write", sample: "entry committed neutral" };
   const items = [
+    isShrunk ? { ...grey, words: "no-op, not a write", text: SHORT_NO_OP } : isMixed && grey,
     tagged && {
       words: tagged.isCounted ? `${term}, counter` : term,
-      samples: ["tag"],
+      sample: "tag",
       text: tagged.mark,
       tab: tagged.tab,
     },
-    isShrunk && { words: "no-op", samples: ["entry committed neutral"], text: SHORT_NO_OP },
-    has("unsaved") && { words: "not on disk yet", samples: ["unsaved"], text: "italics:" },
-    has("damaged") && { words: "damaged on disk", samples: ["damaged"] },
+    striped && { words: `same ${term}`, sample: "tag stripe", tab: striped.tab },
+    has("looked") && { words: "highlighted", sample: "highlight" },
+    has("unsaved") && { words: "not on disk yet", sample: "unsaved", text: "italics:" },
+    has("damaged") && { words: "damaged on disk", sample: "damaged" },
   ];
   return items.flatMap((item) => item || []);
 }
@@ -68,10 +72,10 @@ export function serverItems(rows, { nodes }, term) {
   const roles = new Map(
     rows.flatMap(({ badge, role }) => (badge ? [[badge, badge === "stale" ? "stale leader" : role]] : [])),
   );
-  const items = [...roles].map(([badge, words]) => ({ words, samples: [badge] }));
+  const items = [...roles].map(([badge, words]) => ({ words, sample: badge }));
 
   const isShared = nodes.every((node) => node.term === nodes[0].term);
-  return isShared ? [...items, { words: `all in ${term} ${nodes[0].term}`, samples: [] }] : items;
+  return isShared ? [...items, { words: `all in ${term} ${nodes[0].term}` }] : items;
 }
 
 /**
@@ -81,16 +85,20 @@ export function serverItems(rows, { nodes }, term) {
  * @returns {LegendItem[]}
  */
 export function mergedLegend(legends) {
-  // A remark without a sample is only true of its own grid.
-  const all = legends.flat().filter(({ samples }) => samples.length > 0);
-  const keyOf = (/** @type {LegendItem} */ { state, samples, text, words }) =>
-    state ?? (text ? words : samples[0]);
+  // A remark is only true of its own grid.
+  const all = legends.flat().filter(({ sample }) => sample);
+  /** @param {LegendItem} item */
+  const keyOf = ({ state, sample, words }) => state ?? (sample === "tag" ? words : sample);
 
   const merged = [...new Set(all.map(keyOf))].map((key) => {
+    // The fullest sample is the one with a text, or else in gold.
     const same = all.filter((item) => keyOf(item) === key);
+    const fullest = same.find(({ text }) => text) ?? same.find(({ sample }) => !sample?.includes("neutral"));
     const wordings = [...new Set(same.map(({ words }) => words))];
-    const samples = [...new Set(same.flatMap((item) => item.samples))].sort();
-    return { ...same[0], samples, words: key === "uncommitted" ? wordings.join(" or ") : wordings[0] };
+    const item = fullest ?? same[0];
+    return item.state
+      ? { ...item, words: key === "uncommitted" ? wordings.join(" or ") : wordings[0] }
+      : item;
   });
   return inOrder(merged);
 }

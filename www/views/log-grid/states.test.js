@@ -67,7 +67,7 @@ test("the line names the servers that differ, and only what is different", () =>
   const after = ["set city=rome", "set plan=pro"].map(submit);
   expect(stateOf({ ...played([...before, "partition follower.1", ...after]), width: 400 }).line).toEqual([
     "state: city=rome name=alice plan=pro",
-    "n differs: city=paris no plan",
+    "n differs: city=paris (plan missing)",
   ]);
 });
 

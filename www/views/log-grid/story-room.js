@@ -78,7 +78,7 @@ export function fitStory(survey, box, larger) {
   const linesAt = (step) => {
     const { stateLine, legend } = gridOf({ ...shown, ...step });
     // The survey doesn't have the leader's variables, but it knows which of them a step points at.
-    const markers = step.mentions.variables.map((name) => ({ words: `n1’s ${name}`, samples: [""] }));
+    const markers = step.mentions.variables.map((name) => ({ words: `n1’s ${name}`, sample: "next" }));
     return footerLines({ stateLine, legend: hasLegend ? [...legend, ...markers] : [] }, room);
   };
   const lines = hasFooter ? Math.max(...steps.map(linesAt)) : 0;

@@ -17,6 +17,8 @@ import { note, SMALL } from "./text-layout.js";
 const LINE = 20;
 const ITEM_GAP = 14;
 const SAMPLE = { width: 20, height: 15, gap: 4 };
+/** @type {Record<string, Shape["attrs"]>} */
+const OUTLINES = { damaged: DAMAGED, highlight: { fill: "none", stroke: "var(--mat)", "stroke-width": 3 } };
 const TEXT_Y = SAMPLE.height / 2 + BASELINE;
 
 /**
@@ -71,14 +73,12 @@ function stateItem({ label, pairs }) {
  * @returns {Item}
  */
 function legendItem(item) {
-  const { words, samples, text = "" } = item;
-  const width = samples[0] === "commit-bar" ? BAR : Math.max(SAMPLE.width, paddedWidth(text, SMALL));
-  const pitch = width + SAMPLE.gap;
-  const drawn = samples.map((sample, n) =>
-    group(sample, { class: sample, ...movedTo(n * pitch, 0) }, sampleShapes(sample, item, width)),
-  );
+  const { words, sample = "", text = "" } = item;
+  const isThin = sample === "commit-bar" || sample === "tag stripe";
+  const width = isThin ? BAR : Math.max(SAMPLE.width, paddedWidth(text, SMALL));
+  const drawn = sample ? [group("sample", { class: sample }, sampleShapes(sample, item, width))] : [];
 
-  const indent = samples.length * pitch;
+  const indent = sample ? width + SAMPLE.gap : 0;
   const label = note("label", indent, TEXT_Y, words, "dim");
   return { key: words, shapes: [...drawn, label], width: indent + textWidth(words, SMALL) };
 }
@@ -96,7 +96,7 @@ function sampleShapes(sample, { state, text = "", tab }, width) {
   if (sample === "unsaved") return [note("text", width / 2, TEXT_Y, text, "dim", { ...CENTRED, ...ITALIC })];
   if (sample in BADGES) return [box("box", 0, 0, width, height, { rx: height / 2, ...BADGES[sample] })];
 
-  const paint = tab ? filled(tab.fill) : sample === "damaged" ? DAMAGED : {};
+  const paint = tab ? filled(tab.fill) : OUTLINES[sample];
   return [
     box("box", 0, 0, width, height, { rx: 4, ...paint }),
     ...hatchShapes(state, { x: 0, y: 0, w: width, h: height }),

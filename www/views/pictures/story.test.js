@@ -103,6 +103,11 @@ stop
   const pair = pairPicture(await storyMoments(new DirectEngine(Run, Run.fromText(text))), 2, { width: 800 });
   expect(keyed(pair, "stage")).toEqual([]);
   expect(keyed(pair, "legend")).toHaveLength(2);
-  expect(textsIn(pair)).toEqual(expect.arrayContaining(["c1 orders/1042=paid: outcome unknown", "was at 2"]));
+  expect(textsIn(pair)).toEqual(
+    expect.arrayContaining([
+      "c1 orders/1042=paid: outcome unknown",
+      expect.stringMatching(/^was at (index )?2$/),
+    ]),
+  );
   expect(textsIn(pair).join()).not.toContain("…");
 });

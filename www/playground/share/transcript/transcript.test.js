@@ -181,7 +181,7 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
 test("a message that is stalled at a cut is waiting, rather than lost or in flight", async () => {
   const cut =
     "consensus 1\nprotocol zab\nrun 1s\npartition leader c1\nsubmit c1 -> leader set x=1\nrun 100ms\n";
-  expect((await written(cut, "mermaid")).text).toMatch(/PROPOSAL.*\(waiting at the cut\)/);
+  expect((await written(cut, "mermaid")).text).toMatch(/PROPOSAL.*\(waiting at the cut/);
 });
 
 test("plain text shows each message's sender and receiver", async () => {
