@@ -111,3 +111,23 @@ test("a shared story or moment shows its whole title at every width", async ({ p
     }
   }
 });
+
+test("a shared story's caption goes above a wide picture, unless it's too long for that", async ({
+  page,
+}) => {
+  await page.setViewportSize(WINDOWS[0].size);
+  const isAbove = [];
+  for (const caption of ["The leader has both writes.", "The leader has both writes. ".repeat(9).trim()]) {
+    const text = `consensus 1\nprotocol raft\nrun 1s\nsubmit x=1\nsubmit x=2\nrun 1s\ncaption "${caption}"\nstop\n`;
+    await page.goto("about:blank");
+    await open(page, `#text=${encodeURIComponent(text)}`);
+
+    const [words, picture] = [
+      await bar(page).boundingBox(),
+      await page.locator("main .picture").boundingBox(),
+    ];
+    isAbove.push(picture.x < words.x + words.width);
+    expect(await clippedTexts(page, "header.site")).toEqual([]);
+  }
+  expect(isAbove).toEqual([true, false]);
+});

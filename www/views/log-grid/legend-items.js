@@ -40,25 +40,39 @@ export function markItems(cells, term) {
   const tagged = cells.find(({ mark }) => mark);
   const striped = cells.find(({ mark, tab }) => tab && !mark);
   const has = (/** @type {string} */ flag) => cells.some(({ flags }) => flags?.includes(flag));
-  const isShrunk = cells.some(({ noOp, text }) => noOp && text === SHORT_NO_OP);
-  const committed = cells.filter(({ state }) => state === "committed");
-  const isMixed = new Set(committed.map(({ isNeutral }) => Boolean(isNeutral))).size > 1;
 
-  const grey = { words: "not a write", sample: "entry committed neutral" };
   const items = [
-    isShrunk ? { ...grey, words: "no-op, not a write", text: SHORT_NO_OP } : isMixed && grey,
+    neutralItem(cells),
     tagged && {
       words: tagged.isCounted ? `${term}, counter` : term,
       sample: "tag",
       text: tagged.mark,
       tab: tagged.tab,
     },
-    striped && { words: `same ${term}`, sample: "tag stripe", tab: striped.tab },
+    striped && { words: `same ${term}`, sample: "stripe tag", tab: striped.tab },
     has("looked") && { words: "highlighted", sample: "highlight" },
     has("unsaved") && { words: "not on disk yet", sample: "unsaved", text: "italics:" },
     has("damaged") && { words: "damaged on disk", sample: "damaged" },
   ];
   return items.flatMap((item) => item || []);
+}
+
+/**
+ * Explains grey entries if there are also writes to tell them from, or if a no-op has shrunk to a dash.
+ * @param {GridCell[]} cells
+ * @returns {LegendItem | null}
+ */
+function neutralItem(cells) {
+  // A conflicting entry is red, whether or not it's a write.
+  const entries = cells.filter(({ state }) => state && state !== "conflicts");
+  const neutral = entries.filter(({ isNeutral }) => isNeutral);
+  const { state } = neutral.find((cell) => cell.state === "committed") ?? neutral.at(0) ?? {};
+  if (!state) return null;
+
+  const sample = entryClasses({ state, isNeutral: true });
+  if (cells.some(({ noOp, text }) => noOp && text === SHORT_NO_OP))
+    return { words: "no-op, not a write", sample, text: SHORT_NO_OP };
+  return neutral.length < entries.length ? { words: "not a write", sample } : null;
 }
 
 /**
@@ -88,7 +102,7 @@ export function mergedLegend(legends) {
   // A remark is only true of its own grid.
   const all = legends.flat().filter(({ sample }) => sample);
   /** @param {LegendItem} item */
-  const keyOf = ({ state, sample, words }) => state ?? (sample === "tag" ? words : sample);
+  const keyOf = ({ state, sample, words }) => state ?? (sample === "tag" ? words : sample?.split(" ")[0]);
 
   const merged = [...new Set(all.map(keyOf))].map((key) => {
     // The fullest sample is the one with a text, or else in gold.
@@ -100,14 +114,5 @@ export function mergedLegend(legends) {
       ? { ...item, words: key === "uncommitted" ? wordings.join(" or ") : wordings[0] }
       : item;
   });
-  return inOrder(merged);
-}
-
-/**
- * Puts the entries' states first. The one with the longest words goes last, where it doesn't leave a line half empty.
- * @param {LegendItem[]} items
- */
-export function inOrder(items) {
-  const rank = (/** @type {LegendItem} */ { state }) => (state === "unlearned" ? 2 : state ? 0 : 1);
-  return items.toSorted((a, b) => rank(a) - rank(b));
+  return [...merged.filter(({ state }) => state), ...merged.filter(({ state }) => !state)];
 }

@@ -74,7 +74,7 @@ function stateItem({ label, pairs }) {
  */
 function legendItem(item) {
   const { words, sample = "", text = "" } = item;
-  const isThin = sample === "commit-bar" || sample === "tag stripe";
+  const isThin = sample === "commit-bar" || sample === "stripe tag";
   const width = isThin ? BAR : Math.max(SAMPLE.width, paddedWidth(text, SMALL));
   const drawn = sample ? [group("sample", { class: sample }, sampleShapes(sample, item, width))] : [];
 
