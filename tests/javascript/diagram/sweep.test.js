@@ -5,6 +5,7 @@ import { linesOf } from "../../../www/playground/modes/chaos/chaos.js";
 import { hash32 } from "../../../www/playground/search/shuffle.js";
 import { layoutOf } from "../../../www/views/diagram/layout.js";
 import { lineOfStep, stepsOf } from "../../../www/views/player/story/story.js";
+import { drawnMessages, isLookedAt } from "../../../www/views/stage/spotlight.js";
 import { Run, scenarios } from "../engines.js";
 import { layoutErrorsOf, movedRows } from "./layout-errors.js";
 
@@ -19,12 +20,15 @@ test.each(["www/lessons", "www/content/rules"])("every step in %s is drawn in it
     const info = run.info();
     for (const [n, { line }] of stepsOf(info).entries()) {
       run.seekLine(lineOfStep(info.story, line));
-      const { position, looks } = run.frame();
+      const frame = run.frame();
+      const { position } = frame;
       const history = run.diagramEvents(position, 400, "");
       const layouts = WIDTHS.map((width) => layoutOf(history, info, width));
 
       const drawn = layouts[0].arrows.map(({ message }) => message.id);
-      const missing = looks.filter(({ kind, id }) => kind === "message" && !drawn.includes(id));
+      const missing = drawnMessages(frame).filter(
+        (message) => isLookedAt(message, frame) && !drawn.includes(message.id),
+      );
       const found = [
         ...layouts.flatMap(layoutErrorsOf),
         ...missing.map(({ id }) => `message ${id} is missing`),
