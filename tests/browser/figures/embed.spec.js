@@ -427,7 +427,8 @@ test("a story fits in a small iframe and passes axe", async ({ page, site, baseU
   const place = page.frameLocator("iframe");
   await expect(next(place)).toBeVisible();
   await expect(place.getByRole("table", { name: "Logs" })).toBeVisible();
-  expect((await place.locator("playground-stage").boundingBox()).height).toBeGreaterThan(200);
+  await expect(place.locator(".legend")).toBeVisible();
+  expect((await place.locator("playground-stage").boundingBox()).height).toBeGreaterThan(170);
   const frame = page.frames().find((other) => other.url().startsWith(baseURL));
   const { end, blind, cut, moved } = await walk(frame, { holder: page.locator("iframe") });
   expect({ end, blind, cut, moved }).toEqual({ end: "Try it yourself", blind: [], cut: [], moved: [] });

@@ -22,11 +22,6 @@ export const pairStyles = css`
     padding: 4px 16px;
     border-top: 1px solid var(--line);
   }
-  @container (width < 680px) {
-    .panes > playground-shared-legend {
-      --lines: 3;
-    }
-  }
   .heading[data-failure],
   .heading.earlier[data-failure] ~ .earlier,
   .heading.live[data-failure] ~ .live {

@@ -73,6 +73,16 @@ export function labelWidth({ text }, size) {
 }
 
 /**
+ * Returns the width that the widest label in some frames needs, or 0 for a grid that doesn't draw groups.
+ * @param {Frame[]} frames
+ * @param {Pick<import("./model.js").Input, "info" | "size" | "showsGroups">} grid
+ */
+export function labelsWidth(frames, { info, size, showsGroups }) {
+  const bands = showsGroups ? frames.flatMap((frame) => bandsOf(frame, info)) : [];
+  return Math.max(0, ...bands.map((band) => labelWidth(band, size)));
+}
+
+/**
  * Puts each band's label in the space after the numbered columns, or else in the empty end of one of its rows.
  * @param {Band[]} bands
  * @param {Pick<import("./model.js").Grid, "rows" | "columns" | "sideWidth" | "values">} grid

@@ -105,7 +105,7 @@ export function mergedLegend(legends) {
   const keyOf = ({ state, sample, words }) => state ?? (sample === "tag" ? words : sample?.split(" ")[0]);
 
   const merged = [...new Set(all.map(keyOf))].map((key) => {
-    // The fullest sample is the one with a text, or else in gold.
+    // The fullest sample is the one that contains text, or else the gold one.
     const same = all.filter((item) => keyOf(item) === key);
     const fullest = same.find(({ text }) => text) ?? same.find(({ sample }) => !sample?.includes("neutral"));
     const wordings = [...new Set(same.map(({ words }) => words))];

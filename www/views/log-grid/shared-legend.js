@@ -9,7 +9,7 @@ import { mergedLegend } from "./legend-items.js";
 const styles = css`
   :host {
     display: block;
-    height: calc(var(--lines, 2) * (1.2 * var(--s1) + 3px));
+    height: calc(2 * (1.2 * var(--s1) + 3px));
     ${scrolling}
   }
 `;
