@@ -5,6 +5,7 @@ import { renderAnnouncement } from "../../ui/announcement.js";
 import { addStyles, css, html, nothing } from "../../ui/element.js";
 import { announcementOf } from "../../views/player/story/announcement.js";
 import { Sandbox } from "../sandbox/sandbox.js";
+import { TALL_STACK } from "../sandbox/size.js";
 import { figureBar, figureContent } from "./controls.js";
 
 /** @import { Figure } from "./figure.js" */
@@ -27,6 +28,18 @@ const frameStyles = css`
     padding: 0 12px;
   }
   /* A figure may be higher than the window, so its controls come right after the cluster. */
+  /* A panel that scrolled would take the swipes that are meant for the page, so the logs have to fit it. */
+  @container (height < ${TALL_STACK}px) {
+    .frame .sandbox[data-size="stack"][data-tab="logs"] {
+      & playground-log-grid {
+        --max-footer: 30px;
+        max-height: calc(100% - 8px);
+      }
+      & playground-feed {
+        display: none;
+      }
+    }
+  }
   .frame .sandbox[data-size="stack"] {
     grid-template:
       "head" var(--head)
