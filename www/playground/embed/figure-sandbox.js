@@ -31,7 +31,7 @@ const frameStyles = css`
   /* A panel that scrolled would take the swipes that are meant for the page, so the logs have to fit it. */
   @container (height < ${TALL_STACK}px) {
     .frame .sandbox[data-size="stack"][data-tab="logs"] {
-      & playground-log-grid {
+      & .tabs playground-log-grid {
         --max-footer: 30px;
         max-height: calc(100% - 8px);
       }
