@@ -89,7 +89,7 @@ pub(super) fn causes(narrator: Narrator<'_>, event: &KeyEvent) -> CausesView {
         matches!(event.what, Happening::Acted(_) | Happening::Configured(_) | Happening::Departed { .. });
     if why.causes.is_empty() && !is_given {
         let (text, _) = caption::sentence(narrator.session, event.moment.position - 1);
-        why.add(event.moment, say("{0}", &[&text]));
+        why.add(event.moment, say!("{text}", text));
     }
 
     let Why { causes, rule, note, remedy, .. } = why;
@@ -234,12 +234,12 @@ impl<'a> Why<'a> {
         let [from, to] = [row.from, row.to].map(|lane| lane_name(narrator.session, lane));
 
         let template = if row.term == Term::default() {
-            "{0} received {1} from {2}."
+            "{to} received {kind} from {from}."
         } else {
-            "{0} received {1} from {2}, in {3}."
+            "{to} received {kind} from {from}, in {term}."
         };
         let kind = row.kind().name(narrator.spec);
-        self.add(self.event.moment, say(template, &[&to, &kind, &from, &narrator.term(row.term)]));
+        self.add(self.event.moment, say!(template, to, kind, from, term = narrator.term(row.term)));
     }
 
     /// Adds the protocol's own sentence for the most important rule that had this verdict in the event.
@@ -268,7 +268,7 @@ impl<'a> Why<'a> {
     /// Adds the protocol's own sentence for a firing in an event of the trace.
     fn add_firing(&mut self, event: u32, (node, firing): (NodeId, Firing)) {
         let sentence = with_full_stop(firing.sentence(node));
-        self.add(self.after(event), say("{0}", &[&sentence]));
+        self.add(self.after(event), say!("{sentence}", sentence));
     }
 
     /// Returns the moment just after an event of the trace.
@@ -289,17 +289,17 @@ impl<'a> Why<'a> {
 
     fn caught_up(&mut self, node: NodeId, behind: Behind) {
         let template = if behind.restarted {
-            "{0} restarted with only what was on its disk."
+            "{node} restarted with only what was on its disk."
         } else {
-            "{0} could reach a {1} again."
+            "{node} could reach a {quorum} again."
         };
         if let Some(returned) = behind.returned {
-            self.add(returned, say(template, &[&node, &self.narrator.quorum()]));
+            self.add(returned, say!(template, node, quorum = self.narrator.quorum()));
         }
 
         match behind.snapshot {
             Some((sender, moment)) => {
-                self.add(moment, say("{0} installed {1}'s snapshot.", &[&node, &sender]))
+                self.add(moment, say!("{node} installed {sender}'s snapshot.", node, sender))
             }
             None => self.arrival(),
         }
@@ -308,14 +308,29 @@ impl<'a> Why<'a> {
     fn recovered(&mut self, node: NodeId, entry: &Entry, found_on: NodeSet) {
         let index = self.narrator.index(entry.index);
         if found_on.is_empty() {
-            let template = "The promises to {0} reported nothing in {1}, but a later slot is in use.";
-            return self.add(self.event.moment, say(template, &[&node, &index]));
+            return self.add(
+                self.event.moment,
+                say!(
+                    "The promises to {node} reported nothing in {index}, but a later slot is in use.",
+                    node,
+                    index
+                ),
+            );
         }
 
         let chip = self.narrator.chip(entry);
-        self.add(entry.created, say("{0} accepted {1} first.", &[&entry.author, &chip]));
-        let template = "{0} had accepted it, and {1} proposed it again in case it was already chosen.";
-        self.add(self.event.moment, say(template, &[&names(found_on), &node]));
+        self.add(
+            entry.created,
+            say!("{author} accepted {entry} first.", author = entry.author, entry = chip),
+        );
+        self.add(
+            self.event.moment,
+            say!(
+                "{holders} had accepted it, and {node} proposed it again in case it was already chosen.",
+                holders = names(found_on),
+                node
+            ),
+        );
     }
 
     /// Explains why a server can't get a quorum.
@@ -323,20 +338,20 @@ impl<'a> Why<'a> {
         let Reach { count, unheard } = reach;
         let others = count.voters().without(node);
         let template = match (others.is_empty(), unheard.is_empty()) {
-            (true, true) => "{0} can't reach any other member{2}.",
-            (false, true) => "{0} can only reach {1}{2}.",
-            (true, false) => "{0} doesn't hear back from any other member{2}.",
-            (false, false) => "{0} only hears back from {1}{2}.",
+            (true, true) => "{node} can't reach any other member{needs}.",
+            (false, true) => "{node} can only reach {others}{needs}.",
+            (true, false) => "{node} doesn't hear back from any other member{needs}.",
+            (false, false) => "{node} only hears back from {others}{needs}.",
         };
         let is_joint = count.members.is_joint();
         let needed =
             if is_joint { format!("a majority of each group but only has {count}") } else { count.needed() };
         let needs = in_general(self.narrator.session, format!(", and it needs {needed}")).unwrap_or_default();
-        self.add(self.event.moment, say(template, &[&node, &names(others), &needs]));
+        self.add(self.event.moment, say!(template, node, others = names(others), needs));
 
         if is_joint {
             let [old, new] = [count.members.old_voters, count.members.voters].map(NodeSet::listed);
-            self.add(self.event.moment, say("The members are changing from {0} to {1}.", &[&old, &new]));
+            self.add(self.event.moment, say!("The members are changing from {old} to {new}.", old, new));
         }
 
         self.faults(NodeSet::of([node]), count.members.counted().difference(count.servers));
@@ -349,7 +364,7 @@ impl<'a> Why<'a> {
             let moment = witness.event.map(|(event, at)| RunPosition { position: event + 1, at });
             self.add(
                 moment.unwrap_or(self.event.moment),
-                say("{0}", &[&with_full_stop(witness.text.clone())]),
+                say!("{evidence}", evidence = with_full_stop(witness.text.clone())),
             );
         }
 

@@ -18,11 +18,11 @@ impl<'a> Narrator<'a> {
         let Some((at, event, Fate::Lost(loss))) = end else { return None };
 
         let template = match loss {
-            Loss::Cut | Loss::Closed => "The request was lost, because the link to {0} was cut.",
-            Loss::Down => "The request was lost, because {0} was down.",
-            Loss::Dropped | Loss::Chance => "The request was lost on its way to {0}.",
+            Loss::Cut | Loss::Closed => "The request was lost, because the link to {server} was cut.",
+            Loss::Down => "The request was lost, because {server} was down.",
+            Loss::Dropped | Loss::Chance => "The request was lost on its way to {server}.",
         };
-        Some((RunPosition { position: event + 1, at }, say(template, &[&server])))
+        Some((RunPosition { position: event + 1, at }, say!(template, server)))
     }
 
     /// Returns the last message that a server has sent to a client since a moment.

@@ -28,7 +28,7 @@ impl<'a> Why<'a> {
         else {
             return self.earlier(&|what| matches!(what, Happening::Acted(UserAction::Fire(..))));
         };
-        self.add(self.event.moment, say("{0}'s {1} expired.", &[&node, &timer_name(spec, timer)]));
+        self.add(self.event.moment, say!("{node}'s {timer} expired.", node, timer = timer_name(spec, timer)));
 
         if !spec.has_leader {
             return self.add_found(self.campaigns(node).next().map(|(event, _)| event));
@@ -41,24 +41,28 @@ impl<'a> Why<'a> {
 
         match (restart, heard) {
             (Some(event), _) => {
-                self.add(event.moment, say("{0} hasn't heard from a leader since then.", &[&node]));
+                self.add(event.moment, say!("{node} hasn't heard from a leader since then.", node));
                 self.add_event(event);
             }
             (None, Some((moment, row))) if self.was_outdated(row, moment) => {
-                let template = "{0} rejected {1} as its leader, because it was already past {2}.";
                 self.add(
                     moment,
-                    say(template, &[&node, &NodeId(row.from + 1), &self.narrator.term(row.term)]),
+                    say!(
+                        "{node} rejected {leader} as its leader, because it was already past {term}.",
+                        node,
+                        leader = NodeId(row.from + 1),
+                        term = self.narrator.term(row.term)
+                    ),
                 );
             }
             (None, Some((moment, row))) => {
                 let leader = NodeId(row.from + 1);
-                self.add(moment, say("{0} last heard from a leader, {1}.", &[&node, &leader]));
+                self.add(moment, say!("{node} last heard from a leader, {leader}.", node, leader));
                 self.leader_faults(node, leader);
             }
             (None, None) => {
                 let start = RunPosition { position: 1, ..RunPosition::default() };
-                self.add(start, say("{0} hasn't heard from a leader since the cluster started.", &[&node]));
+                self.add(start, say!("{node} hasn't heard from a leader since the cluster started.", node));
             }
         }
     }
@@ -85,8 +89,15 @@ impl<'a> Why<'a> {
 
     /// Explains why the servers agreed on a leader, with the comparisons that decided their votes.
     fn won_the_vote(&mut self, node: NodeId, votes: Count) {
-        let template = "{0} counted the votes of {1}, and {2} is a majority.";
-        self.add(self.event.moment, say(template, &[&node, &votes.voters().listed(), &votes]));
+        self.add(
+            self.event.moment,
+            say!(
+                "{node} counted the votes of {voters}, and {votes} is a majority.",
+                node,
+                voters = votes.voters().listed(),
+                votes
+            ),
+        );
 
         let is_own_election = |event: &&KeyEvent| matches!(event.what, Happening::Campaigned { node: other, .. } if other == node);
         let start = self.history().find(is_own_election).map_or(0, |event| event.moment.position);
@@ -133,14 +144,14 @@ impl<'a> Why<'a> {
 
             let others = count.voters().without(*candidate);
             let template = if others.is_empty() {
-                "{0} started an election, but no other server voted for it."
+                "{candidate} started an election, but no other server voted for it."
             } else {
-                "{0} started an election and got {1}, from itself and from {2}."
+                "{candidate} started an election and got {support}, from itself and from {others}."
             };
             let support = count.support(self.narrator.spec.support);
             self.add(
                 started.unwrap_or(self.event).moment,
-                say(template, &[candidate, &support, &names(others)]),
+                say!(template, candidate, support, others = names(others)),
             );
         }
 
@@ -155,18 +166,27 @@ impl<'a> Why<'a> {
             self.usual_rule();
         } else {
             let template = match votes.voters() {
-                voters if voters.is_empty() => "{0} counted {2}, which isn't a {3}.",
-                _ if !votes.is_quorum() => "{0} only counted {1}, and {2} isn't a {3}.",
+                voters if voters.is_empty() => "{node} counted {votes}, which isn't a {quorum}.",
+                _ if !votes.is_quorum() => "{node} only counted {voters}, and {votes} isn't a {quorum}.",
                 _ if votes.members.is_joint() => {
-                    "{0} counted the {4}s of {1}. That's {2}, a majority of each."
+                    "{node} counted the {vote_noun}s of {voters}. That's {votes}, a majority of each."
                 }
-                voters if voters == NodeSet::of([node]) => "{0} counted its own {4}, and {2} is a {3}.",
-                _ => "{0} counted the {4}s of {1}, and {2} is a {3}.",
+                voters if voters == NodeSet::of([node]) => {
+                    "{node} counted its own {vote_noun}, and {votes} is a {quorum}."
+                }
+                _ => "{node} counted the {vote_noun}s of {voters}, and {votes} is a {quorum}.",
             };
             let voters = votes.voters().listed();
             self.add(
                 self.event.moment,
-                say(template, &[&node, &voters, &votes, &narrator.quorum(), &narrator.spec.support]),
+                say!(
+                    template,
+                    node,
+                    voters,
+                    votes,
+                    quorum = narrator.quorum(),
+                    vote_noun = narrator.spec.support
+                ),
             );
         }
 
@@ -202,8 +222,10 @@ impl<'a> Why<'a> {
             _ => None,
         });
         if let Some((removal, _)) = changes.take_while(|(_, members)| !members.all().has(outsider)).last() {
-            let template = "{0} is no longer a member, but it never learned of its removal.";
-            self.add(removal.moment, say(template, &[&outsider]));
+            self.add(
+                removal.moment,
+                say!("{outsider} is no longer a member, but it never learned of its removal.", outsider),
+            );
         }
         self.add_found(self.campaign_in(outsider, term));
         self.arrival();

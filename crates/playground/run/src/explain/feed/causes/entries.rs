@@ -1,7 +1,7 @@
 //! The causes of committed and discarded entries.
 
 use super::Why;
-use crate::explain::feed::sentence::{Sentence, Value, append, say};
+use crate::explain::feed::sentence::{Sentence, append, say};
 use crate::explain::why::at;
 use crate::play::cluster::Server;
 use crate::play::journal::{CommitStatus, Count, Discard, Entry, Happening, Style};
@@ -11,13 +11,16 @@ impl<'a> Why<'a> {
     pub(super) fn created(&mut self, entry: &Entry) {
         let narrator = self.narrator;
         let template = if narrator.spec.slots {
-            "{0} accepted {1} for {2}."
+            "{author} accepted {entry} for {index}."
         } else {
-            "{0} appended {1} at {2}, in {3}."
+            "{author} appended {entry} at {index}, in {term}."
         };
         let index = narrator.index(entry.index);
         let term = narrator.term(entry.term);
-        self.add(entry.created, say(template, &[&entry.author, &narrator.chip(entry), &index, &term]));
+        self.add(
+            entry.created,
+            say!(template, author = entry.author, entry = narrator.chip(entry), index, term),
+        );
     }
 
     pub(super) fn commit(
@@ -32,24 +35,29 @@ impl<'a> Why<'a> {
         let missing = quorum.voters().difference(on_disk);
 
         let template = match narrator.spec.slots {
-            _ if quorum.voters().is_empty() => "{0} counted {2}, which isn't a {3}.",
-            true if quorum.is_quorum() => "{1} had accepted it, and {2} is a {3}.",
-            true => "Only {1} had accepted it, and {2} isn't a {3}.",
-            false if !missing.is_empty() => "{0} counted {1}, but {4} didn't have it on disk.",
-            false if !quorum.is_quorum() => "{0} only counted {1}, and {2} isn't a {3}.",
+            _ if quorum.voters().is_empty() => "{node} counted {count}, which isn't a {quorum}.",
+            true if quorum.is_quorum() => "{holders} had accepted it, and {count} is a {quorum}.",
+            true => "Only {holders} had accepted it, and {count} isn't a {quorum}.",
+            false if !missing.is_empty() => "{node} counted {holders}, but {missing} didn't have it on disk.",
+            false if !quorum.is_quorum() => "{node} only counted {holders}, and {count} isn't a {quorum}.",
             false if is_inherited => {
                 self.rule = narrator.spec.rule_about(Topic::EarlierTerm);
-                "{0} counted the copies of a later term's entry on {1}, which commits this one too."
+                "{node} counted the copies of a later term's entry on {holders}, which commits this one too."
             }
             false if quorum.members.is_joint() => {
-                "{0} counted the copies on {1}. That's {2}, a majority of each."
+                "{node} counted the copies on {holders}. That's {count}, a majority of each."
             }
-            false => "{0} counted the copies on {1}, and {2} is a {3}.",
+            false => "{node} counted the copies on {holders}, and {count} is a {quorum}.",
         };
 
-        let values: [&dyn Value; 5] =
-            [&node, &quorum.voters().listed(), &quorum, &narrator.quorum(), &missing.listed()];
-        let mut sentence = say(template, &values);
+        let mut sentence = say!(
+            template,
+            node,
+            holders = quorum.voters().listed(),
+            count = quorum,
+            quorum = narrator.quorum(),
+            missing = missing.listed()
+        );
         if narrator.style == Style::Votes && !is_inherited && quorum.is_quorum() && missing.is_empty() {
             self.term_condition(node, entry).into_iter().for_each(|part| append(&mut sentence, part));
         }
@@ -78,11 +86,11 @@ impl<'a> Why<'a> {
             self.rule = narrator.spec.rule_about(Topic::EarlierTerm).or(self.rule);
         }
         let template = if entry.term == own_term {
-            " It's also from {0}'s current term, {2}."
+            " It's also from {leader}'s current term, {own_term}."
         } else {
-            " It's from {1}, not from {0}'s current term, {2}."
+            " It's from {term}, not from {leader}'s current term, {own_term}."
         };
-        say(template, &[&leader, &narrator.term(entry.term), &own_term.to_string()])
+        say!(template, leader, term = narrator.term(entry.term), own_term = own_term.to_string())
     }
 
     pub(super) fn discard(&mut self, discard: &Discard) {
@@ -91,14 +99,17 @@ impl<'a> Why<'a> {
         let status = narrator.commit_status(entry);
 
         let template = match (narrator.spec.slots, spread.is_quorum() || status == CommitStatus::Committed) {
-            (true, true) => "{0} accepted {1} for {2} in {3}.",
-            (true, false) => "{0} accepted {1} for {2} in {3}, but it only reached {4}.",
-            (false, true) => "{0} stored {1} at {2}, from {3}.",
-            (false, false) => "{0} stored {1} at {2}, from {3}, but it only reached {4}.",
+            (true, true) => "{node} accepted {entry} for {index} in {term}.",
+            (true, false) => "{node} accepted {entry} for {index} in {term}, but it only reached {spread}.",
+            (false, true) => "{node} stored {entry} at {index}, from {term}.",
+            (false, false) => "{node} stored {entry} at {index}, from {term}, but it only reached {spread}.",
         };
         let index = narrator.index(entry.index);
         let term = narrator.term(entry.term);
-        self.add(entry.stored, say(template, &[node, &narrator.chip(entry), &index, &term, &spread.share()]));
+        self.add(
+            entry.stored,
+            say!(template, node, entry = narrator.chip(entry), index, term, spread = spread.share()),
+        );
 
         match (self.rule_behind_discard(*node), &discard.replacement) {
             (Some((event, fired @ (_, firing))), _) => {
@@ -141,11 +152,11 @@ impl<'a> Why<'a> {
     fn replaced(&mut self, old: &Entry, new: &Entry) {
         let narrator = self.narrator;
         let template = if new.term > old.term {
-            "The replacement, {0}, is from {1}, which is higher than {2}."
+            "The replacement, {entry}, is from {new_term}, which is higher than {old_term}."
         } else {
-            "The replacement, {0}, is from {1}."
+            "The replacement, {entry}, is from {new_term}."
         };
         let [new_term, old_term] = [new.term, old.term].map(|term| narrator.term(term));
-        self.add(self.event.moment, say(template, &[&narrator.chip(new), &new_term, &old_term]));
+        self.add(self.event.moment, say!(template, entry = narrator.chip(new), new_term, old_term));
     }
 }

@@ -1,6 +1,7 @@
 //! The headline for single-decree Paxos, which has no leader and only one value to choose.
 
 use super::Draft;
+use crate::explain::feed::sentence::say;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{Count, Entry, Happening, KeyEvent};
 use protocol::{NodeSet, RoleKind};
@@ -30,33 +31,34 @@ impl Draft<'_> {
         } else if narrator.journal.is_stalled {
             self.stall();
         } else if let Some(leader) = leaders.first() {
-            self.title(HeadlineKind::Request, "{0} is proposing a value.", &[&leader.id]);
+            self.title(HeadlineKind::Request, say!("{leader} is proposing a value.", leader = leader.id));
             let term = narrator.term(leader.term());
-            self.detail_in_general(
-                "It's chosen once {0} accept it in {1}.",
-                &[&leader.reached().needed(), &term],
-            );
+            self.detail_in_general(say!(
+                "It's chosen once {needed} accept it in {term}.",
+                needed = leader.reached().needed(),
+                term
+            ));
             if let Some(event) = self.newest(|what| matches!(what, Happening::Recovered { .. })) {
                 self.report(event, false);
             }
         } else if let Some(candidate) = self.candidate() {
             self.campaign(candidate);
         } else if self.stranded_write() || self.unanswered_request() {
-            self.detail("Nothing has been chosen yet.", &[]);
+            self.detail(say!("Nothing has been chosen yet."));
         } else if self.fault_or_repair(None) {
-            self.state("Nothing has been chosen yet.", &[]);
+            self.state(say!("Nothing has been chosen yet."));
             self.add_absent(None);
         } else if let Some(server) = preparing.first() {
             self.cut_off(HeadlineKind::Election, NodeSet::of([server.id]));
             self.add_reach(server);
         } else if !self.request() {
-            self.title(HeadlineKind::Steady, "Nothing has been chosen yet.", &[]);
+            self.title(HeadlineKind::Steady, say!("Nothing has been chosen yet."));
             let template = if is_safe {
                 "The cluster has to choose exactly one value and never change it."
             } else {
                 "The quorums don't have to overlap, so two values could be chosen."
             };
-            self.detail_in_general(template, &[]);
+            self.detail_in_general(say!(template));
             if is_safe && self.is_untouched() {
                 self.hint = "Submit a value to any server. The cluster has to choose exactly one and never change it.";
             }
@@ -73,15 +75,19 @@ impl Draft<'_> {
 
     fn choice(&mut self, entry: &Entry, quorum: &Count, is_safe: bool) {
         if self.committed(HeadlineKind::Request, entry, None) {
-            self.add_quorum("{0} {1} enough to choose it in {2}.", *quorum, self.narrator.term(entry.term));
+            self.add_quorum(
+                "{count} {were} enough to choose it in {subject}.",
+                *quorum,
+                self.narrator.term(entry.term),
+            );
         }
 
         if !self.disks_with(entry).is_quorum() {
             self.add_disks_with(entry);
         } else if is_safe {
-            self.detail_in_general("No other value may be chosen.", &[]);
+            self.detail_in_general(say!("No other value may be chosen."));
         } else {
-            self.state("The quorums are too small to rule out a second value.", &[]);
+            self.state(say!("The quorums are too small to rule out a second value."));
         }
         if let Some(event) = self.newest(is_answer) {
             self.report(event, true);
@@ -97,8 +103,8 @@ impl Draft<'_> {
         let answer = self.newest(is_answer);
         if self.stranded_write() || answer.is_none() && self.fault_or_repair(None) {
             if self.disks_with(chosen).is_quorum() {
-                self.state("{0} is still chosen.", &[&chip_beside(self.submitted_write())]);
-                self.detail_in_general("No other value may be chosen.", &[]);
+                self.state(say!("{chosen} is still chosen.", chosen = chip_beside(self.submitted_write())));
+                self.detail_in_general(say!("No other value may be chosen."));
             } else {
                 self.add_disks_with(chosen);
             }
@@ -116,8 +122,15 @@ impl Draft<'_> {
         };
 
         let write = narrator.chip_beside(command, EntryState::Uncommitted, chosen.write());
-        let template = "{0} {1}. {2} is already chosen.";
-        self.title(HeadlineKind::Request, template, &[&write, &fate, &chip_beside(Some(command))]);
+        self.title(
+            HeadlineKind::Request,
+            say!(
+                "{write} {fate}. {chosen} is already chosen.",
+                write,
+                fate,
+                chosen = chip_beside(Some(command))
+            ),
+        );
 
         match outcome {
             Outcome::Unknown => self.add_missing_answer(event),

@@ -2,7 +2,7 @@
 
 use super::Draft;
 use crate::explain::feed::rows::names;
-use crate::explain::feed::sentence::Phrase;
+use crate::explain::feed::sentence::{Phrase, say};
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{CommitStatus, Discard, Entry, Happening, KeyEvent};
 use protocol::{Command, NodeSet, RoleKind};
@@ -43,9 +43,9 @@ impl<'a> Draft<'a> {
         let step_down = self.step_down_of(entry);
         let remaining = narrator.holders(entry);
         let template = match step_down {
-            _ if !remaining.is_empty() => "A copy of {1} was discarded.",
-            Some(_) => "{0} stepped down. Its {2} was discarded.",
-            None => "{0}'s {1} was discarded.",
+            _ if !remaining.is_empty() => "A copy of {entry} was discarded.",
+            Some(_) => "{author} stepped down. Its {noun} was discarded.",
+            None => "{author}'s {entry} was discarded.",
         };
         if remaining.is_empty() {
             self.reported.extend(step_down.map(|event| event.id));
@@ -54,7 +54,7 @@ impl<'a> Draft<'a> {
         let noun = if entry.write().is_some() { "write" } else { "entry" };
         let chip = narrator.chip_as(&entry.content, EntryState::Discarded);
         let copy = if remaining.is_empty() { &chip } else { &narrator.chip(entry) };
-        self.title(HeadlineKind::Truncated, template, &[&entry.author, copy, &noun]);
+        self.title(HeadlineKind::Truncated, say!(template, author = entry.author, entry = *copy, noun));
 
         let droppers = self.news.iter().filter_map(|event| match &event.what {
             Happening::Discarded(other) if other.entry.is_same(entry, narrator.spec.slots) => {
@@ -63,26 +63,24 @@ impl<'a> Draft<'a> {
             _ => None,
         });
         let template = match (status, narrator.spec.slots) {
-            (CommitStatus::Committed, _) => "{0} dropped {1}, which is {3}.",
+            (CommitStatus::Committed, _) => "{droppers} dropped {entry}, which is {decided}.",
             (_, true) if !spread.is_quorum() => {
-                "{0} replaced {1}, which reached only {4} and was never chosen."
+                "{droppers} replaced {entry}, which reached only {spread} and was never chosen."
             }
             (_, false) if !spread.is_quorum() => {
-                "{0} truncated {1}, which reached only {4} and was never committed."
+                "{droppers} truncated {entry}, which reached only {spread} and was never committed."
             }
-            (_, true) => "{0} replaced {1}, which was never chosen for {2}.",
-            (_, false) => "{0} truncated {1}, which was never committed.",
+            (_, true) => "{droppers} replaced {entry}, which was never chosen for {index}.",
+            (_, false) => "{droppers} truncated {entry}, which was never committed.",
         };
-        self.state(
+        self.state(say!(
             template,
-            &[
-                &names(NodeSet::of(droppers)),
-                &chip,
-                &narrator.index(entry.index),
-                &narrator.decided(),
-                spread,
-            ],
-        );
+            droppers = names(NodeSet::of(droppers)),
+            entry = chip,
+            index = narrator.index(entry.index),
+            decided = narrator.decided(),
+            spread
+        ));
 
         self.add_holders(entry);
         entry.write().into_iter().for_each(|write| self.add_client(write));
@@ -96,14 +94,18 @@ impl<'a> Draft<'a> {
         let step_down = self.step_down_of(entry).filter(|_| is_gone && is_own);
 
         let template = match step_down {
-            Some(_) => "{0} stepped down. Its {1} writes were discarded.",
-            None if is_gone => "{1} writes were discarded.",
-            None => "{1} writes are being discarded.",
+            Some(_) => "{author} stepped down. Its {count} writes were discarded.",
+            None if is_gone => "{count} writes were discarded.",
+            None => "{count} writes are being discarded.",
         };
-        self.title(HeadlineKind::Truncated, template, &[&entry.author, &lost.len()]);
+        self.title(HeadlineKind::Truncated, say!(template, author = entry.author, count = lost.len()));
         self.reported.extend(step_down.map(|event| event.id));
 
-        self.state("{0} were never {1}.", &[&self.discarded_chips(lost, None), &narrator.decided()]);
+        self.state(say!(
+            "{writes} were never {decided}.",
+            writes = self.discarded_chips(lost, None),
+            decided = narrator.decided()
+        ));
         entry.write().into_iter().for_each(|write| self.add_client(write));
     }
 
@@ -123,7 +125,7 @@ impl<'a> Draft<'a> {
         let remaining = self.narrator.holders(entry);
         if !remaining.is_empty() {
             let has = if remaining.len() == 1 { "has" } else { "have" };
-            self.detail("{0} still {1} it.", &[&names(remaining), &has]);
+            self.detail(say!("{holders} still {has} it.", holders = names(remaining), has));
         }
     }
 }

@@ -32,7 +32,10 @@ impl Draft<'_> {
         let latest =
             writes.find(|write| write.op().key() == first.write.op().key() && self.has_taken_effect(write));
         if latest.is_some_and(|latest| latest.op() != first.write.op()) {
-            return say("{0} was replaced by a later write, not lost.", &[&self.narrator.chip(first.entry)]);
+            return say!(
+                "{write} was replaced by a later write, not lost.",
+                write = self.narrator.chip(first.entry)
+            );
         }
         self.disks_sentence(first.entry, None)
     }
@@ -53,11 +56,15 @@ impl Draft<'_> {
         let is_safe = disks.is_quorum() && narrator.journal.quorums.overlap(disks.of);
 
         let (template, state) = if disks.servers.is_empty() {
-            ("{0} isn't on any disk.", EntryState::Discarded)
+            ("{entry} isn't on any disk.", EntryState::Discarded)
         } else {
-            let safe = narrator.in_general("{0} is safe {1}.").filter(|_| is_safe);
-            (safe.unwrap_or("{0} is {1}."), narrator.state_of(entry))
+            let safe = narrator.in_general("{entry} is safe {on_disks}.").filter(|_| is_safe);
+            (safe.unwrap_or("{entry} is {on_disks}."), narrator.state_of(entry))
         };
-        say(template, &[&narrator.entry_beside(entry, state, rival), &disks.on_disks(narrator.runner)])
+        say!(
+            template,
+            entry = narrator.entry_beside(entry, state, rival),
+            on_disks = disks.on_disks(narrator.runner)
+        )
     }
 }

@@ -91,13 +91,17 @@ impl<'a> Draft<'a> {
         // “Stepped down” would contradict the picture of a leader that has been elected again.
         let leads_again = self.narrator.journal.server(leader).role == Some(RoleKind::Leading);
         let template = match (was_ahead, leads_again) {
-            (_, false) if sender != candidate => "{0} passed on a higher {2}, so {1} stepped down.",
-            (_, true) if sender != candidate => "{0} passed on a higher {2}, which forced an election.",
-            (true, false) => "{0} returned with a higher {2}, so {1} stepped down.",
-            (true, true) => "{0} returned with a higher {2} and forced an election.",
-            (false, false) => "{0} started a higher {2}, so {1} stepped down.",
-            (false, true) => "{0} started a higher {2} and forced an election.",
+            (_, false) if sender != candidate => {
+                "{sender} passed on a higher {term_noun}, so {leader} stepped down."
+            }
+            (_, true) if sender != candidate => {
+                "{sender} passed on a higher {term_noun}, which forced an election."
+            }
+            (true, false) => "{sender} returned with a higher {term_noun}, so {leader} stepped down.",
+            (true, true) => "{sender} returned with a higher {term_noun} and forced an election.",
+            (false, false) => "{sender} started a higher {term_noun}, so {leader} stepped down.",
+            (false, true) => "{sender} started a higher {term_noun} and forced an election.",
         };
-        say(template, &[&sender, &leader, &self.narrator.spec.term])
+        say!(template, sender, leader, term_noun = self.narrator.spec.term)
     }
 }

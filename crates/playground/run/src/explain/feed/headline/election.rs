@@ -2,6 +2,7 @@
 
 use super::Draft;
 use crate::explain::feed::rows::names;
+use crate::explain::feed::sentence::say;
 use crate::explain::feed::views::HeadlineKind;
 use crate::play::journal::{Count, Happening, ServerState, Start, Style};
 use protocol::{NodeId, NodeSet, RoleKind, Term, Topic};
@@ -19,16 +20,19 @@ impl<'a> Draft<'a> {
 
         match (campaign, self.candidate()) {
             (Some(Happening::SplitVote { term, votes }), _) if self.is_still_split(*term, votes) => {
-                self.title(HeadlineKind::Election, "The vote for {0} is split.", &[&narrator.term(*term)]);
+                self.title(
+                    HeadlineKind::Election,
+                    say!("The vote for {term} is split.", term = narrator.term(*term)),
+                );
                 let shares: Vec<String> = votes
                     .iter()
                     .map(|(node, count)| format!("{node} has {}", count.voters().len()))
                     .collect();
                 let needed = votes.first().map_or_default(|(_, count)| count.needed());
                 let template = narrator
-                    .in_general("A candidate needs {0} to vote for it, but {1}.")
-                    .unwrap_or("Of the votes so far, {1}.");
-                self.state(template, &[&needed, &crate::text::listed(&shares)]);
+                    .in_general("A candidate needs {needed} to vote for it, but {shares}.")
+                    .unwrap_or("Of the votes so far, {shares}.");
+                self.state(say!(template, needed, shares = crate::text::listed(&shares)));
                 self.add_absent(None);
             }
             _ if narrator.style == Style::Syncs => self.syncing_election(campaign),
@@ -43,14 +47,13 @@ impl<'a> Draft<'a> {
                         let state = if leader.status.is_some() { "paused" } else { "down" };
                         self.title(
                             HeadlineKind::Election,
-                            "The last leader, {0}, is {1}.",
-                            &[&leader.id, &state],
+                            say!("The last leader, {leader}, is {state}.", leader = leader.id, state),
                         );
                         self.named = NodeSet::of([leader.id]);
                     }
-                    None => self.title(HeadlineKind::Election, "There's no leader yet.", &[]),
+                    None => self.title(HeadlineKind::Election, say!("There's no leader yet.")),
                 }
-                self.detail_in_general("The servers are waiting for an election timer to expire.", &[]);
+                self.detail_in_general(say!("The servers are waiting for an election timer to expire."));
             }
         }
     }
@@ -64,11 +67,11 @@ impl<'a> Draft<'a> {
             && server.status.is_some_and(|status| status.leader == Some(*node))
         {
             let term = self.narrator.term(*term);
-            self.title(HeadlineKind::Election, "{0} is establishing {1}.", &[node, &term]);
-            self.detail_in_general("It can't take writes until a majority has its history.", &[]);
+            self.title(HeadlineKind::Election, say!("{node} is establishing {term}.", node, term));
+            self.detail_in_general(say!("It can't take writes until a majority has its history."));
         } else {
-            self.title(HeadlineKind::Election, "The servers need to elect a leader.", &[]);
-            self.detail_in_general("The leader has to have the most up-to-date log in its majority.", &[]);
+            self.title(HeadlineKind::Election, say!("The servers need to elect a leader."));
+            self.detail_in_general(say!("The leader has to have the most up-to-date log in its majority."));
         }
         self.add_absent(None);
     }
@@ -81,19 +84,23 @@ impl<'a> Draft<'a> {
         });
 
         let template = match start {
-            Some(Start::Poll) => "{0} is asking whether it could win.",
-            Some(Start::Timeout) => "{0} timed out and is asking for {1}s.",
-            _ => "{0} is asking for {1}s.",
+            Some(Start::Poll) => "{candidate} is asking whether it could win.",
+            Some(Start::Timeout) => "{candidate} timed out and is asking for {vote_noun}s.",
+            _ => "{candidate} is asking for {vote_noun}s.",
         };
         let support = narrator.spec.support;
-        self.title(HeadlineKind::Election, template, &[&candidate.id, &support]);
+        self.title(HeadlineKind::Election, say!(template, candidate = candidate.id, vote_noun = support));
 
         let template = match narrator.style {
-            _ if start == Some(Start::Poll) => "It only starts an election if {0} would vote for it.",
-            Style::Decree => "It needs {0} before it can propose a value in {1}.",
-            _ => "It needs {0} to become the leader of {1}.",
+            _ if start == Some(Start::Poll) => "It only starts an election if {needed} would vote for it.",
+            Style::Decree => "It needs {needed} before it can propose a value in {term}.",
+            _ => "It needs {needed} to become the leader of {term}.",
         };
-        self.detail_in_general(template, &[&candidate.reached().needed(), &narrator.term(candidate.term())]);
+        self.detail_in_general(say!(
+            template,
+            needed = candidate.reached().needed(),
+            term = narrator.term(candidate.term())
+        ));
 
         self.add_split_vote(candidate);
 
@@ -114,16 +121,18 @@ impl<'a> Draft<'a> {
 
     pub(super) fn add_candidate(&mut self) {
         match self.candidate() {
-            _ if self.narrator.style == Style::Syncs => self.detail("The majority needs a new leader.", &[]),
+            _ if self.narrator.style == Style::Syncs => self.detail(say!("The majority needs a new leader.")),
             Some(candidate) if self.add_split_vote(candidate) => {}
             Some(candidate) => {
                 let term = self.narrator.term(candidate.term());
-                self.detail(
-                    "{0} is asking for {1}s in {2}.",
-                    &[&candidate.id, &self.narrator.spec.support, &term],
-                );
+                self.detail(say!(
+                    "{candidate} is asking for {vote_noun}s in {term}.",
+                    candidate = candidate.id,
+                    vote_noun = self.narrator.spec.support,
+                    term
+                ));
             }
-            None => self.detail_in_general("The others are waiting for an election timer to expire.", &[]),
+            None => self.detail_in_general(say!("The others are waiting for an election timer to expire.")),
         }
     }
 
@@ -138,10 +147,11 @@ impl<'a> Draft<'a> {
         };
 
         let rivals = names(NodeSet::of(votes.iter().map(|(node, _)| *node)));
-        self.state(
-            "The vote for {0} is split between {1}.",
-            &[&self.narrator.term(candidate.term()), &rivals],
-        );
+        self.state(say!(
+            "The vote for {term} is split between {rivals}.",
+            term = self.narrator.term(candidate.term()),
+            rivals
+        ));
         true
     }
 
@@ -165,11 +175,14 @@ impl<'a> Draft<'a> {
         }
         let Some(outsider) = narrator.journal.outsiders(&narrator.runner.checker).next() else { return };
 
-        self.state("{0} never learned of its removal, so it keeps starting elections.", &[&outsider.id]);
+        self.state(say!(
+            "{outsider} never learned of its removal, so it keeps starting elections.",
+            outsider = outsider.id
+        ));
         if let Some(setting) = narrator.option_for(Topic::RemovedServer)
-            && let Some(template) = narrator.in_general("With “{0}” on, a leader would ignore it.")
+            && let Some(template) = narrator.in_general("With “{option}” on, a leader would ignore it.")
         {
-            self.state(template, &[&setting.option]);
+            self.state(say!(template, option = setting.option));
         }
     }
 }

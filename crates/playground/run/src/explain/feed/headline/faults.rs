@@ -15,27 +15,27 @@ impl Draft<'_> {
         };
 
         let (template, servers) = match *action {
-            UserAction::Crash(node) => ("{0} is down", NodeSet::of([node])),
-            UserAction::Wipe(node) => ("{0} has lost its disk", NodeSet::of([node])),
+            UserAction::Crash(node) => ("{servers} is down", NodeSet::of([node])),
+            UserAction::Wipe(node) => ("{servers} has lost its disk", NodeSet::of([node])),
             UserAction::Pause(node) | UserAction::PauseFor(node, _)
                 if !self.narrator.journal.server(node).is_running =>
             {
-                ("{0} is paused", NodeSet::of([node]))
+                ("{servers} is paused", NodeSet::of([node]))
             }
             UserAction::Partition(_) => ("The network is split", NodeSet::default()),
             _ => return false,
         };
-        let fault = Phrase(say(template, &[&servers]));
+        let fault = Phrase(say!(template, servers));
         self.named = servers;
         self.answer_action();
 
         let (kind, template) = match leader {
-            Some(_) => (kind, "{0}, but {2} still reaches a {1}."),
-            None if self.has_quorum() => (kind, "{0}, but a {1} is still connected."),
-            None => (HeadlineKind::NoQuorum, "{0}, and no server reaches a {1}."),
+            Some(_) => (kind, "{fault}, but {leader} still reaches a {quorum}."),
+            None if self.has_quorum() => (kind, "{fault}, but a {quorum} is still connected."),
+            None => (HeadlineKind::NoQuorum, "{fault}, and no server reaches a {quorum}."),
         };
         let leader = leader.map_or_default(|leader| leader.id);
-        self.title(kind, template, &[&fault, &self.narrator.quorum(), &leader]);
+        self.title(kind, say!(template, fault, quorum = self.narrator.quorum(), leader));
         true
     }
 
@@ -60,14 +60,14 @@ impl Draft<'_> {
         };
 
         let state = if narrator.journal.server(node).status.is_some() { "paused" } else { "down" };
-        self.add_if_room(say("{0} is {1}.", &[&node, &state]));
+        self.add_if_room(say!("{node} is {state}.", node, state));
 
         if let Some(event) = self.newest(is_leader_change).filter(|event| !self.reported.contains(&event.id))
             && let Happening::Elected { node, term, .. } = event.what
             && narrator.spec.has_leader
             && narrator.journal.server(node).is_running
         {
-            self.add_if_room(say("{0} now leads {1}.", &[&node, &narrator.term(term)]));
+            self.add_if_room(say!("{node} now leads {term}.", node, term = narrator.term(term)));
         }
     }
 
@@ -76,8 +76,9 @@ impl Draft<'_> {
         let Some(node) = self.returned_server() else { return false };
 
         let is_cut_off = self.lacks_quorum(self.narrator.journal.server(node));
-        let template = if is_cut_off { "{0} is back, but it can't reach a {1}." } else { "{0} is back." };
-        self.title(HeadlineKind::Steady, template, &[&node, &self.narrator.quorum()]);
+        let template =
+            if is_cut_off { "{node} is back, but it can't reach a {quorum}." } else { "{node} is back." };
+        self.title(HeadlineKind::Steady, say!(template, node, quorum = self.narrator.quorum()));
         self.answer_action();
         true
     }

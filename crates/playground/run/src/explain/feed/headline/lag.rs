@@ -2,6 +2,7 @@
 
 use super::Draft;
 use crate::explain::feed::rows::names;
+use crate::explain::feed::sentence::say;
 use crate::explain::feed::views::HeadlineKind;
 use crate::play::journal::ServerState;
 use protocol::{NodeSet, RoleKind};
@@ -12,10 +13,10 @@ impl Draft<'_> {
         let servers = self.unrepaired(leader).union(self.narrator.journal.stuck_behind(leader.id));
         let template = match servers.len() {
             0 => return false,
-            1 => "{0} isn't catching up.",
-            _ => "{0} aren't catching up.",
+            1 => "{servers} isn't catching up.",
+            _ => "{servers} aren't catching up.",
         };
-        self.title(HeadlineKind::Steady, template, &[&names(servers)]);
+        self.title(HeadlineKind::Steady, say!(template, servers = names(servers)));
         true
     }
 
@@ -26,24 +27,25 @@ impl Draft<'_> {
 
         let unrepaired = self.unrepaired(leader);
         if !unrepaired.is_empty() {
-            self.state(
-                "{0} didn't resend the entries that {1} lost, because the rule for that is switched off.",
-                &[&leader.id, &names(unrepaired)],
-            );
+            self.state(say!(
+                "{leader} didn't resend the entries that {servers} lost, because the rule for that is switched off.",
+                leader = leader.id,
+                servers = names(unrepaired)
+            ));
         }
 
         let stuck = narrator.journal.stuck_behind(leader.id).difference(unrepaired);
         let template = match stuck.len() {
             0 => return,
             1 => {
-                "{0} is connected to the leader, {1}, but it's behind and has made no progress for at least {2} s."
+                "{stuck} is connected to the leader, {leader}, but it's behind and has made no progress for at least {seconds} s."
             }
             _ => {
-                "{0} are connected to the leader, {1}, but they're behind and have made no progress for at least {2} s."
+                "{stuck} are connected to the leader, {leader}, but they're behind and have made no progress for at least {seconds} s."
             }
         };
         let seconds = (narrator.journal.patience.0 / 1_000_000).to_string();
-        self.state(template, &[&names(stuck), &leader.id, &seconds]);
+        self.state(say!(template, stuck = names(stuck), leader = leader.id, seconds));
     }
 
     /// Returns the running followers whose lost entries the leader has declined to send again.

@@ -2,6 +2,7 @@
 
 use super::network::is_cut;
 use super::{Draft, is_leader_change};
+use crate::explain::feed::sentence::say;
 use crate::explain::feed::views::HeadlineKind;
 use crate::play::journal::{Count, Entry, Happening, KeyEvent, ServerState, StepDown, Style};
 use protocol::{NodeId, NodeSet, RoleKind};
@@ -9,7 +10,7 @@ use protocol::{NodeId, NodeSet, RoleKind};
 impl Draft<'_> {
     pub(super) fn leadership(&mut self, leader: &ServerState) {
         let term = self.narrator.term(leader.term());
-        self.title(HeadlineKind::Steady, "{0} is the leader of {1}.", &[&leader.id, &term]);
+        self.title(HeadlineKind::Steady, say!("{leader} is the leader of {term}.", leader = leader.id, term));
         self.title_is_about(|what| is_election_of(leader, what));
         self.starts_with_action = true;
         if self.is_untouched() {
@@ -29,14 +30,21 @@ impl Draft<'_> {
             self.new_leader(leader, votes);
         } else if let Some(rival) = rival {
             self.add_split_vote(rival);
-            self.detail(
-                "{0} is in {1} and wants to take over.",
-                &[&rival.id, &self.narrator.term(rival.term())],
-            );
+            self.detail(say!(
+                "{rival} is in {term} and wants to take over.",
+                rival = rival.id,
+                term = self.narrator.term(rival.term())
+            ));
         } else if self.fault_or_repair(Some(leader)) {
-            self.state("{0} leads {1} and {2} {3}.", &[&leader.id, &term, &verb, &reach]);
+            self.state(say!(
+                "{leader} leads {term} and {verb} {reach}.",
+                leader = leader.id,
+                term,
+                verb,
+                reach
+            ));
         } else {
-            self.detail("{0} {1} {2}.", &[&leader.id, &verb, &reach]);
+            self.detail(say!("{leader} {verb} {reach}.", leader = leader.id, verb, reach));
         }
     }
 
@@ -50,11 +58,11 @@ impl Draft<'_> {
         if let Some(disruption) = disruption {
             self.disrupted(disruption);
             let template = if disruption.leader == leader.id {
-                "{0} stepped down, but has won {1} with {2}."
+                "{leader} stepped down, but has won {term} with {support}."
             } else {
-                "{0} has won {1} with {2}."
+                "{leader} has won {term} with {support}."
             };
-            self.state(template, &[&leader.id, &narrator.term(leader.term()), &support]);
+            self.state(say!(template, leader = leader.id, term = narrator.term(leader.term()), support));
         }
 
         let is_recovery = |event: &&&KeyEvent| match &event.what {
@@ -66,7 +74,7 @@ impl Draft<'_> {
         match narrator.style {
             _ if disruption.is_some() => {}
             Style::Syncs => self.add_synchronization(leader),
-            _ => self.detail("{0} won with {1}.", &[&leader.id, &support]),
+            _ => self.detail(say!("{leader} won with {support}.", leader = leader.id, support)),
         }
         self.add_inherited_write(leader);
     }
@@ -80,9 +88,9 @@ impl Draft<'_> {
         if let Some(Happening::SteppedDown { node, .. }) = self.newest(is_step_down).map(|event| &event.what)
             && *node != leader.id
         {
-            self.state("{0} lost its majority and stepped down.", &[node]);
+            self.state(say!("{node} lost its majority and stepped down.", node));
         }
-        self.detail_in_general("A majority has acknowledged {0}'s history.", &[&leader.id]);
+        self.detail_in_general(say!("A majority has acknowledged {leader}'s history.", leader = leader.id));
     }
 
     /// Says that a new leader has the last write that an earlier one committed.
@@ -95,7 +103,7 @@ impl Draft<'_> {
             && last.entry.term < leader.term()
             && narrator.holders(last.entry).has(leader.id)
         {
-            self.detail("{0} is still there.", &[&narrator.chip(last.entry)]);
+            self.detail(say!("{write} is still there.", write = narrator.chip(last.entry)));
         }
     }
 
@@ -113,13 +121,13 @@ impl Draft<'_> {
 
                 let whose = retried.map_or_default(|command| format!("{}'s retry of ", command.client()));
                 let template = if narrator.spec.slots {
-                    "{0} leads {1} and got {3}{2} chosen."
+                    "{leader} leads {term} and got {whose}{entry} chosen."
                 } else {
-                    "{0} leads {1} and has committed {3}{2}."
+                    "{leader} leads {term} and has committed {whose}{entry}."
                 };
-                self.state(template, &[&leader.id, &term, &narrator.chip(entry), &whose]);
+                self.state(say!(template, leader = leader.id, term, entry = narrator.chip(entry), whose));
             }
-            _ => self.state("{0} leads {1}.", &[&leader.id, &term]),
+            _ => self.state(say!("{leader} leads {term}.", leader = leader.id, term)),
         }
     }
 
@@ -166,18 +174,17 @@ impl Draft<'_> {
 
         let template = match able.len() {
             0 => narrator
-                .in_general("{0} leaders, but none can {2}.")
-                .unwrap_or("{0} leaders, but none reaches a {3}."),
+                .in_general("{count} leaders, but none can {commit}.")
+                .unwrap_or("{count} leaders, but none reaches a {quorum}."),
             1 if able.has(newest.id) => narrator
-                .in_general("{0} leaders, but only {1} can {2}.")
-                .unwrap_or("{0} leaders, but only {1} reaches a {3}."),
-            _ => "{0} servers think they're the leader.",
+                .in_general("{count} leaders, but only {newest} can {commit}.")
+                .unwrap_or("{count} leaders, but only {newest} reaches a {quorum}."),
+            _ => "{count} servers think they're the leader.",
         };
         let count = if count == 2 { "Two".to_owned() } else { count.to_string() };
         self.title(
             HeadlineKind::TwoLeaders,
-            template,
-            &[&count, &newest.id, &narrator.commit(), &narrator.quorum()],
+            say!(template, count, newest = newest.id, commit = narrator.commit(), quorum = narrator.quorum()),
         );
         self.title_is_about(|what| is_election_of(newest, what));
         self.starts_with_action = true;
@@ -194,15 +201,21 @@ impl Draft<'_> {
             .filter(|entry| entry.content.members().is_none())
             .map(|entry| (narrator.chip(entry), leader.copies(narrator.holders(entry))));
         match pending.filter(|(_, holders)| !holders.is_quorum()) {
-            Some((chip, holders)) => self.state(
-                "{0} still thinks it leads {1}, but its {2} is on only {3}.",
-                &[&leader.id, &term, &chip, &holders],
-            ),
-            None if self.lacks_quorum(leader) => self.state(
-                "{0} still thinks it leads {1}, but it {2} only {3}.",
-                &[&leader.id, &term, &leader.contact().verb(), &leader.reached().share()],
-            ),
-            None => self.state("{0} still thinks it leads {1}.", &[&leader.id, &term]),
+            Some((chip, holders)) => self.state(say!(
+                "{leader} still thinks it leads {term}, but its {entry} is on only {holders}.",
+                leader = leader.id,
+                term,
+                entry = chip,
+                holders
+            )),
+            None if self.lacks_quorum(leader) => self.state(say!(
+                "{leader} still thinks it leads {term}, but it {reaches} only {count}.",
+                leader = leader.id,
+                term,
+                reaches = leader.contact().verb(),
+                count = leader.reached().share()
+            )),
+            None => self.state(say!("{leader} still thinks it leads {term}.", leader = leader.id, term)),
         }
         last.into_iter().for_each(|entry| self.add_stuck_change(leader, entry));
     }
@@ -210,15 +223,15 @@ impl Draft<'_> {
     pub(super) fn step_down(&mut self, node: NodeId, reason: StepDown) {
         let narrator = self.narrator;
         let template = match reason {
-            StepDown::NewerTerm(..) => "{0} saw a newer {1} and stepped down.",
-            StepDown::NoQuorum => "{0} lost its majority and stepped down.",
-            StepDown::Removed => "{0} committed its own removal and stepped down.",
-            StepDown::Learned | StepDown::Other => "{0} stepped down.",
+            StepDown::NewerTerm(..) => "{node} saw a newer {term_noun} and stepped down.",
+            StepDown::NoQuorum => "{node} lost its majority and stepped down.",
+            StepDown::Removed => "{node} committed its own removal and stepped down.",
+            StepDown::Learned | StepDown::Other => "{node} stepped down.",
         };
-        self.title(HeadlineKind::SteppedDown, template, &[&node, &narrator.spec.term]);
+        self.title(HeadlineKind::SteppedDown, say!(template, node, term_noun = narrator.spec.term));
 
         if let StepDown::NewerTerm(term, from) = reason {
-            self.state("It learned of {0} from {1}.", &[&narrator.term(term), &from]);
+            self.state(say!("It learned of {term} from {from}.", term = narrator.term(term), from));
         }
     }
 }

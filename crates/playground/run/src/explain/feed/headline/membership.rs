@@ -22,11 +22,11 @@ impl Draft<'_> {
 
         // A joining server is first committed as a learner, which doesn't complete the change.
         let sentence = match change {
-            MemberChange::Add(node) if members.voters.has(node) => say("{0} is now a voter.", &[&node]),
-            MemberChange::Learn(node) if members.learners.has(node) => say("{0} is now a learner.", &[&node]),
-            MemberChange::Remove(node) if !members.all().has(node) => say("{0} has been removed.", &[&node]),
+            MemberChange::Add(node) if members.voters.has(node) => say!("{node} is now a voter.", node),
+            MemberChange::Learn(node) if members.learners.has(node) => say!("{node} is now a learner.", node),
+            MemberChange::Remove(node) if !members.all().has(node) => say!("{node} has been removed.", node),
             MemberChange::To(voters) if members.voters == voters => {
-                say("The voters are now {0}.", &[&voters.listed()])
+                say!("The voters are now {voters}.", voters = voters.listed())
             }
             _ => return,
         };
@@ -42,7 +42,7 @@ impl Draft<'_> {
         if !leader.copies(possible).is_quorum() {
             let change =
                 if members.voters.has(leader.id) { "the membership change" } else { "its own removal" };
-            self.detail_in_general("It can't commit {0}.", &[&change]);
+            self.detail_in_general(say!("It can't commit {change}.", change));
         }
     }
 
@@ -64,12 +64,12 @@ impl Draft<'_> {
             .iter()
             .any(|event| matches!(event.what, Happening::CaughtUp { node, .. } if node == server));
         let template = if is_addition {
-            "{0} gave up on adding {1}, which stays a learner."
+            "{leader} gave up on adding {server}, which stays a learner."
         } else {
-            "{0} gave up on handing over to {1}."
+            "{leader} gave up on handing over to {server}."
         };
         if is_news || has_returned {
-            self.state(template, &[&leader, &server]);
+            self.state(say!(template, leader, server));
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::Draft;
 use super::progress::candidate_in;
-use crate::explain::feed::sentence::Phrase;
+use crate::explain::feed::sentence::{Phrase, say};
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{Happening, KeyEvent, Retry, ServerState, Style, UserAction};
 use crate::play::partition::is_partitioned;
@@ -64,7 +64,7 @@ impl<'a> Draft<'a> {
                 Some(Happening::Acted(UserAction::Restore(..))) => "A link works again.",
                 _ => return false,
             };
-        self.title(HeadlineKind::Steady, template, &[]);
+        self.title(HeadlineKind::Steady, say!(template));
         self.answer_action();
         true
     }
@@ -132,18 +132,26 @@ impl<'a> Draft<'a> {
         match self.handling(to, write) {
             Some(Handling::Proposed) => self.no_quorum_for(HeadlineKind::Request, to, &chip),
             Some(Handling::TurnedAway) => {
-                self.title(HeadlineKind::Request, "{0} turned {1} away.", &[&to, &chip])
+                self.title(HeadlineKind::Request, say!("{to} turned {write} away.", to, write = chip))
             }
             None => return false,
         }
         self.add_reach(server);
-        self.state("{0} gave up, and doesn't know the outcome.", &[&write.client()]);
+        self.state(say!("{client} gave up, and doesn't know the outcome.", client = write.client()));
         true
     }
 
     /// Sets the title for a write that a server has proposed, but can't get to a quorum.
     pub(super) fn no_quorum_for(&mut self, kind: HeadlineKind, server: NodeId, write: &Phrase) {
-        self.title(kind, "{0} can't get a {1} for {2}.", &[&server, &self.narrator.quorum(), write]);
+        self.title(
+            kind,
+            say!(
+                "{server} can't get a {quorum} for {write}.",
+                server,
+                quorum = self.narrator.quorum(),
+                write = *write
+            ),
+        );
 
         // A proposer's ballots are for the write, but the elections of a leader that has stepped down aren't.
         let is_proposer = self.narrator.style == Style::Decree;

@@ -2,6 +2,7 @@
 
 use super::network::is_cut;
 use super::{Draft, is_leader_change, is_write};
+use crate::explain::feed::sentence::say;
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{
     CatchUp, CommitStatus, Count, Entry, Happening, KeyEvent, ServerState, UserAction,
@@ -53,14 +54,19 @@ impl<'a> Draft<'a> {
             let holders = leader.copies(narrator.holders(entry));
             self.title(
                 HeadlineKind::Request,
-                "{0} is replicating {1}.",
-                &[&leader.id, &narrator.chip(entry)],
+                say!("{leader} is replicating {entry}.", leader = leader.id, entry = narrator.chip(entry)),
             );
-            self.state("{0} is on {1}.", &[&narrator.chip(entry), &holders.share()]);
-            self.detail_in_general(
-                "{0} can {1} it once it knows that {2} have it.",
-                &[&leader.id, &narrator.commit(), &holders.needed()],
-            );
+            self.state(say!(
+                "{entry} is on {holders}.",
+                entry = narrator.chip(entry),
+                holders = holders.share()
+            ));
+            self.detail_in_general(say!(
+                "{leader} can {commit} it once it knows that {needed} have it.",
+                leader = leader.id,
+                commit = narrator.commit(),
+                needed = holders.needed()
+            ));
         } else if !self.lagging(leader)
             && !self.stranded_write()
             && !event.is_some_and(|event| self.title_from_event(leader, event))
@@ -104,9 +110,9 @@ impl<'a> Draft<'a> {
                 }
 
                 let template = if narrator.spec.slots {
-                    Some("{0} {1} enough to choose it for {2}.")
+                    Some("{count} {were} enough to choose it for {subject}.")
                 } else {
-                    narrator.in_general("{0} {1} enough to commit it at {2}.")
+                    narrator.in_general("{count} {were} enough to commit it at {subject}.")
                 };
                 if let Some(template) = template
                     .filter(|_| !is_retry && !is_inherited && quorum.servers.difference(*on_disk).is_empty())
@@ -118,11 +124,11 @@ impl<'a> Draft<'a> {
                 entry.content.command().into_iter().for_each(|command| self.add_acknowledgement(command));
             }
             Happening::CaughtUp { node, index, behind, how: CatchUp::Complete } => {
-                self.title(HeadlineKind::Steady, "{0} has caught up.", &[node]);
+                self.title(HeadlineKind::Steady, say!("{node} has caught up.", node));
                 if let Some((sender, _)) = behind.snapshot {
-                    self.state("It received {0}'s snapshot.", &[&sender]);
+                    self.state(say!("It received {sender}'s snapshot.", sender));
                 }
-                self.state("It has everything up to {0}.", &[&narrator.index(*index)]);
+                self.state(say!("It has everything up to {index}.", index = narrator.index(*index)));
                 self.add_leader(leader);
             }
             Happening::Campaigned { node, .. } | Happening::CannotWin { node, .. } => {
@@ -135,13 +141,14 @@ impl<'a> Draft<'a> {
             {
                 self.title(
                     HeadlineKind::Request,
-                    "{0} can't commit {1} yet.",
-                    &[node, &narrator.chip(entry)],
+                    say!("{node} can't commit {entry} yet.", node, entry = narrator.chip(entry)),
                 );
-                self.state(
-                    "{0} is from {1}, and {2} only counts the copies of entries from its own term.",
-                    &[&narrator.chip(entry), &narrator.term(entry.term), node],
-                );
+                self.state(say!(
+                    "{entry} is from {term}, and {node} only counts the copies of entries from its own term.",
+                    entry = narrator.chip(entry),
+                    term = narrator.term(entry.term),
+                    node
+                ));
                 self.add_leader(leader);
             }
             _ => return false,
@@ -158,36 +165,38 @@ impl<'a> Draft<'a> {
             Some(write) => narrator.chip_beside(write, narrator.state_of(entry), rival),
             None => narrator.chip(entry),
         };
-        self.title(kind, "{0} is {1}.", &[&chip, &narrator.decided()]);
+        self.title(kind, say!("{entry} is {decided}.", entry = chip, decided = narrator.decided()));
         self.title_is_about(
             |what| matches!(what, Happening::Committed { entry: other, .. } if other == entry),
         );
         true
     }
 
-    /// Adds the count that decided an entry, and the index or ballot that it was for. The template has to call the count
-    /// enough, because the headline stays on screen while the other servers get their copies.
+    /// Adds the count that decided an entry, and the index or ballot that it was for, as `{count} {were}` and
+    /// `{subject}`. The template has to call the count enough, because the headline stays on screen while the other
+    /// servers get their copies.
     pub(super) fn add_quorum(&mut self, template: &'static str, quorum: Count, subject: String) {
         let verb = if quorum.servers.len() == 1 { "was" } else { "were" };
-        self.state(template, &[&quorum.share(), &verb, &subject]);
+        self.state(say!(template, count = quorum.share(), were = verb, subject));
     }
 
     fn cannot_win(&mut self, server: &ServerState, leader: &ServerState) {
         let narrator = self.narrator;
         let template = if leader.reach.has(server.id) || !self.is_partitioned() {
-            "{0} is trying to get elected."
+            "{server} is trying to get elected."
         } else {
-            "{0} is cut off, so it's trying to get elected."
+            "{server} is cut off, so it's trying to get elected."
         };
-        self.title(HeadlineKind::Election, template, &[&server.id]);
+        self.title(HeadlineKind::Election, say!(template, server = server.id));
         self.title_is_about(|what| candidate_in(what) == Some(server.id));
         self.answer_partition();
 
-        let template =
-            narrator.in_general("It can't win, because it {0} only {1}.").unwrap_or("It {0} only {1}.");
-        self.state(template, &[&server.contact().verb(), &server.reached().share()]);
+        let template = narrator
+            .in_general("It can't win, because it {reaches} only {count}.")
+            .unwrap_or("It {reaches} only {count}.");
+        self.state(say!(template, reaches = server.contact().verb(), count = server.reached().share()));
         if server.term() > leader.term() {
-            self.state("It's already in {0}.", &[&narrator.term(server.term())]);
+            self.state(say!("It's already in {term}.", term = narrator.term(server.term())));
         }
         self.add_leader(leader);
     }
@@ -197,9 +206,13 @@ impl<'a> Draft<'a> {
         let latest = self.latest.first().map(|event| &event.what);
         let Some(Happening::Acted(UserAction::Snapshot(node, index))) = latest else { return false };
 
-        self.title(HeadlineKind::Steady, "{0} took a snapshot.", &[node]);
+        self.title(HeadlineKind::Steady, say!("{node} took a snapshot.", node));
         self.answer_action();
-        self.state("It replaces {0}'s log up to {1}.", &[node, &self.narrator.index(*index)]);
+        self.state(say!(
+            "It replaces {node}'s log up to {index}.",
+            node,
+            index = self.narrator.index(*index)
+        ));
         self.add_leader(leader);
         true
     }
@@ -215,14 +228,14 @@ impl<'a> Draft<'a> {
 
         let op = operation.command.op();
         let chip = self.narrator.chip_beside(&operation.command, EntryState::Uncommitted, None);
-        self.title(HeadlineKind::Request, "{0} has sent {1} and is waiting.", &[client, &chip]);
+        self.title(HeadlineKind::Request, say!("{client} has sent {op} and is waiting.", client, op = chip));
 
         if op.writes() {
             let quorum = self.narrator.quorum();
-            self.detail_in_general(
-                "A write only succeeds once a {0} of the servers has stored it.",
-                &[&quorum],
-            );
+            self.detail_in_general(say!(
+                "A write only succeeds once a {quorum} of the servers has stored it.",
+                quorum
+            ));
         }
         true
     }

@@ -1,7 +1,7 @@
 //! The headline for a read or a sync: what its client got, and what its server did to make sure of the answer.
 
 use super::Draft;
-use crate::explain::feed::sentence::unemphasised;
+use crate::explain::feed::sentence::{say, unemphasised};
 use crate::explain::feed::views::HeadlineKind;
 use crate::play::journal::{Happening, KeyEvent};
 use protocol::{Command, ReadCheck, RoleKind};
@@ -44,10 +44,13 @@ impl<'a> Draft<'a> {
         match answer {
             Some((_, Outcome::Done(_))) => self.title = unemphasised(self.narrator.sentence(latest)),
             Some((server, _)) if check.is_some() => {
-                self.title(kind, "{0} got no answer from {1}.", &[&read.client(), &server]);
+                self.title(
+                    kind,
+                    say!("{client} got no answer from {server}.", client = read.client(), server),
+                );
             }
             Some((_, outcome)) => self.answer(latest, read, outcome),
-            None => self.title(kind, "{0} is waiting for its answer.", &[&read.client()]),
+            None => self.title(kind, say!("{client} is waiting for its answer.", client = read.client())),
         }
         self.kind = if is_trouble { kind } else { HeadlineKind::Request };
         self.subject = check;

@@ -3,7 +3,7 @@
 //! Nothing replaces such a write until the leader has a value of its own for the slot, so the logs keep differing.
 
 use super::{Draft, is_leader_change};
-use crate::explain::feed::sentence::Phrase;
+use crate::explain::feed::sentence::{Phrase, say};
 use crate::explain::feed::views::{EntryState, HeadlineKind};
 use crate::play::journal::{CommitStatus, Entry, Happening, ServerState};
 use protocol::Command;
@@ -43,15 +43,20 @@ impl<'a> Draft<'a> {
             Some(Happening::SteppedDown { .. }) => HeadlineKind::SteppedDown,
             _ => HeadlineKind::Steady,
         };
-        self.title(kind, still_undecided(&entries), &[&self.undecided_chips(&entries, None)]);
+        self.title(kind, say!(still_undecided(&entries), writes = self.undecided_chips(&entries, None)));
 
         let leader = leaders[0];
         match entries[..] {
-            [entry] => self.state(
-                "It's on {0}, and the leader, {1}, hasn't proposed anything for {2}.",
-                &[&leader.copies(narrator.holders(entry)).share(), &leader.id, &narrator.index(entry.index)],
-            ),
-            _ => self.state("The leader, {0}, hasn't proposed anything for their slots.", &[&leader.id]),
+            [entry] => self.state(say!(
+                "It's on {holders}, and the leader, {leader}, hasn't proposed anything for {index}.",
+                holders = leader.copies(narrator.holders(entry)).share(),
+                leader = leader.id,
+                index = narrator.index(entry.index)
+            )),
+            _ => self.state(say!(
+                "The leader, {leader}, hasn't proposed anything for their slots.",
+                leader = leader.id
+            )),
         }
         true
     }
@@ -60,11 +65,11 @@ impl<'a> Draft<'a> {
     pub(super) fn add_undecided(&mut self, leaders: &[&ServerState]) {
         if let Some(entries) = self.undecided_writes(leaders) {
             let rival = self.last_write().map(|last| last.write);
-            self.state(still_undecided(&entries), &[&self.undecided_chips(&entries, rival)]);
+            self.state(say!(still_undecided(&entries), writes = self.undecided_chips(&entries, rival)));
         }
     }
 }
 
 fn still_undecided(entries: &[&Entry]) -> &'static str {
-    if entries.len() > 1 { "{0} are still undecided." } else { "{0} is still undecided." }
+    if entries.len() > 1 { "{writes} are still undecided." } else { "{writes} is still undecided." }
 }
