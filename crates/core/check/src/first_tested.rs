@@ -73,7 +73,11 @@ impl Checker {
                 bits(&[I::CommitNeverGoesBack, I::CommitOnMajority, I::CommitOnQuorum])
             }
             Fact::Committed { .. } => bits(&[I::CommitNeverGoesBack]),
-            Fact::Counted { .. } | Fact::Configured { .. } | Fact::Skipped { .. } | Fact::Read { .. } => 0,
+            Fact::Counted { .. }
+            | Fact::Configured { .. }
+            | Fact::Skipped { .. }
+            | Fact::Read { .. }
+            | Fact::Awaits { .. } => 0,
             Fact::Applied { .. } => bits(&[
                 I::StateMachineSafety,
                 I::Validity,

@@ -125,6 +125,33 @@ pub enum Fact {
         /// How far the check has got.
         check: ReadCheck,
     },
+    /// The node has accepted a request that it can't answer yet. This is only for display.
+    Awaits {
+        /// The client that sent the request.
+        client: ClientId,
+        /// The client's sequence number for the request, or 0 for a session request.
+        seq: u32,
+        /// What the answer depends on. A request can wait for several things, each with a fact of its own.
+        what: Awaited,
+    },
+}
+
+/// Something that a node needs before it can answer a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Awaited {
+    /// A quorum's acknowledgements of an entry.
+    Acknowledgements,
+    /// The choice of a value, which takes a quorum's promises and then its acceptances.
+    Choice,
+    /// A majority's confirmation that the node is still the leader.
+    Confirmation {
+        /// True if the node only has to ask because its lease has run out.
+        has_lease_expired: bool,
+    },
+    /// The commit of an entry from the node's own term.
+    OwnEntry,
+    /// The response of this leader, to which the node has passed the request.
+    Leader(NodeId),
 }
 
 /// A step towards answering a read that bypasses the log.
@@ -146,6 +173,11 @@ impl Fact {
     /// Returns the fact that a request has got as far as `check`.
     pub fn read(request: &Command, check: ReadCheck) -> Fact {
         Fact::Read { client: request.client(), seq: request.seq(), check }
+    }
+
+    /// Returns the fact that a request has to wait for something.
+    pub fn awaits(request: &Command, what: Awaited) -> Fact {
+        Fact::Awaits { client: request.client(), seq: request.seq(), what }
     }
 }
 

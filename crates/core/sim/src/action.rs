@@ -3,6 +3,7 @@
 //! A click, a scenario line, a step of a search and a step of a property test are all an [`Action`]. Anything
 //! found in one of them can therefore be replayed in all the others.
 
+use crate::resolve::numbered;
 use protocol::{ClientId, Index, MemberChange, NodeId, Op, ProtocolSpec, Span, TimerId};
 use std::fmt;
 
@@ -113,6 +114,12 @@ pub struct Filter {
 }
 
 impl Filter {
+    /// Whether this filter matches a message. Holds only store resolved endpoints, so a role matches nothing.
+    pub fn matches(&self, kind: Kind, from: Addr, to: Addr) -> bool {
+        let is_at = |place: Option<Place>, addr| place.is_none_or(|place| place == numbered(addr));
+        self.kind.is_none_or(|own| own == kind) && is_at(self.from, from) && is_at(self.to, to)
+    }
+
     /// Whether this filter matches every message that `other` does.
     pub(crate) fn covers(&self, other: &Filter) -> bool {
         (self.kind.is_none() || self.kind == other.kind)

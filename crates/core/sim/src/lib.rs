@@ -68,5 +68,8 @@ pub use flight::{Body, Fate, Flight, Loss};
 pub use held::Waiting;
 pub use machine::{Machine, Timer};
 pub use run::Sim;
-pub use trace::{ForRead, LaneRow, Mark, MarkKind, MessageRow, Quorum, Record, Scale, Series, Trace, Window};
+pub use trace::{
+    AnswerRow, DiskRow, Execution, ForRead, LaneRow, Mark, MarkKind, MessageRow, Quorum, Record, Requests,
+    Scale, Series, Trace, WaitRow, Window,
+};
 pub use watch::{Event, Watch, What};

@@ -14,7 +14,7 @@ use crate::rules::{
     OneProposalPerBallot, PromiseForThisBallot, PromisesBeforeAccept, ProposeOnce,
 };
 use crate::{narrate, with, without};
-use protocol::{Command, Fact, NodeId, Span};
+use protocol::{Awaited, Command, Fact, NodeId, Span};
 
 /// The phase that the proposer is in.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -46,6 +46,8 @@ impl Paxos {
         if self.learner.decided.is_some() {
             return self.answer(&command, fx);
         }
+
+        fx.fact(|| Fact::awaits(&command, Awaited::Choice));
         if self.waiting.contains(&command) {
             return;
         }

@@ -14,7 +14,7 @@ use crate::rules::{
 };
 use crate::state::{Raft, Role};
 use crate::{narrate, without};
-use protocol::{Answer, ClientId, Command, Content, Entry, Fact, Index, Op, Time};
+use protocol::{Answer, Awaited, ClientId, Command, Content, Entry, Fact, Index, Op, Time};
 use std::collections::VecDeque;
 
 /// A client waiting for the entry at `index` to be applied.
@@ -50,7 +50,7 @@ impl Raft {
         if fx.is_off::<RespondAfterApplying>() {
             return without::respond_after_applying(self, command, fx);
         }
-        self.wait_for(Pending { index: self.log.last_index() + 1, client, seq });
+        self.wait_for(Pending { index: self.log.last_index() + 1, client, seq }, fx);
         self.propose(Content::Command(command.clone()), fx);
     }
 
@@ -94,13 +94,15 @@ impl Raft {
         };
 
         fx.note(AlreadyInTheLog { client, seq, index });
-        self.wait_for(Pending { index, client, seq });
+        self.wait_for(Pending { index, client, seq }, fx);
         true
     }
 
     /// Adds a waiting client, keeping the queue in log order. A retry doesn't add it twice.
-    pub(crate) fn wait_for(&mut self, client: Pending) {
+    pub(crate) fn wait_for(&mut self, client: Pending, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
+        fx.fact(|| Fact::Awaits { client: client.client, seq: client.seq, what: Awaited::Acknowledgements });
+
         let position = leader.pending.partition_point(|other| other.index < client.index);
         if leader.pending.get(position) != Some(&client) {
             leader.pending.insert(position, client);

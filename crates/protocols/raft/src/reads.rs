@@ -9,7 +9,9 @@ use crate::options::lease::Lease;
 use crate::rules::{CommitBeforeReads, ConfirmLeadershipBeforeReads, HeartbeatsAfterTheRead, ReadUnderLease};
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Answer, Command, Fact, Index, NodeId, NodeSet, ReadCheck, Time, majority, reached_by};
+use protocol::{
+    Answer, Awaited, Command, Fact, Index, NodeId, NodeSet, ReadCheck, Time, majority, reached_by,
+};
 use std::collections::VecDeque;
 
 /// The `reads` option: how a leader answers reads.
@@ -112,6 +114,7 @@ impl Raft {
         let last = self.log.last_index();
         let first_own = (self.commit_index + 1..=last).find(is_own).unwrap_or(last + 1);
         if fx.obeys(CommitBeforeReads { client: command.client(), term: self.current_term }) {
+            fx.fact(|| Fact::awaits(command, Awaited::OwnEntry));
             first_own
         } else {
             self.commit_index
@@ -130,6 +133,9 @@ impl Raft {
         if !fx.obeys(ConfirmLeadershipBeforeReads { client }) {
             return without::confirm_leadership_before_reads();
         }
+
+        let has_lease_expired = self.lease_until().is_some();
+        fx.fact(|| Fact::awaits(command, Awaited::Confirmation { has_lease_expired }));
 
         let before = self.begin_round(now);
         self.send_heartbeats(fx);

@@ -10,7 +10,7 @@ use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::rules::{RefuseClientsAhead, ServeAfterUptodate, SyncAsksTheLeader, SyncBeforeRead};
 use crate::without;
-use protocol::{Answer, ClientId, Command, Content, Fact, NodeId, Op, ReadCheck};
+use protocol::{Answer, Awaited, ClientId, Command, Content, Fact, NodeId, Op, ReadCheck};
 
 /// A client waiting for its write to be delivered on this server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -60,6 +60,7 @@ impl Zab {
         match &self.role {
             Role::Following(following) => {
                 if let Some(epoch) = following.epoch {
+                    fx.fact(|| Fact::awaits(&command, Awaited::Leader(following.leader)));
                     fx.send(
                         following.leader,
                         self.message_to(following.leader, Packet::Request { epoch, command }),
@@ -95,6 +96,8 @@ impl Zab {
 
     /// Proposes a write on the leader, unless it is a retry of one that has already been proposed.
     pub(crate) fn on_write(&mut self, command: Command, fx: &mut Fx) {
+        fx.fact(|| Fact::awaits(&command, Awaited::Acknowledgements));
+
         let content = Content::Command(command.clone());
         let mut outstanding = (self.last_delivered + 1..=self.history.last_index()).rev();
         let is_retry = self.state_machine.repeated(&command).is_some()
@@ -132,11 +135,15 @@ impl Zab {
                 let leader = following.leader;
                 if let Some(epoch) = following.epoch {
                     fx.fact(|| Fact::read(&command, ReadCheck::Syncing(leader)));
+                    fx.fact(|| Fact::awaits(&command, Awaited::Leader(leader)));
                     following.unsynced.push_back(command);
                     fx.send(leader, self.message_to(leader, Packet::Sync { epoch }));
                 }
             }
             Role::Leading(leading) => {
+                if self.last_committed < self.history.last_index() {
+                    fx.fact(|| Fact::awaits(&command, Awaited::Acknowledgements));
+                }
                 leading.syncs.push_back((self.history.last_index(), SyncRequest::Client(command)));
                 self.answer_syncs(fx);
             }

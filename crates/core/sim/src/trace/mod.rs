@@ -7,11 +7,13 @@
 
 mod colours;
 mod recorder;
+mod requests;
 mod rows;
 mod series;
 mod window;
 
 pub use recorder::Trace;
-pub use rows::{ForRead, LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
+pub use requests::{AnswerRow, Execution, Requests, WaitRow};
+pub use rows::{DiskRow, ForRead, LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
 pub use series::Series;
 pub use window::{Scale, Window};

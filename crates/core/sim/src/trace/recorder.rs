@@ -4,7 +4,8 @@
 //! that playback can skip routine traffic, and updates the run's fingerprint.
 
 use super::colours::TermColours;
-use super::rows::{ForRead, LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
+use super::requests::Requests;
+use super::rows::{DiskRow, ForRead, LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
 use super::series::Series;
 use crate::{Addr, Body, Event, Fate, Flight, Loss, Sim, Watch, What};
 use protocol::{
@@ -30,8 +31,10 @@ pub struct Trace {
     pub marks: Vec<Mark>,
     /// The events that appended log entries which weren't yet on disk when the event ended.
     unwritten: Vec<u32>,
-    /// Every reply to a client: the message's number, the request's sequence number and the answer.
-    answers: Vec<(usize, u32, Answer)>,
+    /// What the servers did with the clients' requests.
+    pub requests: Requests,
+    /// Every time that a server's disk became busy or idle, in order.
+    pub disks: Vec<DiskRow>,
     /// Every role change of a running server: the event, the server, and the old and new role.
     role_changes: Vec<(u32, NodeId, [u8; 2])>,
     /// Every majority that was counted, in order.
@@ -64,6 +67,7 @@ pub struct Trace {
 struct LaneState {
     row: LaneRow,
     status: Status,
+    is_writing: bool,
 }
 
 impl Trace {
@@ -78,7 +82,8 @@ impl Trace {
             lanes: Vec::new(),
             marks: Vec::new(),
             unwritten: Vec::new(),
-            answers: Vec::new(),
+            requests: Requests::default(),
+            disks: Vec::new(),
             role_changes: Vec::new(),
             quorums: Vec::new(),
             moments: Vec::new(),
@@ -131,9 +136,7 @@ impl Trace {
 
     /// Returns the sequence number and answer that a message carries, if it is a reply to a client.
     pub fn answer_in(&self, message: usize) -> Option<(u32, &Answer)> {
-        let index = self.answers.binary_search_by_key(&message, |(id, ..)| *id).ok()?;
-        let (_, seq, answer) = &self.answers[index];
-        Some((*seq, answer))
+        self.requests.answer_in(message).map(|row| (row.seq, &row.answer))
     }
 
     /// Returns the servers whose role changed in an event, each with its old and new [`Status::role`].
@@ -141,6 +144,12 @@ impl Trace {
         let first = self.role_changes.partition_point(|(event, ..)| *event < position);
         let changes = self.role_changes[first..].iter().take_while(move |(event, ..)| *event == position);
         changes.map(|(_, node, roles)| (*node, *roles))
+    }
+
+    /// Returns the kind of role that a server had at a position.
+    pub fn role_at(&self, node: NodeId, position: u32) -> RoleKind {
+        let rows = &self.lanes[..self.lanes.partition_point(|row| row.position < position)];
+        rows.iter().rfind(|row| row.lane + 1 == node.0).map_or(RoleKind::Idle, LaneRow::kind)
     }
 
     /// Returns the number of events up to and including time `at`.
@@ -160,7 +169,8 @@ impl Trace {
 
         let sent = self.messages.partition_point(|message| message.sent_in < position);
         self.messages.truncate(sent);
-        self.answers.truncate(self.answers.partition_point(|(id, ..)| *id < sent));
+        self.requests.truncate(position);
+        self.disks.truncate(self.disks.partition_point(|row| row.position < position));
         self.role_changes.truncate(self.role_changes.partition_point(|(event, ..)| *event < position));
         for (_, flight) in sim.flights.iter() {
             self.messages[flight.id as usize].end = None;
@@ -188,7 +198,7 @@ impl Trace {
     }
 
     /// Returns an endpoint's lane. The servers come first, followed by the clients.
-    fn lane(&self, endpoint: Addr) -> u8 {
+    pub fn lane(&self, endpoint: Addr) -> u8 {
         match endpoint {
             Addr::Server(node) => node.0 - 1,
             Addr::Client(client) => self.servers + client.0 - 1,
@@ -264,6 +274,15 @@ impl Trace {
             self.mark(lane, if is_paused { MarkKind::Paused } else { MarkKind::Resumed }, 0);
         }
 
+        if after.is_writing != before.is_writing {
+            self.disks.push(DiskRow {
+                at: self.at,
+                position: self.position,
+                lane,
+                is_writing: after.is_writing,
+            });
+        }
+
         let changed = Status { leader: None, ..before.status } != Status { leader: None, ..after.status };
         if changed {
             self.raise(Grade::Notable);
@@ -309,19 +328,14 @@ fn count(length: usize) -> u32 {
 fn lane_state<P: Protocol>(sim: &Sim<P>, slot: usize) -> LaneState {
     let machine = &sim.machines()[slot];
     let status = machine.core.as_deref().map(Protocol::status).unwrap_or_default();
-    let role = match sim.spec().roles[usize::from(status.role)].kind {
-        RoleKind::Idle => 0,
-        RoleKind::Seeking => 1,
-        RoleKind::Leading => LEADING,
-        RoleKind::Syncing => 3,
-        RoleKind::Learner => 4,
-    };
+    let kind = sim.spec().roles[usize::from(status.role)].kind;
+    let role = (0..).zip(LaneRow::ROLES).find(|(_, other)| *other == kind).map_or(0, |(role, _)| role);
 
     let down = if machine.is_up() { 0 } else { LaneRow::DOWN };
     let flags = down | if machine.paused { LaneRow::PAUSED } else { 0 };
     let row =
         LaneRow { at: Time(0), position: 0, lane: machine.id.0 - 1, role, flags, term: status.acting_term };
-    LaneState { row, status }
+    LaneState { row, status, is_writing: machine.unsynced() > 0 }
 }
 
 impl Observer for Trace {
@@ -344,6 +358,7 @@ impl Observer for Trace {
                 self.quorums.push(Quorum { position, lane, index, servers, members: None });
             }
             Fact::Read { check, .. } => self.read_check = Some(check),
+            Fact::Awaits { .. } | Fact::Ran { .. } => self.requests.note_fact(self.position, node, fact),
             Fact::TermAdopted { term } => self.colour_term(term),
             Fact::Appended { term, .. } => {
                 self.colour_term(term);
@@ -419,8 +434,8 @@ impl<P: Protocol> Watch<P> for Trace {
 
         self.colour_term(term);
         self.sent_any = true;
-        if let Body::Reply { seq, answer, .. } = &flight.body {
-            self.answers.push((self.messages.len(), *seq, answer.clone()));
+        if let (Addr::Server(node), Body::Reply { seq, answer, .. }) = (flight.from, &flight.body) {
+            self.requests.note_answer(self.position, node, self.messages.len(), *seq, answer);
         }
 
         self.messages.push(MessageRow {
@@ -493,6 +508,7 @@ impl<P: Protocol> Watch<P> for Trace {
             let core = sim.machines()[usize::from(quorum.lane)].core.as_deref();
             quorum.members = core.and_then(Protocol::members);
         }
+        self.requests.end_event(event.position, sim);
 
         if matches!(
             event.what,

@@ -4,7 +4,7 @@
 //! first.
 
 use crate::{Fate, Kind, What};
-use protocol::{Grade, Members, Term, Time};
+use protocol::{Grade, Members, RoleKind, Term, Time};
 
 /// A recorded event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,6 +117,27 @@ impl LaneRow {
     pub const DOWN: u8 = 1;
     /// Set if the server is paused.
     pub const PAUSED: u8 = 2;
+    /// The meaning of each value of [`LaneRow::role`].
+    pub(super) const ROLES: [RoleKind; 5] =
+        [RoleKind::Idle, RoleKind::Seeking, RoleKind::Leading, RoleKind::Syncing, RoleKind::Learner];
+
+    /// Returns the kind of the server's role.
+    pub fn kind(&self) -> RoleKind {
+        LaneRow::ROLES[usize::from(self.role)]
+    }
+}
+
+/// A server's disk starting or ceasing to have writes pending.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DiskRow {
+    /// When the change happened.
+    pub at: Time,
+    /// The position of the event that caused it.
+    pub position: u32,
+    /// The server's lane.
+    pub lane: u8,
+    /// Whether writes are pending from now on.
+    pub is_writing: bool,
 }
 
 /// The meaning of a mark.

@@ -11,7 +11,7 @@ use crate::multi::rules::{
 use crate::multi::slots::Slot;
 use crate::multi::without;
 use crate::proposal::Value;
-use protocol::{Answer, ClientId, Command, Fact, NodeId, Repeated};
+use protocol::{Answer, Awaited, ClientId, Command, Fact, NodeId, Repeated};
 
 /// A client waiting for its command to be decided and executed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -39,12 +39,14 @@ impl MultiPaxos {
             return fx.answer(client, seq, answer);
         } else if let Some(slot) = self.slot_of(&command) {
             fx.note(AlreadyProposed { client, seq, slot });
+            fx.fact(|| Fact::awaits(&command, Awaited::Acknowledgements));
             // We may have adopted this proposal from an earlier leader, in which case the client isn't
             // registered as waiting yet.
             return self.await_outcome(slot, &command);
         }
 
         let Role::Leader(leader) = &mut self.role else { return };
+        fx.fact(|| Fact::awaits(&command, Awaited::Acknowledgements));
         if !leader.queue.contains(&command) {
             leader.queue.push_back(command);
         }

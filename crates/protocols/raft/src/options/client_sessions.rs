@@ -19,7 +19,7 @@ impl Raft {
     /// Handles *RegisterClient*. The registration goes through the log, so that every server knows the session.
     pub(crate) fn on_register(&mut self, client: ClientId, fx: &mut Fx) {
         if !self.redirects(client, 0, fx) && !self.rejects_during_transfer(client, 0, fx) {
-            self.wait_for(Pending { index: self.log.last_index() + 1, client, seq: 0 });
+            self.wait_for(Pending { index: self.log.last_index() + 1, client, seq: 0 }, fx);
             self.propose(Content::Register(client), fx);
         }
     }

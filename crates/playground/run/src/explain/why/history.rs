@@ -85,6 +85,7 @@ impl Recorder for Collector {
                 | Fact::Committed { .. }
                 | Fact::Counted { .. }
                 | Fact::Read { .. }
+                | Fact::Awaits { .. }
                 | Fact::TermAdopted { .. }
         ) {
             self.reports.push(Report { event: self.event, node, fact });
