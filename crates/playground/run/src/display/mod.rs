@@ -1,5 +1,6 @@
 //! Turns one moment of a run into the data that the page draws and the actions that it offers.
 
+mod attempt;
 pub(crate) mod diagram;
 pub(crate) mod disk;
 pub(crate) mod draw;

@@ -4,14 +4,17 @@
 //! There is no event to trace back from in these cases, so the explanation looks at the current state and names
 //! the servers that are missing and what is holding them up.
 
+use crate::explain::feed::{Tense, account_text, holdup_text};
 use crate::explain::in_general;
+use crate::play::account::Account;
 use crate::play::cluster::{Cluster, InFlight, Server};
-use crate::play::journal::Journal;
+use crate::play::holdups::Wait;
+use crate::play::journal::{Journal, RunPosition};
 use crate::play::session::RunSession;
 use crate::text::{role_words, with_full_stop};
 use protocol::{Cell, Index, NodeId, NodeSet, ProtocolSpec, RoleKind, Tally, Verdict};
 use scenario::{ClientField, Expr, Field, Part};
-use sim::{Addr, Disk, Kind, Operation, Outcome, Target};
+use sim::{Addr, Kind, Operation, Outcome, Target};
 
 /// Returns the reasons why an expression doesn't have the expected value yet, one sentence each.
 pub(crate) fn reasons_not_yet(session: &RunSession, expr: &Expr) -> Vec<String> {
@@ -51,6 +54,10 @@ impl ClusterView<'_> {
 
     fn server(&self, node: NodeId) -> Option<&dyn Server> {
         self.cluster.server(node)
+    }
+
+    fn now(&self) -> RunPosition {
+        RunPosition { position: self.cluster.position(), at: self.session.at }
     }
 
     /// Returns the leaders that are running, starting with the highest term.
@@ -115,8 +122,11 @@ impl ClusterView<'_> {
             let head = with_full_stop(
                 in_general(self.session, format!("{counts} and needs {need}")).unwrap_or(counts),
             );
+            let stored = self.journal.server(leader).log.iter().find(|entry| entry.index == cell.index);
+            let wait = Wait::new(self.session, stored.map_or(self.now(), |entry| entry.stored), self.now());
             let missing = acks.members.counted().difference(acks.servers).iter();
-            return [vec![head], missing.map(|node| self.not_acknowledged(leader, node)).collect()].concat();
+            return [vec![head], missing.map(|node| self.not_acknowledged(&wait, leader, node)).collect()]
+                .concat();
         }
 
         let mut lacks = vec![format!("{counts}, which is a {}.", self.journal.quorums.noun())];
@@ -125,39 +135,16 @@ impl ClusterView<'_> {
     }
 
     /// Explains why the server `by` doesn't have an acknowledgement from `node`.
-    fn not_acknowledged(&self, by: NodeId, node: NodeId) -> String {
-        let [to, from] = [by, node].map(Addr::Server);
-        let cut = |a, b| self.cluster.is_cut(a, b);
-
+    fn not_acknowledged(&self, wait: &Wait<'_>, by: NodeId, node: NodeId) -> String {
+        let holdup = if node == by { wait.of_server(node) } else { wait.of_replies(by, node) };
+        if let Some(text) = holdup_text(holdup.as_slice()) {
+            return text;
+        }
         if node == by {
-            let disk = self.server(node).map(Server::disk_latency);
-            return if disk != Some(self.cluster.config().disk) && disk.is_some_and(Disk::waits) {
-                format!("{node} can't count its own copy, because its disk is hanging.")
-            } else {
-                format!("{node} can't count its own copy, because it isn't on disk yet.")
-            };
+            return format!("{node} can't count its own copy, because it isn't on disk yet.");
         }
 
-        let server = self.server(node);
-        if !server.is_some_and(Server::is_up) {
-            return format!("{node} is down.");
-        }
-        if server.is_some_and(Server::is_paused) {
-            return format!("{node} is paused.");
-        }
-
-        if cut(to, from) || cut(from, to) {
-            return match (cut(to, from), cut(from, to)) {
-                (true, true) => format!("The link between {by} and {node} is cut."),
-                (true, false) => format!("Messages from {by} can't reach {node}."),
-                _ => format!("Messages from {node} can't reach {by}."),
-            };
-        }
-
-        if server.is_some_and(|server| server.waiting().iter().any(|(_, waits)| *waits == to)) {
-            return format!("{node} is waiting for its disk before it replies to {by}.");
-        }
-
+        let [to, from] = [by, node].map(Addr::Server);
         let in_flight = self.cluster.messages().into_iter().find(|InFlight { message, .. }| {
             let pair = (message.from, message.to);
             pair == (to, from) || pair == (from, to)
@@ -247,6 +234,18 @@ impl ClusterView<'_> {
             _ => vec![format!("{client} gave up on “{op}” after asking {}.", times(operation.tries))],
         };
 
+        let (account, tense) = match operation.ended_in {
+            Some(event) => (self.session.accounts.ended_in(event).cloned(), Tense::Past),
+            None => (Account::of(self.session, operation, self.now()), Tense::Present),
+        };
+        lacks.extend(
+            account.iter().flat_map(|account| account_text(self.session, account, &operation.command, tense)),
+        );
+        if account.is_some_and(|account| !account.holdups.is_empty()) {
+            return lacks;
+        }
+
+        // Nothing is at fault, so the request has either just been sent or is held up by a rule.
         let asked = self.cluster.messages().into_iter().find(|InFlight { message, .. }| {
             (message.from == client || message.to == client)
                 && matches!(message.kind, Kind::Request | Kind::Reply)

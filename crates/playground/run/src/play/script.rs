@@ -76,26 +76,31 @@ pub(crate) struct Attempt {
     pub(crate) max_moves: u32,
     /// The number of moves made so far.
     pub(crate) moves: u32,
-    /// True once the condition has held within the move limit.
-    pub(crate) reached: bool,
+    /// The position at which the condition first held within the move limit.
+    pub(crate) reached_at: Option<u32>,
 }
 
 impl Attempt {
     pub(crate) fn new(line: usize, condition: &Expr, max_moves: u16) -> Attempt {
         let cost = Cost::of(condition);
         let max_moves = u32::from(max_moves);
-        Attempt { line, condition: condition.clone(), cost, max_moves, moves: 0, reached: false }
+        Attempt { line, condition: condition.clone(), cost, max_moves, moves: 0, reached_at: None }
     }
 
     /// Returns when a move at this time should have had its effect, including any stall that the goal asks for.
     pub(crate) fn deadline_after(&self, moved_at: Time) -> Time {
+        moved_at + MOVE_TAKES + self.stall()
+    }
+
+    /// Returns the longest stall that the goal asks for.
+    pub(crate) fn stall(&self) -> Span {
         let mut stall = Span::ms(0);
         self.condition.each(&mut |part| {
             if let Expr::Stalled(span) = part {
                 stall = stall.max(*span);
             }
         });
-        moved_at + MOVE_TAKES + stall
+        stall
     }
 }
 
@@ -426,7 +431,7 @@ impl ScriptRunner {
         }
 
         if let Some(attempt) = &mut self.attempt {
-            attempt.moves += u32::from(!attempt.reached);
+            attempt.moves += u32::from(attempt.reached_at.is_none());
         }
 
         self.after_event(Some(action));
@@ -675,10 +680,11 @@ impl ScriptRunner {
     /// Checks whether the user has reached the goal.
     fn check_attempt(&mut self) {
         let Some(mut attempt) = self.attempt.take() else { return };
-        if !attempt.reached && attempt.moves <= attempt.max_moves {
+        if attempt.reached_at.is_none() && attempt.moves <= attempt.max_moves {
             self.effort.add_event(&*self.cluster, attempt.cost);
-            attempt.reached =
+            let is_reached =
                 holds(&attempt.condition, &ConditionContext::of(self), &self.monitor) == Ok(true);
+            attempt.reached_at = is_reached.then(|| self.cluster.position());
         }
         self.attempt = Some(attempt);
     }

@@ -5,12 +5,14 @@
 //! checkpoint, so going back costs the same as going forward. Acting at the cursor truncates the trace there,
 //! and any later lines of the scenario are kept as a branch.
 
+use crate::play::account::Accounts;
 use crate::play::action_text::PastAction;
 use crate::play::blame::Blame;
 use crate::play::bookmark::Bookmark;
 use crate::play::budget;
 use crate::play::cluster::Cluster;
 use crate::play::ending::{TwoRunStory, without_ending};
+use crate::play::faults::FaultLog;
 use crate::play::partition::groups;
 use crate::play::recorder::RecordTo;
 use crate::play::repeats::Stops;
@@ -69,6 +71,8 @@ pub(crate) struct RunSession {
     pub(crate) head: ScriptRunner,
     pub(crate) trace: Trace,
     pub(crate) past_actions: Vec<PastAction>,
+    pub(crate) faults: FaultLog,
+    pub(crate) accounts: Accounts,
     pub(crate) checkpoints: Vec<ScriptRunner>,
     pub(super) spacing: u32,
     pub(crate) cursor: ScriptRunner,
@@ -110,6 +114,8 @@ impl RunSession {
             checkpoints: vec![start],
             spacing: FIRST_SPACING,
             past_actions: Vec::new(),
+            faults: FaultLog::default(),
+            accounts: Accounts::default(),
             at: Time(0),
             waits_from: 0,
             forks_at,
@@ -161,6 +167,10 @@ impl RunSession {
         if let Some(What::Action(_) | What::Refused(_)) = last_event {
             self.note_action(position - 1);
         }
+        if let Some(What::Boot | What::Action(_) | What::Ended(_)) = last_event {
+            self.note_faults();
+        }
+        self.note_ended_request();
 
         if position.is_multiple_of(self.spacing) {
             self.checkpoints.push(self.head.clone());
@@ -532,6 +542,8 @@ impl RunSession {
         self.cursor.line += progress.delivered.len();
 
         self.past_actions.truncate(self.past_actions.partition_point(|done| done.position < position));
+        self.faults.truncate(position);
+        self.accounts.truncate(position);
         self.cursor.cluster.truncate_trace(&mut self.trace);
         self.head = self.cursor.clone();
     }

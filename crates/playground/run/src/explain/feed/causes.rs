@@ -118,7 +118,7 @@ impl<'a> Why<'a> {
         match &self.event.what {
             Happening::Acted(_) | Happening::Configured(_) | Happening::Departed { .. } => {}
             Happening::Campaigned { node, start, .. } => self.campaign(*node, *start),
-            Happening::LostLeader { nodes, leader, .. } => self.lost_leader(*nodes, *leader),
+            Happening::LostLeader { .. } => self.lost_leader(),
             Happening::CannotWin { node, reach, .. }
             | Happening::CannotCommit { node, reach, .. }
             | Happening::Read { node, stuck: Some(reach), .. } => self.minority(*node, *reach),
@@ -167,7 +167,7 @@ impl<'a> Why<'a> {
                 self.answer(command, *server, outcome, *sent, *is_timeout);
             }
             Happening::RetrySucceeded { command, server, .. } => self.retry_succeeded(command, *server),
-            Happening::Stalled { running } => self.faults(running.voters(), running.members.counted()),
+            Happening::Stalled { running } => self.outages(running.voters(), running.members.counted()),
             Happening::Installed { .. } | Happening::CaughtUp { how: CatchUp::OwnLog, .. } => self.arrival(),
             Happening::CaughtUp { node, behind, .. } => self.caught_up(*node, *behind),
             Happening::Violated(number) => self.violation(*number),
@@ -194,8 +194,7 @@ impl<'a> Why<'a> {
 
     /// Returns the key events before this one, newest first.
     fn history(&self) -> impl Iterator<Item = &'a KeyEvent> + use<'a> {
-        let events = &self.narrator.journal.events;
-        (0..self.event.id).rev().map(move |id| &events[id])
+        self.narrator.before(self.event)
     }
 
     /// Adds the most recent earlier key event that matches.
@@ -354,7 +353,7 @@ impl<'a> Why<'a> {
             self.add(self.event.moment, say!("The members are changing from {old} to {new}.", old, new));
         }
 
-        self.faults(NodeSet::of([node]), count.members.counted().difference(count.servers));
+        self.outages(NodeSet::of([node]), count.members.counted().difference(count.servers));
     }
 
     fn violation(&mut self, number: usize) {

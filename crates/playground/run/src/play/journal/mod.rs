@@ -24,6 +24,7 @@ pub(crate) use event::{
 pub(crate) use log::{CommitStatus, Entry, chosen_at};
 
 use crate::play::cluster::{Cluster, Server};
+use crate::play::faults::TOTAL_LOSS;
 use crate::play::recorder::RecordTo;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::RunSession;
@@ -42,8 +43,6 @@ use std::cmp::Reverse;
 
 /// How many key events to search for an earlier one that a new event repeats.
 const LOOK_BACK: usize = 64;
-/// The loss rate of a link that delivers nothing, in parts per million.
-const TOTAL_LOSS: u32 = 1_000_000;
 
 /// How a protocol chooses who may write, which decides how its events are reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

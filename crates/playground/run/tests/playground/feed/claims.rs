@@ -249,16 +249,10 @@ const CLIENTS: &[(&str, Check)] = &[
         c.operations(0).iter().any(|op| op.invoked_at + 500_000 <= c.now().at)
     }),
     ("{} has no retries left.", |c| c.operations(0).iter().any(|op| op.ended_at == Some(c.now().at))),
-    ("The request was lost, because the link to {} was cut.", |c| {
-        c.then.iter().flat_map(|frame| &frame.cuts).any(|cut| cut.to == c.values[0])
-    }),
-    ("The request was lost, because {} was down.", |c| !c.node(0).up),
-    ("The request was lost on its way to {}.", |c| {
-        c.before().messages.iter().any(|one| one.to == c.values[0])
-    }),
     ("{} got {}'s answer after retrying: {} is saved{}.", |c| {
         c.arrived(1, 0).is_some() && c.was_retried(0, 2)
     }),
+    ("{} read a stale value from {}: {}.", |c| c.arrived(1, 0).is_some()),
     ("{} got {}'s answer: {}.", |c| c.arrived(1, 0).is_some()),
     ("{} answers {} immediately.", |c| c.arrived(1, 0).is_some()),
     ("{} answered after applying entries up to index {}.", |c| c.node(0).applied == c.number(1)),
@@ -273,7 +267,65 @@ const CLIENTS: &[(&str, Check)] = &[
     ("{} {}: the outcome of {} is unknown.", |c| c.operation(0, 2).is_some_and(|op| op.outcome == "unknown")),
 ];
 
+const ACCOUNTS: &[(&str, Check)] = &[
+    ("{} needed a majority's acknowledgements{}.", |c| {
+        c.ever(c.values[0], leads_or_syncs) && c.was_held_up(0, 1)
+    }),
+    ("{} needed a majority to confirm its leadership{}.", |c| {
+        c.ever(c.values[0], leads_or_syncs) && c.was_held_up(0, 1)
+    }),
+    ("{}'s lease had run out, so it needed a majority's confirmation{}.", |c| {
+        c.ever(c.values[0], |node| node.lease.is_some()) && c.was_held_up(0, 1)
+    }),
+    ("{} couldn't answer until it committed an entry from its own term{}.", |c| c.was_held_up(0, 1)),
+    ("{} needed a majority to choose a value{}.", |c| c.was_held_up(0, 1)),
+    ("{} was waiting for its leader, n{}, but {}.", |c| {
+        c.ever(&format!("n{}", c.values[1]), leads_or_syncs) && c.are_faults(c.values[0], c.values[2])
+    }),
+    ("{} was waiting for its leader, {}.", |c| c.ever(c.values[1], leads_or_syncs)),
+    ("{} turned {} away, because it had no leader.", |c| c.node(0).kind != "leading" && c.is_refusing(0)),
+    ("{} turned {} away, because it was still synchronizing.", |c| {
+        c.node(0).kind == "syncing" && c.is_refusing(0)
+    }),
+    ("{} turned {} away{}.", |c| c.is_refusing(0)),
+    ("{} crashed before it replied.", |c| c.all_ever(0, |node| !node.up)),
+    ("{} had crashed.", |c| c.are_faults("", &format!("{} had crashed", c.values[0]))),
+    ("{} hadn't applied {} yet{}.", |c| {
+        c.then.iter().any(|frame| frame.chosen.len() as u64 > node(frame, c.values[0]).applied)
+    }),
+];
+
+/// The clauses that name a fault. The figures are those of the random runs' settings.
+const FAULTS: &[(&str, Check)] = &[
+    ("{} was lost, because the link to {} was cut", |c| {
+        c.then.iter().flat_map(|frame| &frame.cuts).any(|cut| cut.to == c.values[1])
+    }),
+    ("{} was lost, because {} was down", |c| c.all_ever(1, |node| !node.up)),
+    ("{} was lost on a lossy link (10% loss)", |c| c.has_lost_messages()),
+    ("{} losing messages (10% loss)", |c| c.has_lost_messages()),
+    ("{} had crashed", |c| c.all_ever(0, |node| !node.up)),
+    ("{} w{} down", |c| c.all_ever(0, |node| !node.up)),
+    ("{} had been paused", |c| c.all_ever(0, |node| node.paused)),
+    ("{} w{} paused", |c| c.all_ever(0, |node| node.paused)),
+    ("{} had been cut", |c| c.were_cut(0)),
+    ("{} w{} cut", |c| c.were_cut(0)),
+    ("{}disk{} slow (0ms to 20ms)", |c| {
+        c.then.iter().flat_map(|frame| &frame.nodes).any(|node| node.disk.is_some())
+    }),
+    ("{} slow {}(20ms to 80ms)", |c| {
+        c.then.iter().flat_map(|frame| &frame.messages).any(|one| one.due_at - one.sent_at > 40_000)
+    }),
+];
+
 const READS: &[(&str, Check)] = &[
+    ("{} can't answer {} until it commits an entry from its own term.", |c| {
+        c.is_reading(1)
+            && c.node(0).cells.iter().all(|cell| cell.index > c.node(0).commit || cell.term != c.node(0).term)
+    }),
+    ("{}'s lease had run out, so it asked whether it's still the leader.", |c| {
+        c.node(0).lease.is_none() && c.is_confirming(0)
+    }),
+    ("{}'s lease had run out, and it {} only {}.", |c| c.node(0).lease.is_none() && c.is_stranded(0, 1, 2)),
     ("{} asked whether it's still the leader before answering {}.", |c| {
         c.is_confirming(0) && c.is_reading(1)
     }),
@@ -304,9 +356,12 @@ pub(super) fn is_true(sentence: &str, position: u32, frames: &[Frame]) -> Option
     }
     let sentence =
         SYNONYMS.iter().fold(sentence.to_owned(), |text, (word, shared)| text.replace(word, shared));
-    let mut patterns = [READS, ACTIONS, ELECTIONS, MINORITIES, ENTRIES, CLIENTS].into_iter().flatten();
-    let (values, check) = patterns.find_map(|(pattern, check)| Some((values(pattern, &sentence)?, check)))?;
-    Some(check(&Claim { values, then: &frames[..position as usize], frames }))
+    let patterns = [READS, CLIENTS, ACCOUNTS, ACTIONS, ELECTIONS, MINORITIES, ENTRIES];
+    let whole = Claim { values: Vec::new(), then: &frames[..position as usize], frames };
+    patterns
+        .into_iter()
+        .find_map(|patterns| whole.check(patterns, &sentence))
+        .or_else(|| whole.check_faults("", sentence.strip_suffix('.')?))
 }
 
 /// Returns the text in the gaps of a pattern, or `None` if the sentence doesn't match it.
@@ -346,6 +401,52 @@ pub(super) fn node<'a>(frame: &'a Frame, name: &str) -> &'a NodeFrame {
 
 /// The methods take the numbers of the gaps whose values they check.
 impl<'a> Claim<'a> {
+    /// Checks a text with the first pattern that it matches.
+    fn check(&self, patterns: &[(&str, Check)], text: &str) -> Option<bool> {
+        let (values, check) =
+            patterns.iter().find_map(|(pattern, check)| Some((values(pattern, text)?, check)))?;
+        Some(check(&Claim { values, ..*self }))
+    }
+
+    /// Checks a list of faults, in which “its” refers to `subject`.
+    fn check_faults(&self, subject: &str, clauses: &str) -> Option<bool> {
+        let clauses = clauses.replace("its ", &format!("{subject}'s "));
+        clauses.split(", and ").try_fold(true, |all, clause| Some(all && self.check(FAULTS, clause)?))
+    }
+
+    fn are_faults(&self, subject: &str, clauses: &str) -> bool {
+        self.check_faults(subject, clauses) == Some(true)
+    }
+
+    fn was_held_up(&self, server: usize, rest: usize) -> bool {
+        let rest = self.values[rest];
+        rest.is_empty()
+            || rest.strip_prefix(", but ").is_some_and(|rest| self.are_faults(self.values[server], rest))
+    }
+
+    fn all_ever(&self, servers: usize, is_wanted: fn(&NodeFrame) -> bool) -> bool {
+        self.names(servers).iter().all(|name| self.ever(name, is_wanted))
+    }
+
+    /// Whether each endpoint that a phrase names has had a cut link with another of them.
+    fn were_cut(&self, links: usize) -> bool {
+        let mut names = super::mentions(self.values[links]);
+        names.retain(|name| name.starts_with(['n', 'c']));
+        let cuts = || self.then.iter().flat_map(|frame| &frame.cuts);
+        let is_named = |end: &str| names.len() == 1 || names.contains(&end);
+        names.iter().all(|name| {
+            cuts().any(|cut| cut.from == *name && is_named(&cut.to) || cut.to == *name && is_named(&cut.from))
+        })
+    }
+
+    fn has_lost_messages(&self) -> bool {
+        self.then.iter().flat_map(|frame| &frame.messages).any(|message| message.lost)
+    }
+
+    fn is_refusing(&self, server: usize) -> bool {
+        self.now().messages.iter().any(|one| one.from == self.values[server] && one.to.starts_with('c'))
+    }
+
     fn now(&self) -> &'a Frame {
         &self.then[self.then.len() - 1]
     }

@@ -38,8 +38,11 @@ fn a_minority_s_elections_do_not_hide_the_result_of_an_action() {
     assert_title(&said[0], HeadlineKind::Steady, &["n3", "2"]);
     assert_eq!(text_of(&said[0].sentences[0]), "n5 lost its majority and stepped down.");
 
-    assert_beginnings(&said[1..2], &["n4 turned x=2 away. It reaches only 2 of 5 servers."]);
-    assert!(text(&said[1]).ends_with("n4 and n5 are cut off from n3."), "{:?}", said[1]);
+    assert_beginnings(
+        &said[1..2],
+        &["n4 turned x=2 away. It had no leader. n4's links to n1, n2 and n3 were cut."],
+    );
+    assert!(text(&said[1]).ends_with("c1 gave up, and doesn't know the outcome."), "{:?}", said[1]);
 
     assert_committed(&said[2], HeadlineKind::Request, "x=3");
     assert_beginnings(&said[3..], &["x=3 survived the partition."]);

@@ -36,10 +36,12 @@ fn an_answer_is_told_once_with_what_made_it_safe() {
 
 #[test]
 fn a_stranded_leader_s_read_has_no_answer_and_says_why() {
-    let asked = "n1 asked whether it's still the leader, but it reaches only 2 of 5.";
-    for (reads, reason) in
-        [("read-index", asked), ("lease", asked), ("log", "n1 can't commit get x: it reaches only 2 of 5.")]
-    {
+    for (reads, wait) in [
+        ("read-index", "n1 needed a majority to confirm its leadership"),
+        ("lease", "n1's lease had run out, so it needed a majority's confirmation"),
+        ("log", "n1 needed a majority's acknowledgements"),
+    ] {
+        let reason = format!("{wait}, but its links to n3, n4 and n5 were cut.");
         let said = headline(stranded(reads, "1s").as_mut());
         assert!(said.starts_with(&format!("c1 got no answer from n1. {reason} Two leaders")), "{said}");
     }

@@ -30,8 +30,8 @@ fn a_connected_majority_that_makes_no_progress_is_called_stuck() {
     let mut run = played("zab", script);
     assert_eq!(
         headline(run.as_mut()),
-        "The cluster is stuck. It has made no progress for at least 5 s, although n1 and n2 are connected. n2 is \
-         establishing epoch 18."
+        "The cluster is stuck. It has made no progress for at least 5 s, although n1 and n2 are connected. n1's disk \
+         was slow (600ms). n2 is establishing epoch 18."
     );
 }
 

@@ -4,10 +4,11 @@ use super::Why;
 use crate::explain::feed::Narrator;
 use crate::explain::feed::rows::names;
 use crate::explain::feed::sentence::say;
+use crate::explain::feed::silence::Quiet;
 use crate::play::action_text::timer_name;
 use crate::play::journal::{Count, Happening, KeyEvent, RunPosition, Start, StepDown, Style, UserAction};
-use protocol::{Family, Firing, NodeId, NodeSet, Term, Topic, Verdict};
-use sim::{Fate, MessageRow, What};
+use protocol::{Firing, NodeId, NodeSet, Term, Topic, Verdict};
+use sim::{MessageRow, What};
 use std::cmp::Reverse;
 
 impl<'a> Why<'a> {
@@ -31,20 +32,17 @@ impl<'a> Why<'a> {
         self.add(self.event.moment, say!("{node}'s {timer} expired.", node, timer = timer_name(spec, timer)));
 
         if !spec.has_leader {
+            self.silence();
             return self.add_found(self.campaigns(node).next().map(|(event, _)| event));
         }
 
-        let heard = self.last_heard(node);
-        // The silence only counts from when the server itself last started waiting for a leader.
-        let restart = self.history().find(|event| starts_waiting(event, node));
-        let restart = restart.filter(|event| heard.is_none_or(|(at, _)| at.position < event.moment.position));
-
-        match (restart, heard) {
-            (Some(event), _) => {
+        match self.narrator.quiet(self.event, node) {
+            Quiet::Since(_) if self.is_silence_unseen() => self.silence(),
+            Quiet::Since(event) => {
                 self.add(event.moment, say!("{node} hasn't heard from a leader since then.", node));
                 self.add_event(event);
             }
-            (None, Some((moment, row))) if self.was_outdated(row, moment) => {
+            Quiet::Heard(moment, row) if self.was_outdated(row, moment) => {
                 self.add(
                     moment,
                     say!(
@@ -55,12 +53,12 @@ impl<'a> Why<'a> {
                     ),
                 );
             }
-            (None, Some((moment, row))) => {
+            Quiet::Heard(moment, row) => {
                 let leader = NodeId(row.from + 1);
-                self.add(moment, say!("{node} last heard from a leader, {leader}.", node, leader));
                 self.leader_faults(node, leader);
+                self.add(moment, say!("{node} last heard from a leader, {leader}.", node, leader));
             }
-            (None, None) => {
+            Quiet::Always => {
                 let start = RunPosition { position: 1, ..RunPosition::default() };
                 self.add(start, say!("{node} hasn't heard from a leader since the cluster started.", node));
             }
@@ -71,20 +69,6 @@ impl<'a> Why<'a> {
     fn was_outdated(&self, row: &MessageRow, arrival: RunPosition) -> bool {
         let mut since = self.messages().take_while(|reply| reply.sent_in + 1 >= arrival.position);
         since.any(|reply| reply.sent_in + 1 == arrival.position && reply.refusal && reply.term > row.term)
-    }
-
-    /// Returns the last message that a server got from a leader, and when it arrived.
-    fn last_heard(&self, node: NodeId) -> Option<(RunPosition, &'a MessageRow)> {
-        let is_from_leader = |row: &&MessageRow| {
-            let family = self.narrator.spec.kinds.get(usize::from(row.kind)).map(|kind| kind.family);
-            // With slots, any server can ask another for the decisions that it has missed.
-            let is_snapshot = family == Some(Family::Synchronise) && !row.reply && !self.narrator.spec.slots;
-            row.to + 1 == node.0 && (is_snapshot || matches!(family, Some(Family::Propose | Family::Commit)))
-        };
-        self.messages().filter(is_from_leader).find_map(|row| match self.end_of(row)? {
-            (moment, Fate::Delivered) => Some((moment, row)),
-            _ => None,
-        })
     }
 
     /// Explains why the servers agreed on a leader, with the comparisons that decided their votes.
@@ -156,7 +140,7 @@ impl<'a> Why<'a> {
         }
 
         for (candidate, count) in votes {
-            self.faults(NodeSet::of([*candidate]), count.members.counted().difference(count.servers));
+            self.outages(NodeSet::of([*candidate]), count.members.counted().difference(count.servers));
         }
     }
 
@@ -207,9 +191,9 @@ impl<'a> Why<'a> {
     }
 
     /// Explains why a follower left its leader: it either refused the leader's message, or lost contact.
-    pub(super) fn lost_leader(&mut self, nodes: NodeSet, leader: Option<NodeId>) {
+    pub(super) fn lost_leader(&mut self) {
         if self.usual_rule() {
-            nodes.iter().for_each(|node| self.lost_contact(node, NodeSet::of(leader)));
+            self.silence();
         } else {
             self.rule = self.fired_rule(Verdict::Refused);
         }
@@ -239,18 +223,7 @@ impl<'a> Why<'a> {
     pub(super) fn step_down(&mut self, node: NodeId, own: Term, reason: StepDown) {
         let StepDown::NewerTerm(newer, sender) = reason else {
             self.rule = self.fired_rule(Verdict::Held).or(self.rule);
-            if reason == StepDown::NoQuorum {
-                let servers = NodeSet::of(self.narrator.journal.servers.iter().map(|server| server.id));
-                self.lost_contact(node, servers.without(node));
-
-                // The server was elected in spite of any earlier faults.
-                let election = self.history().find(
-                    |event| matches!(event.what, Happening::Elected { node: leader, .. } if leader == node),
-                );
-                self.causes
-                    .retain(|cause| election.is_none_or(|event| cause.position > event.moment.position));
-            }
-            return;
+            return self.silence();
         };
         if self.narrator.message(self.event).is_some_and(|row| row.term == newer) {
             self.arrival();
@@ -295,14 +268,4 @@ impl<'a> Why<'a> {
 /// Returns the candidate that lost a voter only because of its id.
 fn tied_with(change: &Firing) -> Option<NodeId> {
     change.field("previous")
-}
-
-/// Whether a server began to wait for a leader in this event, without having heard from one.
-fn starts_waiting(event: &KeyEvent, server: NodeId) -> bool {
-    match event.what {
-        Happening::Acted(UserAction::Restart(node))
-        | Happening::Campaigned { node, .. }
-        | Happening::SteppedDown { node, .. } => node == server,
-        _ => false,
-    }
 }

@@ -1,94 +1,74 @@
-//! Finds the crashes, pauses and cuts that could have caused an event.
+//! Leads from the faults that held something up to the actions and settings behind them.
 
 use super::Why;
+use crate::explain::feed::account::{by_kind, holdup_sentence};
+use crate::explain::feed::sentence::{Tense, say};
 use crate::explain::why::at;
-use crate::play::journal::{Happening, KeyEvent, RunPosition, UserAction, server_of};
+use crate::play::faults::{Fault, Spell};
+use crate::play::holdups::{Holdup, Wait};
+use crate::play::journal::{Happening, KeyEvent, UserAction, server_of};
 use protocol::{NodeId, NodeSet};
-use sim::{Addr, Fate};
+use sim::Addr;
+use std::cmp::Reverse;
 
 impl Why<'_> {
-    /// Adds the faults that still keep `servers` from reaching `peers`: the peers' crashes and pauses, and the cuts
-    /// between a server and a peer that is up.
-    pub(super) fn faults(&mut self, servers: NodeSet, peers: NodeSet) {
-        self.faults_since(self.event.moment, servers, peers);
+    /// Adds the origins of some faults, which must be ranked. Each kind gets one before any gets a second.
+    pub(super) fn origins(&mut self, holdups: &[Holdup]) {
+        let firsts = by_kind(holdups).into_iter().map(|group| group[0]);
+        firsts.chain(holdups.iter().copied()).for_each(|holdup| self.origin(holdup.spell));
     }
 
-    /// Adds the faults that made a server lose contact with these peers. A connection can close after the fault that
-    /// stalled it has ended, so every fault counts since a peer sent the last message that got through.
-    pub(super) fn lost_contact(&mut self, server: NodeId, peers: NodeSet) {
-        let own = NodeSet::of([server]);
-        self.faults(own, peers);
-        if !self.narrator.spec.is_fifo() {
-            return;
-        }
-
-        for peer in peers.iter() {
-            let mut sent = self.messages().filter(|row| row.from + 1 == peer.0 && row.to + 1 == server.0);
-            let heard = sent.find(|row| matches!(self.end_of(row), Some((_, Fate::Delivered))));
-            if let Some(row) = heard.filter(|_| !self.is_down(peer)) {
-                // The server's own pause counts too.
-                self.faults_since(self.after(row.sent_in), own, own.with(peer));
+    fn origin(&mut self, Spell { fault, since, .. }: Spell) {
+        let setting = match fault {
+            _ if since.position > 1 => {
+                let mut since_then =
+                    self.history().take_while(|event| event.moment.position >= since.position);
+                return self.add_found(
+                    since_then
+                        .find(|event| event.moment == since && matches!(event.what, Happening::Acted(_))),
+                );
             }
-        }
+            Fault::SlowLink { .. } => "slow links",
+            Fault::LossyLink { .. } => "lossy links",
+            Fault::SlowDisk { .. } => "slow disks",
+            Fault::HungDisk(_) => "disks that hang",
+            _ => return,
+        };
+        self.add(since, say!("The scenario starts with {setting}.", setting));
     }
 
-    /// Like [`Why::faults`], but includes the faults that have ended after `since`.
-    fn faults_since(&mut self, since: RunPosition, servers: NodeSet, mut peers: NodeSet) {
-        let running = NodeSet::of(peers.iter().filter(|peer| !self.is_down(*peer)));
-        let links = || servers.iter().flat_map(|server| running.iter().map(move |peer| [server, peer]));
-        let mut is_healed = false;
-        let mut restored: Vec<[NodeId; 2]> = Vec::new();
+    /// Adds the faults that kept messages from the event's server. An outage needs no more words than its action.
+    pub(super) fn silence(&mut self) {
+        let holdups = self.narrator.holdups_behind(self.event);
+        let unseen: Vec<Holdup> =
+            holdups.iter().copied().filter(|holdup| !holdup.spell.fault.is_outage()).collect();
+        holdup_sentence(&unseen, Tense::Past)
+            .into_iter()
+            .for_each(|sentence| self.add(self.event.moment, sentence));
+        self.origins(&holdups);
+    }
 
-        for event in self.history() {
-            let Happening::Acted(action) = &event.what else { continue };
-            let can_end_faults = event.moment.position <= since.position;
-            let is_cause = match action {
-                UserAction::Restart(_)
-                | UserAction::Resume(_)
-                | UserAction::Restore(..)
-                | UserAction::Heal
-                    if !can_end_faults =>
-                {
-                    false
-                }
-                UserAction::Crash(node) | UserAction::Wipe(node) => peers.has(*node),
-                // A crash ends any earlier pause.
-                UserAction::Pause(node) | UserAction::PauseFor(node, _) if !running.has(*node) => false,
-                UserAction::Pause(node) => peers.has(*node),
-                UserAction::PauseFor(node, length) => {
-                    peers.has(*node) && event.moment.at + *length > since.at
-                }
-                UserAction::Restart(node) | UserAction::Resume(node) => {
-                    peers = peers.without(*node);
-                    false
-                }
-                // A partition replaces all earlier cuts.
-                UserAction::Partition(_) => {
-                    let is_in_force = !is_healed;
-                    is_healed |= can_end_faults;
-                    is_in_force
-                        && links().any(|link| !restored.contains(&link) && self.separates(event, link))
-                }
-                UserAction::Cut { from, to } => {
-                    let (Some(from), Some(to)) = (server_of(*from), server_of(*to)) else { continue };
-                    let is_relevant = links().any(|link| link == [from, to] || link == [to, from]);
-                    is_relevant && !is_healed && !restored.contains(&[from, to])
-                }
-                UserAction::Restore(a, b) => {
-                    let (Some(a), Some(b)) = (server_of(*a), server_of(*b)) else { continue };
-                    restored.extend([[a, b], [b, a]]);
-                    false
-                }
-                _ => {
-                    is_healed |= *action == UserAction::Heal;
-                    false
-                }
-            };
+    /// Whether anything but an outage kept messages from the event's server.
+    pub(super) fn is_silence_unseen(&self) -> bool {
+        self.narrator.holdups_behind(self.event).iter().any(|holdup| !holdup.spell.fault.is_outage())
+    }
 
-            if is_cause {
-                self.add_event(event);
-            }
-        }
+    /// Adds the outages that keep `servers` from reaching `peers` at the time of the event, starting with the latest.
+    pub(super) fn outages(&mut self, servers: NodeSet, peers: NodeSet) {
+        let now = Wait::new(self.narrator.session, self.event.moment, self.event.moment);
+        let of_peer = |peer| {
+            servers
+                .without(peer)
+                .iter()
+                .filter_map(|node| now.of_replies(node, peer))
+                .chain(now.of_server(peer))
+                .collect::<Vec<_>>()
+        };
+
+        let mut outages: Vec<Holdup> =
+            peers.iter().flat_map(of_peer).filter(|holdup| holdup.spell.fault.is_outage()).collect();
+        protocol::sort_by_key(&mut outages, |holdup| Reverse(holdup.spell.since.position));
+        self.origins(&outages);
     }
 
     /// Adds the faults that took a leader away from a server. Its crash counts even if it has restarted, because it
@@ -105,7 +85,8 @@ impl Why<'_> {
             self.add_event(crash);
         }
 
-        self.faults(NodeSet::of([server]), NodeSet::of([leader]));
+        self.silence();
+        self.outages(NodeSet::of([server]), NodeSet::of([leader]));
     }
 
     /// Adds the latest repair after an event that reconnected any two of these servers.
@@ -121,23 +102,5 @@ impl Why<'_> {
                 && cuts_at(event.moment.position) < cuts_at(event.moment.position - 1)
         });
         self.add_found(repair);
-    }
-
-    fn is_down(&self, server: NodeId) -> bool {
-        let latest = self.history().find_map(|event| match event.what {
-            Happening::Acted(UserAction::Crash(node) | UserAction::Wipe(node)) if node == server => {
-                Some(true)
-            }
-            Happening::Acted(UserAction::Restart(node)) if node == server => Some(false),
-            _ => None,
-        });
-        latest.unwrap_or(false)
-    }
-
-    /// Whether a partition put two servers on different sides.
-    fn separates(&self, partition: &KeyEvent, servers: [NodeId; 2]) -> bool {
-        let action = self.narrator.session.action_in(partition.moment.position - 1);
-        let [one, other] = servers.map(|server| server.to_string());
-        action.is_some_and(|past| past.groups.iter().any(|side| side.contains(&one) != side.contains(&other)))
     }
 }

@@ -1,10 +1,11 @@
 //! The headline's sentences about elections and their candidates.
 
-use super::Draft;
+use super::{Draft, is_leader_change};
+use crate::explain::feed::account::holdup_sentence;
 use crate::explain::feed::rows::names;
-use crate::explain::feed::sentence::say;
+use crate::explain::feed::sentence::{Tense, say};
 use crate::explain::feed::views::HeadlineKind;
-use crate::play::journal::{Count, Happening, ServerState, Start, Style};
+use crate::play::journal::{Count, Happening, ServerState, Start, StepDown, Style};
 use protocol::{NodeId, NodeSet, RoleKind, Term, Topic};
 
 impl<'a> Draft<'a> {
@@ -164,6 +165,29 @@ impl<'a> Draft<'a> {
             candidate.votes(count.servers.union(candidate.reach.difference(voted))).is_quorum()
         };
         journal.servers.iter().all(|server| server.term() <= term) && !votes.iter().any(can_win)
+    }
+
+    /// Says why servers have stopped hearing from each other, if the draft is about the elections that followed, and
+    /// the picture doesn't show it.
+    pub(super) fn add_silence(&mut self) {
+        let is_about_leaders = matches!(
+            self.kind,
+            HeadlineKind::Election | HeadlineKind::SteppedDown | HeadlineKind::TwoLeaders
+        ) || self.narrator.journal.stuck.is_some()
+            || self.candidate().is_some()
+            || self.subject.is_some_and(|event| is_leader_change(&event.what));
+        let is_timeout = |what: &Happening| match what {
+            Happening::Campaigned { start, .. } => matches!(start, Start::Timeout | Start::Poll),
+            Happening::SteppedDown { reason, .. } => *reason == StepDown::NoQuorum,
+            what => matches!(what, Happening::LostLeader { .. }),
+        };
+        let Some(event) = self.newest(is_timeout).filter(|_| is_about_leaders && !self.has_account) else {
+            return;
+        };
+
+        let mut holdups = self.narrator.holdups_behind(event);
+        holdups.retain(|holdup| !holdup.spell.fault.is_outage());
+        self.add_early(holdup_sentence(&holdups, Tense::Past), true);
     }
 
     /// Explains the elections of a removed server, which otherwise look like a bug.

@@ -5,10 +5,10 @@ use super::Draft;
 use super::progress::candidate_in;
 use crate::explain::feed::sentence::{Phrase, say};
 use crate::explain::feed::views::{EntryState, HeadlineKind};
-use crate::play::journal::{Happening, KeyEvent, Retry, ServerState, Style, UserAction};
+use crate::play::account::{Account, Reason};
+use crate::play::journal::{Happening, KeyEvent, RunPosition, ServerState, Style, UserAction};
 use crate::play::partition::is_partitioned;
-use protocol::{Command, NodeId, NodeSet};
-use sim::{Fate, Operation};
+use protocol::{Awaited, Command, NodeId, NodeSet};
 
 /// What a server without a quorum did with a client's write.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -78,36 +78,18 @@ impl<'a> Draft<'a> {
     /// Returns what a server did with a write while its client waited. It's `None` if the server only passed the client
     /// on, or if the run doesn't show that the write arrived.
     pub(super) fn handling(&self, server: NodeId, write: &Command) -> Option<Handling> {
-        let operation = self.operation_of(write)?;
-        let waited = operation.invoked_in..=operation.ended_in.unwrap_or(u32::MAX);
-
-        let mut events = self.latest.iter().filter(|event| waited.contains(&(event.moment.position - 1)));
-        events.find_map(|event| match &event.what {
-            Happening::CannotCommit { node, entry, .. } if *node == server && entry.is_for(write) => {
-                Some(Handling::Proposed)
-            }
-            // A proposer starts ballots for as long as any write that it has received is waiting.
-            Happening::Campaigned { node, .. } | Happening::CannotWin { node, .. }
-                if *node == server && self.narrator.style == Style::Decree && self.has_arrived(operation) =>
-            {
-                Some(Handling::Proposed)
-            }
-            Happening::Retried { command, from, reason: Retry::Refused, .. }
-                if (*from, command.client()) == (server, write.client()) =>
-            {
-                Some(Handling::TurnedAway)
-            }
-            _ => None,
-        })
-    }
-
-    /// Whether an operation's first request has been delivered.
-    fn has_arrived(&self, operation: &Operation) -> bool {
         let session = self.narrator.session;
-        let request = session.trace.messages.get(session.sent_before(operation.invoked_in).len());
-        request.is_some_and(|row| {
-            row.sent_in == operation.invoked_in
-                && matches!(row.end, Some((_, event, Fate::Delivered)) if event < self.narrator.position)
+        let operation = self.operation_of(write)?;
+        let position = operation.ended_in.map_or(self.narrator.position, |event| event + 1);
+        let until = RunPosition { position, at: session.trace.records[position as usize - 1].at };
+
+        let attempts = Account::of_attempts(session, operation, until).flatten();
+        attempts.filter(|attempt| attempt.server == server).find_map(|attempt| {
+            match (attempt.wait, attempt.refusal) {
+                (Some(wait), _) => (wait.node == server && !matches!(wait.what, Awaited::Leader(_)))
+                    .then_some(Handling::Proposed),
+                (None, refusal) => (refusal?.reason != Reason::Redirect).then_some(Handling::TurnedAway),
+            }
         })
     }
 
@@ -122,20 +104,21 @@ impl<'a> Draft<'a> {
         // A client that reaches the other side may have got its write through there.
         let server = narrator.journal.server(to);
         let is_stranded = server.is_running && self.lacks_quorum(server) && !self.is_committed(write);
-        if !is_stranded || !self.is_in_doubt(write) {
+        let ending = self.newest(|what| matches!(what, Happening::Answered { .. }));
+        let Some(ending) = ending.filter(|ending| narrator.command_of(ending) == Some(write)) else {
             return false;
+        };
+        if !is_stranded || !self.is_in_doubt(write) || self.is_outranked(ending) {
+            return false;
+        }
+        if self.handling(to, write) != Some(Handling::Proposed) {
+            return self.turned_away(ending, write);
         }
 
         // Paxos goes on to name the value that is chosen.
         let chosen = self.last_write().filter(|_| narrator.style == Style::Decree);
         let chip = narrator.chip_beside(write, EntryState::Uncommitted, chosen.map(|chosen| chosen.write));
-        match self.handling(to, write) {
-            Some(Handling::Proposed) => self.no_quorum_for(HeadlineKind::Request, to, &chip),
-            Some(Handling::TurnedAway) => {
-                self.title(HeadlineKind::Request, say!("{to} turned {write} away.", to, write = chip))
-            }
-            None => return false,
-        }
+        self.no_quorum_for(HeadlineKind::Request, to, &chip);
         self.add_reach(server);
         self.state(say!("{client} gave up, and doesn't know the outcome.", client = write.client()));
         true

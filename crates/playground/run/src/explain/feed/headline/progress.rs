@@ -11,7 +11,7 @@ use protocol::{Command, NodeId, RoleKind, Span};
 
 /// How long an action or its result stays the title before a minority's election may replace it. Those never end, so they would
 /// otherwise hide every result at once.
-const RESULT_STAYS_FOR: Span = Span::ms(1000);
+pub(super) const RESULT_STAYS_FOR: Span = Span::ms(1000);
 
 impl<'a> Draft<'a> {
     /// Describes a cluster with one leader that can reach a majority.

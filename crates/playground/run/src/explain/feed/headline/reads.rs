@@ -13,9 +13,13 @@ impl<'a> Draft<'a> {
     pub(super) fn read(&mut self) {
         let mut news = self.news.iter().filter_map(|event| Some((*event, self.request_in(event)?)));
         let Some((latest, read)) = news.next().filter(|(_, command)| !command.op().writes()) else { return };
+        if self.is_outranked(latest) {
+            return;
+        }
+
         let check = self.check_of(read);
         let answer = match &latest.what {
-            Happening::Answered { server, outcome, .. } => Some((*server, outcome)),
+            Happening::Answered { outcome, .. } => Some(outcome),
             _ => None,
         };
 
@@ -42,19 +46,16 @@ impl<'a> Draft<'a> {
         self.reported.extend(self.subject.filter(|_| is_trouble).map(|event| event.id));
 
         match answer {
-            Some((_, Outcome::Done(_))) => self.title = unemphasised(self.narrator.sentence(latest)),
-            Some((server, _)) if check.is_some() => {
-                self.title(
-                    kind,
-                    say!("{client} got no answer from {server}.", client = read.client(), server),
-                );
-            }
-            Some((_, outcome)) => self.answer(latest, read, outcome),
+            Some(Outcome::Done(_)) => self.title = unemphasised(self.narrator.sentence(latest)),
+            Some(outcome) => self.answer(latest, read, outcome),
             None => self.title(kind, say!("{client} is waiting for its answer.", client = read.client())),
         }
         self.kind = if is_trouble { kind } else { HeadlineKind::Request };
         self.subject = check;
-        check.into_iter().for_each(|check| self.report(check, true));
+        if !self.has_account {
+            check.into_iter().for_each(|check| self.report(check, true));
+            self.add_account(latest);
+        }
         self.reported.push(latest.id);
         if self.last_action().is_some_and(|action| self.request_in(action) == Some(read)) {
             self.answer_action();
@@ -63,6 +64,7 @@ impl<'a> Draft<'a> {
         match (trouble, self.with_role(RoleKind::Leading).first()) {
             (Some(trouble), _) => self.body.push((trouble, true)),
             (None, Some(leader)) if self.body.is_empty() => self.add_leader(leader),
+            (None, Some(leader)) if self.has_account => self.add_absent(Some(leader)),
             _ => {}
         }
     }
