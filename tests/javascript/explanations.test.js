@@ -61,7 +61,7 @@ test.each([
 
 test.each([
   ["timeout-at-a-paused-leader", "c1 timed out", "n5 paused.", /can't/],
-  ["timeout-blames-another-command", "c1 timed out", "n5 can't commit x=1", /x=2/],
+  ["timeout-blames-another-command", "c1 timed out", "its links to n2, n3 and n4 were cut", /x=2/],
   [
     "outbid-by-the-wrong-ballot",
     "n2 gave up ballot 6.2",

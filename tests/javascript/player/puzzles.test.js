@@ -3,6 +3,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { lesson, puzzleKeys } from "../../../www/content/scenarios.js";
 import { ActionMenus } from "../../../www/views/run/action-menus.js";
+import { Run } from "../engines.js";
 import { Screen } from "./screen.js";
 
 afterEach(() => vi.useRealTimers());
@@ -103,6 +104,16 @@ test.each(puzzleKeys())("%s is solved from its menus, and the main button replay
   await pressUntilSolved(screen);
 
   const link = await screen.wait(player.run.do("toLink", false));
+
+  // Whatever happens later, the explanation stays with what solved the puzzle.
+  const { detail } = screen.content;
+  if (key === "choose-two-values") expect(detail).toBe(player.frame.harm.harm);
+  const later = Run.fromLink(link);
+  later.seek(player.frame.position + 20);
+  const { attempt, harm } = later.frame();
+  expect(attempt.solution?.since).toBe(player.frame.attempt.solution?.since);
+  expect(attempt.solution?.text ?? "").toBe(harm?.harm ?? detail);
+
   for (const isImpatient of [false, true]) {
     const other = await Screen.open({ link });
     expect(other.content).toMatchObject({ heading: "Puzzle", offer: { words: "Play the moves" } });

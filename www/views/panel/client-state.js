@@ -3,6 +3,7 @@
 import "./command-box.js";
 import { html, nothing } from "lit/html.js";
 import { counted, formatTime } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { opText } from "../stage/client-text.js";
 
 /** @import { ClientFrame, Info, OpView } from "../../engine/types" */
@@ -46,12 +47,12 @@ export function clientState({ frame, info, clients, server, focusRequest }, send
  * @param {Sender} send
  */
 function clientTemplate({ name, leader, session, ops }, servers, info, focusRequest, send) {
-  const { protocol, byHand } = info;
+  const { protocol } = info;
   const earlier = (ops[0]?.seq ?? 1) - 1;
   const target = `Left to itself, it asks ${leader ? `${leader} first` : "any server"}.`;
   const rows = ops
     .toReversed()
-    .map((op) => opTemplate(op, byHand, send("why", `${name}.op[${op.seq}].outcome`)));
+    .map((op) => opTemplate(op, info, send("why", `${name}.op[${op.seq}].outcome`)));
 
   return html`
     <section aria-label="Client ${name}">
@@ -66,17 +67,18 @@ function clientTemplate({ name, leader, session, ops }, servers, info, focusRequ
 
 /**
  * @param {OpView} op
- * @param {boolean} byHand
+ * @param {Info} info
  * @param {() => void} why
  */
-function opTemplate(op, byHand, why) {
+function opTemplate(op, info, why) {
   const took = op.endedAt === null ? "" : `, took ${formatTime(op.endedAt - op.invokedAt)}`;
-  const when = byHand ? "" : `at ${formatTime(op.invokedAt)}${took}, `; // time doesn't pass in manual mode
+  const when = info.byHand ? "" : `at ${formatTime(op.invokedAt)}${took}, `; // time doesn't pass in manual mode
   const tries = op.tries ? `sent ${counted(op.tries, "time")}` : "queued";
 
   return html`
     <li class="op ${op.outcome}">
       <button class="value what" title="Explain this outcome" @click=${why}>${opText(op)}</button>
       <span class="hint">${when}${tries}</span>
+      ${op.account ? html`<p class="hint">${withNames(op.account.text, info)}</p>` : nothing}
     </li>`;
 }

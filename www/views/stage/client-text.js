@@ -49,6 +49,7 @@ export function shownOp(client, { harm }) {
  */
 export function opText(op) {
   if (op.replyKind === "refused") return operationText(op);
+  if (op.account?.isStale) return `${operationText(op)}: ${op.account.label}`;
   if (op.outcome === "unknown" && isQuery(op)) return `${operationText(op)}: ${NO_ANSWER}`;
   return `${operationText(op)}: ${op.replyKind === "done" ? successOf(op) : WORDS[op.outcome]}`;
 }
@@ -60,8 +61,9 @@ export function opText(op) {
  * @param {Pick<Frame, "harm">} frame
  * @param {Pick<Info, "struck">} info
  */
-function signOf({ isWrong, outcome, replyKind }, { harm }, { struck }) {
+function signOf({ isWrong, outcome, replyKind, account }, { harm }, { struck }) {
   if (isWrong || replyKind === "refused") return SIGNS.failed;
+  if (account?.isStale) return `(${account.label})`;
   return outcome === "ok" && (harm || struck) ? "" : SIGNS[outcome];
 }
 

@@ -53,6 +53,7 @@ function outcomesOf(events, { info, window, frame }) {
   const outcomeOf = ({ op }) =>
     frame.clients.find(({ name }) => name === op?.client)?.ops.find(({ seq }) => seq === op?.seq)?.outcome;
   const reads = all("answered").filter(({ content }) => content === "get");
+  const staleRead = reads.find(({ isStale }) => isStale);
   const unansweredRead = reads.find((read) => outcomeOf(read) === "unknown");
 
   // A write that is committed or discarded in the end is named for that.
@@ -64,6 +65,7 @@ function outcomesOf(events, { info, window, frame }) {
   /** @type {[event: StoryEvent | undefined, name: string][]} */
   const topics = [
     [all("violation")[0], "a violated invariant"],
+    [staleRead, "a stale read"],
     [all("stalled").find(({ isEnding }) => isEnding), "no progress"],
     [isSingleValue ? all("outbid")[0] : undefined, "a race"],
     [secondLeader, "two leaders"],
@@ -76,7 +78,7 @@ function outcomesOf(events, { info, window, frame }) {
     [all("split-vote").at(-1), "a split vote"],
     [secondLeader ? undefined : (successor ?? election), successor ? "a new leader" : "an election"],
     [all("committed").find(({ op }) => op), isSingleValue ? "a chosen value" : "a committed write"],
-    [unansweredRead ? undefined : reads.find((read) => outcomeOf(read) === "ok"), "a read"],
+    [unansweredRead || staleRead ? undefined : reads.find((read) => outcomeOf(read) === "ok"), "a read"],
   ];
   return topics.flatMap(([event, name]) => (event ? name : []));
 }

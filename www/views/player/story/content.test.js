@@ -132,8 +132,8 @@ test("a user-controlled run shows the headline, and a solved puzzle says so firs
     detail: headline.body,
     about: "n2.role",
   });
-  const attempt = { text: "Make n2 lead.", moves: 1, of: 3, reached: true };
-  const solved = ended({ off: [], attempt, told: { text: "n2 leads." } });
+  const attempt = { text: "Make n2 lead.", moves: 1, of: 3, reached: true, solution: { text: "n2 leads." } };
+  const solved = ended({ off: [], attempt, told: { text: "A heartbeat is lost." } });
   expect(contentOf({ ...solved, ...own })).toMatchObject({
     tone: "solved",
     headline: "Solved in 1 move.",
