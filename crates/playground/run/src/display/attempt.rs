@@ -29,7 +29,7 @@ pub(super) fn attempt(session: &RunSession, impact: Option<&ImpactView>) -> Opti
     })
 }
 
-/// Describes the event that reached the goal, by its harm if it violated an invariant.
+/// Describes the event that reached the goal, by its impact if it violated an invariant.
 fn solution(session: &RunSession, event: u32, impact: Option<&ImpactView>) -> Consequence {
     let since = event + 1;
     let is_violation =

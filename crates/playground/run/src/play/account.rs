@@ -20,7 +20,7 @@ pub(crate) struct Account {
     pub(crate) refusal: Option<Refusal>,
     /// What the server, or the leader to which it passed the request, was waiting for.
     pub(crate) wait: Option<WaitRow>,
-    /// The faults that stood in the way, starting with the worst.
+    /// The faults that held it up, starting with the worst.
     pub(crate) holdups: Vec<Holdup>,
     /// For a stale read, the acknowledged write that its server hadn't applied.
     pub(crate) missed: Option<Command>,
@@ -87,7 +87,7 @@ impl RunSession {
 }
 
 impl Account {
-    /// Accounts for an operation that has had no result by `until`. Of its attempts, the last that a server accepted
+    /// Accounts for an operation that has had no result by `until`. The last attempt that a server accepted
     /// says the most. If there is none, the client only went elsewhere because of what happened to the first.
     pub(crate) fn of(session: &RunSession, operation: &Operation, until: RunPosition) -> Option<Account> {
         let mut attempts = Account::of_attempts(session, operation, until);

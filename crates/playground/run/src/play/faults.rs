@@ -89,8 +89,8 @@ pub(crate) struct FaultLog {
 }
 
 impl FaultLog {
-    /// Returns the faults that are in force at any moment from one position to another. Those that outlast that
-    /// period have no end.
+    /// Returns the faults that are in force at any moment from one position to another. A fault that outlasts that
+    /// period has no end.
     pub(crate) fn between(&self, from: u32, to: u32) -> Vec<Spell> {
         let begun_by = |position| self.periods.partition_point(|(start, _)| start.position <= position);
         let mut spells: Vec<Spell> = Vec::new();

@@ -25,7 +25,7 @@ pub(crate) struct Holdup {
     pub(crate) link: (Addr, Addr),
     /// How much time it cost.
     pub(crate) cost: Span,
-    /// True if it still stood in the way when the wait ended.
+    /// True if it was still blocking the messages when the wait ended.
     is_blocking: bool,
     /// True if it delayed a message that hadn't arrived by then.
     pub(crate) is_in_flight: bool,

@@ -295,7 +295,7 @@ const ACCOUNTS: &[(&str, Check)] = &[
     }),
 ];
 
-/// The clauses that name a fault. The figures are those of the random runs' settings.
+/// The clauses that name a fault. The figures come from the random runs' settings.
 const FAULTS: &[(&str, Check)] = &[
     ("{} was lost, because the link to {} was cut", |c| {
         c.then.iter().flat_map(|frame| &frame.cuts).any(|cut| cut.to == c.values[1])
@@ -401,7 +401,7 @@ pub(super) fn node<'a>(frame: &'a Frame, name: &str) -> &'a NodeFrame {
 
 /// The methods take the numbers of the gaps whose values they check.
 impl<'a> Claim<'a> {
-    /// Checks a text with the first pattern that it matches.
+    /// Checks a sentence or a clause with the first pattern that it matches.
     fn check(&self, patterns: &[(&str, Check)], text: &str) -> Option<bool> {
         let (values, check) =
             patterns.iter().find_map(|(pattern, check)| Some((values(pattern, text)?, check)))?;
