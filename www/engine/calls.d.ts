@@ -1,9 +1,12 @@
 // Types for calling a method by its name, so that a misspelt name or a wrong argument fails the type checker.
 
-import type { Mangling, NamedBranch, Remark, Run } from "./types";
+import type { Comparison, Mangling, NamedBranch, Remark, Run } from "./types";
 
 /** The methods that `RemoteRun.do` accepts. A host with further methods adds them to this interface. */
-export interface Calls extends Run {}
+export interface Calls extends Run {
+  /** Only a comparison has this. See `ComparisonRun`. */
+  repeat(): Comparison | null;
+}
 
 /** The methods that a host handles itself, without an open run. */
 interface HostMethods {

@@ -31,13 +31,13 @@ pub(crate) struct Arguments {
 pub(crate) fn compare(arguments: &Arguments) -> Result<ExitCode, String> {
     let what = &arguments.what;
     let Input { warnings, source, .. } = load(what)?;
-    let session = ComparisonSession::of(&PROTOCOLS, source.scenario.clone())
+    let mut session = ComparisonSession::of(&PROTOCOLS, source.scenario.clone())
         .map_err(|error| format!("{what}: {error}"))?;
 
     let Findings { failures, unchecked } = findings(what, source, &session);
     warnings.iter().chain(&unchecked).for_each(|message| print_stderr(message));
 
-    let comparison = session.comparison();
+    let comparison = session.finish(&PROTOCOLS)?;
     if arguments.json {
         print_json(serde_json::to_string_pretty(comparison));
     } else {
@@ -65,9 +65,9 @@ fn findings(file: &str, source: Source, session: &ComparisonSession) -> Findings
 }
 
 fn format_text(comparison: &Comparison) -> String {
-    let Comparison { inequality, sentence, terms, sides, difference, faults, .. } = comparison;
+    let Comparison { note, sentence, terms, sides, difference, faults, .. } = comparison;
     let headline = difference.as_ref().map_or_default(|difference| difference.text.as_str());
-    let paragraph = [headline, sentence, inequality, terms].into_iter().filter(|line| !line.is_empty());
+    let paragraph = [headline, note, sentence, terms].into_iter().filter(|line| !line.is_empty());
     let mut text: String = paragraph.map(|line| format!("{line}\n")).collect();
 
     for fault in faults {
@@ -78,8 +78,9 @@ fn format_text(comparison: &Comparison) -> String {
     }
 
     for side in sides {
-        for GapView { lost, again, answer } in &side.gaps {
-            text += &format!("\n{}: leader lost at {}, ", side.name, time(*lost));
+        for GapView { lost, fault, again, answer } in &side.gaps {
+            let fault = if fault.is_empty() { String::new() } else { format!(" ({fault})") };
+            text += &format!("\n{}: leader lost at {}{fault}, ", side.name, time(*lost));
             text += &again.map_or("not replaced".to_owned(), |at| format!("new leader at {}", time(at)));
             text += &answer.map_or_default(|at| format!(", first response at {}", time(at)));
         }

@@ -16,11 +16,12 @@ export async function withOthers(text, others) {
 }
 
 /**
- * Runs a scenario with every protocol it names.
+ * Runs a scenario with every protocol it names. The repeats with other seeds are left until the runs are on screen.
  * @param {string} text
  */
 export async function runComparison(text) {
-  return comparisonRun((await loadSearch()).Beside.fromText(text));
+  const sides = (await loadSearch()).Beside.fromText(text);
+  return comparisonRun(sides, sides.draft());
 }
 
 /**

@@ -4,11 +4,11 @@
 
 import { checkAnswer } from "../bindings/arguments.js";
 
-/** @import { Beside, BesideStep, Frame, Info, Run, TimelineWindow } from "../types" */
+/** @import { Beside, BesideStep, Comparison, Frame, Info, Run, TimelineWindow } from "../types" */
 
 /**
  * The runs being compared: either several protocols or two branches. Branches may be measured in events.
- * @typedef {Beside & { scale?: "time" | "steps", turns?: number[] }} Sides
+ * @typedef {Omit<Beside, "draft" | "repeat"> & { repeat?: () => boolean, scale?: "time" | "steps", turns?: number[] }} Sides
  */
 
 /** The length of one step, in microseconds or events. */
@@ -40,27 +40,42 @@ const NONE = {
 };
 
 export class ComparisonRun {
-  /** @param {Sides} source */
-  constructor(source) {
+  /**
+   * @param {Sides} source
+   * @param {Comparison} [comparison] the results so far. By default, this waits for the final ones
+   */
+  constructor(source, comparison = source.comparison()) {
     this.source = source;
     this.scale = source.scale ?? "time";
-    this.comparison = source.comparison();
-    const { openAt, passed, until, sides, faults, difference, story } = this.comparison;
+    this.comparison = comparison;
+    const { openAt, passed, sides, story } = comparison;
     this.infos = sides.map((_, side) => source.info(side));
-
-    const gaps = sides.flatMap((side) =>
-      side.gaps.flatMap(({ lost, again, answer }) => [lost, again, answer]),
-    );
-    const instants = [...faults, ...story.steps].map(({ at }) => at);
-    const all = [0, until, difference?.at ?? null, ...gaps, ...instants, ...(source.turns ?? [])];
-    /** Every time at which something starts or ends. */
-    this.milestones = [...new Set(all.filter((at) => at !== null))].sort((a, b) => a - b);
+    /** A story gives its own result, but a lone caption isn't a story. */
+    this.isStory = story.steps.some(({ kind }, n) => n > 0 || kind !== "caption");
 
     this.at = 0;
     /** The user has passed every story pause before this line. */
     this.passedLine = 0;
     this.seekTime(openAt ?? 0);
     for (let n = 0; n < passed; n += 1) this.passPause();
+  }
+
+  /** Every time at which something starts or ends. */
+  get milestones() {
+    const { until, sides, faults, difference, story } = this.comparison;
+    const gaps = sides.flatMap((side) =>
+      side.gaps.flatMap(({ lost, again, answer }) => [lost, again, answer]),
+    );
+    const instants = [...faults, ...story.steps].map(({ at }) => at);
+    const all = [0, until, difference?.at ?? null, ...gaps, ...instants, ...(this.source.turns ?? [])];
+    return [...new Set(all.filter((at) => at !== null))].sort((a, b) => a - b);
+  }
+
+  /** Repeats the runs with one more seed. Returns the final results, or null if there are seeds left. */
+  repeat() {
+    if (this.source.repeat?.()) return null;
+    this.comparison = this.source.comparison();
+    return this.comparison;
   }
 
   /** @returns {Info} */
@@ -107,7 +122,7 @@ export class ComparisonRun {
 
   /** @returns {Frame} */
   frame() {
-    const { at, next, pause, line, comparison } = this;
+    const { at, next, pause, line, comparison, isStory } = this;
     const { story, until, difference, sentence } = comparison;
 
     const done = story.steps.filter((step) => step.line < line);
@@ -127,8 +142,6 @@ export class ComparisonRun {
     const changes = sides.flatMap(({ nextAt }) => nextAt ?? []);
     const isOver = line === story.lines;
     const right = asked?.decided && (asked.decided.line < line || isOver) ? asked.decided.right : null;
-    // A story gives its own result, but a lone caption isn't a story.
-    const isStory = story.steps.some(({ kind }, n) => n > 0 || kind !== "caption");
     const text = caption?.text ?? (isStory ? "" : difference?.text || sentence);
 
     return /** @type {Frame} */ ({
@@ -138,6 +151,7 @@ export class ComparisonRun {
       position: at,
       line,
       sides,
+      isRepeating: comparison.isRepeating && !isStory,
       scriptDone: isOver,
       ended: at >= until,
       nextAt: Math.min(until, next && next.at > at ? next.at : until, ...changes),
@@ -295,8 +309,9 @@ export class ComparisonRun {
 
 /**
  * @param {Sides} sides
+ * @param {Comparison} [comparison] as for `ComparisonRun`
  * @returns {Run} an object with the subset of `Run` that the player needs
  */
-export function comparisonRun(sides) {
-  return /** @type {Run} */ (/** @type {unknown} */ (new ComparisonRun(sides)));
+export function comparisonRun(sides, comparison) {
+  return /** @type {Run} */ (/** @type {unknown} */ (new ComparisonRun(sides, comparison)));
 }

@@ -83,14 +83,14 @@ function renderSide(geometry, info, { sides, until }, row) {
   });
 
   const begun = sides[row].gaps.filter(({ lost }) => lost < end);
-  const outages = begun.map(({ lost, again }) => {
+  const outages = begun.map(({ lost, again, fault }) => {
     const length = again ? formatTime(Math.round((again - lost) / 1000) * 1000) : "no new leader";
     const label = (again ?? until) > end ? "" : length;
     const [left, right] = [x(lost), x(Math.min(again ?? until, end))];
     const hasRoom = right - left >= textWidth(label, FONT) + PADDING;
     return svg`
       <g class="outage fault">
-        <title>${label}</title>
+        <title>${label && fault ? `${label} after the ${fault}` : label}</title>
         <rect class="partition" x=${left} y=${y(row) - pitch / 2} width=${right - left} height=${pitch - 1}></rect>
         <text x=${(left + right) / 2} y=${y(row)}>${hasRoom ? label : ""}</text>
       </g>`;

@@ -16,6 +16,7 @@ import { idle, noteActivity, settled, track } from "../../ui/pending.js";
 import { testControls } from "../../ui/test-controls.js";
 import { Player } from "../player/player.js";
 import { Presenter } from "../player/presenter.js";
+import { finishRepeats } from "../player/repeats.js";
 import { Story } from "../player/story/story.js";
 import { MAX_FRAME_MS } from "../player/time/playback.js";
 import { MistakeReporter } from "./mistakes.js";
@@ -244,6 +245,7 @@ export class RunElement extends BaseElement {
       this.advance(now);
       this.draw();
       this.onScreenChange(this.player.takeChange());
+      if (this.player.frame?.isRepeating) this.reportErrors(finishRepeats(this.player));
 
       // A test advances the clock itself, through `playFor`.
       if (this.player.isTicking && !testControls) {

@@ -26,8 +26,16 @@ impl Beside {
         lay_beside(&PROTOCOLS, text, &others).map_err(js_error)
     }
 
-    pub fn comparison(&self) -> Fallible<JsValue> {
+    pub fn comparison(&mut self) -> Fallible<JsValue> {
+        to_js(self.session.finish(&PROTOCOLS).map_err(js_error)?)
+    }
+
+    pub fn draft(&self) -> Fallible<JsValue> {
         to_js(self.session.comparison())
+    }
+
+    pub fn repeat(&mut self) -> Fallible<bool> {
+        self.session.repeat(&PROTOCOLS).map_err(js_error)
     }
 
     pub fn info(&mut self, side: u32) -> Fallible<JsValue> {

@@ -14,6 +14,9 @@ pub struct Scenario {
     /// The keys of up to two protocols to compare with, in display order. They don't affect this protocol's
     /// run.
     pub beside: Vec<String>,
+    /// True if the compared protocols get the actions by role rather than by name, so that `crash n2` crashes each
+    /// one's leader if n2 leads in this protocol's run.
+    pub is_by_role: bool,
     /// What to call the servers on screen, starting with n1. They don't affect the run.
     pub names: Vec<String>,
     /// The settings of the run.

@@ -115,6 +115,7 @@ fn failure(Schedule { config, steps, violation, .. }: &Schedule) -> Failure {
         title: String::new(),
         protocol: spec.key.to_owned(),
         beside: Vec::new(),
+        is_by_role: false,
         names: Vec::new(),
         config: config.clone(),
         lines: steps.iter().map(line).chain([Line::ExpectViolation(violation.promise.to_owned())]).collect(),

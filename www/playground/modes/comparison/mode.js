@@ -144,9 +144,9 @@ export class ComparisonMode {
     const { comparison, branches, page } = this;
     const { story, player } = page;
     const hasStory = story.steps.length > 0;
-    const { inequality = "", sentence = "", difference } = comparison ?? {};
+    const { note = "", sentence = "", difference } = comparison ?? {};
     // Without a story or a difference, the headline already has the sentence.
-    const summary = [sentence === content.text ? "" : sentence, inequality].filter(Boolean).join(" ");
+    const summary = [note, sentence === content.text ? "" : sentence].filter(Boolean).join(" ");
 
     const links = [
       ...(branches

@@ -1,211 +1,240 @@
-//! Chooses the difference that a comparison leads with.
+//! Defines the ways in which runs can differ, in the order in which they matter to a client, and puts each into words.
 //!
-//! What happened to the clients' writes comes first. The time without a leader mostly measures a timer, so no protocol
-//! is ever called the fastest. If only those times differ, the sentence says what each protocol waited for.
+//! The time without a leader mostly measures a timer, so no protocol is ever called the fastest. If only those times
+//! differ, the sentence says what each protocol waited for.
 
+use super::script::Script;
 use super::translate::value_of;
 use super::verdict::{format_ms, gaps};
-use crate::frame::{ContentKind, ReplyKind};
+use crate::frame::{ContentKind, OpView, ReplyKind};
 use crate::play::failover::Wait;
-use crate::play::tally::{ClientAnswer, Tally};
 use protocol::phrase::listed;
-use protocol::{ClientId, Pace, ProtocolSpec, Table, Time};
-use sim::Config;
+use protocol::{Pace, Time};
+use sim::Operation;
 
-/// One protocol's finished run.
-pub(super) struct Side<'a> {
-    pub(super) spec: &'static ProtocolSpec,
-    pub(super) config: &'a Config,
-    pub(super) tally: &'a Tally,
+/// Something that may turn out differently in two runs. A number is a position among the scenario's requests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Subject {
+    /// Whether a committed write is lost.
+    Loss,
+    /// Whether an invariant is violated.
+    Violation,
+    /// Whether a write is applied.
+    Effect(usize),
+    /// What a client is told.
+    Answer(usize),
+    /// What the logs do with a write that isn't applied.
+    Storage(usize),
+    /// Whether a write is proposed again under a newer term.
+    Renumbering,
+    /// Whether there is ever no leader that can reach a majority.
+    Outage,
+    /// Whether the run ends without such a leader.
+    Stall,
+    /// Whether the first leader's term ends.
+    Reelection,
+    /// What the servers wait for before they replace a leader.
+    Wait,
 }
 
-/// How the runs differ, and the time at which they show it.
-pub(super) struct Difference {
-    pub(super) at: Time,
+/// How a subject turns out in one run.
+#[derive(Clone, Debug)]
+pub(super) struct Outcome {
+    /// What happens, worded to follow the subject's verb. Empty if it doesn't happen.
     pub(super) words: String,
+    /// When the run shows it.
+    pub(super) at: Time,
 }
 
-/// One client operation, with its answer in each run that has one.
-struct Operation<'a> {
-    /// Any of the answers, for what they have in common.
-    request: &'a ClientAnswer,
-    answers: Vec<Option<&'a ClientAnswer>>,
+impl Outcome {
+    fn new(words: &str, at: Time) -> Outcome {
+        Outcome { words: words.to_owned(), at }
+    }
+
+    /// Returns the outcome of something that either happens at a time or doesn't happen.
+    fn when(words: &str, at: Option<Time>) -> Outcome {
+        Outcome::new(at.map_or("", |_| words), at.unwrap_or_default())
+    }
 }
 
-/// Returns the difference that matters most to the clients.
-pub(super) fn difference(sides: &[Side<'_>]) -> Option<Difference> {
-    let (writes, reads): (Vec<_>, Vec<_>) =
-        operations(sides).into_iter().partition(|operation| operation.request.write.is_some());
+impl Subject {
+    /// Returns all the subjects of a scenario with this many requests, the most important first.
+    pub(super) fn all(requests: usize) -> Vec<Subject> {
+        let of_requests = [Subject::Effect, Subject::Answer, Subject::Storage];
+        let of_requests = of_requests.into_iter().flat_map(|subject| (0..requests).map(subject));
+        let rest =
+            [Subject::Renumbering, Subject::Outage, Subject::Stall, Subject::Reelection, Subject::Wait];
+        [Subject::Loss, Subject::Violation].into_iter().chain(of_requests).chain(rest).collect()
+    }
 
-    let of_write = |write| result_difference(sides, write).or_else(|| fate_difference(sides, write));
-    (writes.iter().find_map(of_write))
-        .or_else(|| reads.iter().find_map(|read| result_difference(sides, read)))
-        .or_else(|| renumbering_difference(sides))
-        .or_else(|| leader_difference(sides))
-        .or_else(|| wait_difference(sides))
-}
+    /// Returns true if a run that shows this at all has a violated invariant.
+    pub(super) fn is_violation(self) -> bool {
+        matches!(self, Subject::Loss | Subject::Violation)
+    }
 
-/// Returns the operations in the order of their submission. They aren't matched by sequence number, because a
-/// protocol may have refused an earlier one.
-fn operations<'a>(sides: &[Side<'a>]) -> Vec<Operation<'a>> {
-    let mut all: Table<(u64, ClientId, &str), Vec<Option<&ClientAnswer>>> = Table::default();
-    for (index, side) in sides.iter().enumerate() {
-        for answer in &side.tally.answers {
-            let answers = all.at((answer.op.invoked_at, answer.client, &answer.op.text));
-            answers.resize(sides.len(), None);
-            // A retry replaces the answer that its client had before.
-            answers[index] = Some(answer);
+    /// Returns the request that this is about, if any.
+    pub(super) fn request(self) -> Option<usize> {
+        match self {
+            Subject::Effect(request) | Subject::Answer(request) | Subject::Storage(request) => Some(request),
+            _ => None,
         }
     }
 
-    let operation = |answers: &Vec<Option<&'a ClientAnswer>>| {
-        Some(Operation { request: answers.iter().find_map(|answer| *answer)?, answers: answers.clone() })
-    };
-    all.iter().filter_map(|(_, answers)| operation(answers)).collect()
-}
+    /// Returns how this turns out in a finished run, or `None` if it doesn't apply to the run.
+    pub(super) fn outcome(self, run: &Script) -> Option<Outcome> {
+        let tally = &run.play.tally;
+        let violated_at = run.play.violations().iter().map(|violation| violation.at).max();
 
-impl Operation<'_> {
-    /// Returns when the client had its answer in every run.
-    fn ended_at(&self) -> Time {
-        Time(self.answers.iter().flatten().filter_map(|answer| answer.op.ended_at).max().unwrap_or_default())
+        Some(match self {
+            Subject::Loss => {
+                let lost = run.impact.as_ref().and_then(|impact| impact.lost.as_deref());
+                Outcome::when(lost.unwrap_or_default(), lost.and(violated_at))
+            }
+            Subject::Violation => Outcome::when("an invariant", violated_at),
+            Subject::Effect(request) => effect(run, run.operation(request)?)?,
+            Subject::Answer(request) => answer(run.operation(request)?, tally.now),
+            Subject::Storage(request) => storage(run, run.operation(request)?)?,
+            Subject::Renumbering => {
+                let writes = (0..run.requests.len()).filter_map(|request| run.operation(request));
+                let times =
+                    writes.filter_map(|write| tally.entries.renumbered.last_loss(write.command.hash()));
+                Outcome::when(&format!("a client's write a new {}", run.spec.term), times.min())
+            }
+            // The rest is about replacing a leader, so it only applies to a run that has had one.
+            _ if tally.leader_changes.is_empty() => return None,
+            Subject::Outage => Outcome::when("the leader", gaps(tally).first().map(|gap| gap.lost_at)),
+            Subject::Stall => {
+                let has_none = tally.leader_changes.last()?.leader.is_none();
+                Outcome::when("without a leader", has_none.then_some(tally.now))
+            }
+            Subject::Reelection => {
+                let first = tally.leader_changes.first()?.term;
+                let later = tally.leader_changes.iter().find(|change| change.term > first);
+                Outcome::when(&format!("a new {}", run.spec.term), later.map(|change| change.at))
+            }
+            Subject::Wait => wait(run)?,
+        })
     }
-}
 
-/// Groups the protocols' names by a value of each, in the order in which the values first appear.
-fn names_by<T: PartialEq>(
-    sides: &[Side<'_>],
-    values: impl Iterator<Item = T>,
-) -> Vec<(T, Vec<&'static str>)> {
-    let mut groups: Vec<(T, Vec<&str>)> = Vec::new();
-    for (side, value) in sides.iter().zip(values) {
-        match groups.iter_mut().find(|(known, _)| *known == value) {
-            Some((_, names)) => names.push(side.spec.name),
-            None => groups.push((value, vec![side.spec.name])),
+    /// Returns true if these outcomes are worth reporting. A violation is, even if every run has it.
+    pub(super) fn is_notable(self, outcomes: &[(&Script, &Outcome)]) -> bool {
+        let happens = |(_, outcome): &(&Script, &Outcome)| !outcome.words.is_empty();
+        match self {
+            Subject::Loss | Subject::Violation => outcomes.iter().any(happens),
+            Subject::Wait => outcomes.len() > 1,
+            Subject::Renumbering | Subject::Reelection => {
+                outcomes.iter().any(happens) && !outcomes.iter().all(happens)
+            }
+            _ => names_by_outcome(outcomes).len() > 1,
         }
     }
+
+    /// Says how this turns out in each of the runs, as a clause.
+    pub(super) fn claim(self, outcomes: &[(&Script, &Outcome)]) -> String {
+        let groups = names_by_outcome(outcomes);
+        let request = self.request().and_then(|request| outcomes.first()?.0.operation(request));
+        let request = request
+            .map_or_default(|Operation { command, .. }| format!("{}’s {}", command.client(), command.op()));
+
+        let is_in = |(words, names): &(&str, Vec<&str>)| match *words {
+            "" => format!("not in {}", names.join(" or ")),
+            words => format!("{words} in {}", listed(names)),
+        };
+        let does = |verb: &str| -> Vec<String> {
+            let clause = |(words, names): &(&str, Vec<&str>)| match (*words, names.len()) {
+                ("", 1) => format!("{} doesn't", listed(names)),
+                ("", _) => format!("{} don't", listed(names)),
+                (words, 1) => format!("{} {verb}s {words}", listed(names)),
+                (words, _) => format!("{} {verb} {words}", listed(names)),
+            };
+            groups.iter().map(clause).collect()
+        };
+
+        let (start, clauses) = match self {
+            Subject::Loss | Subject::Outage => (String::new(), does("lose")),
+            Subject::Violation => (String::new(), does("violate")),
+            Subject::Effect(_) | Subject::Storage(_) => {
+                (format!("{request} is "), groups.iter().map(is_in).collect())
+            }
+            Subject::Answer(_) => {
+                (format!("the result of {request} is "), groups.iter().map(is_in).collect())
+            }
+            Subject::Renumbering => (String::new(), does("give")),
+            Subject::Stall => (String::new(), does("end")),
+            Subject::Reelection => (String::new(), does("start")),
+            Subject::Wait => return format!("to replace the leader, {}", does("wait").join(", while ")),
+        };
+
+        match clauses.split_last() {
+            Some((last, others @ [_, ..])) => format!("{start}{}, but {last}", others.join(", ")),
+            _ => start + &clauses.concat(),
+        }
+    }
+}
+
+/// Groups the protocols' names by their outcomes. Those in which nothing happens come last.
+fn names_by_outcome<'a>(outcomes: &[(&Script, &'a Outcome)]) -> Vec<(&'a str, Vec<&'static str>)> {
+    let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
+    for (run, Outcome { words, .. }) in outcomes {
+        match groups.iter_mut().find(|(known, _)| known == words) {
+            Some((_, names)) => names.push(run.spec.name),
+            None => groups.push((words, vec![run.spec.name])),
+        }
+    }
+
+    protocol::sort_by_key(&mut groups, |(words, _)| words.is_empty());
     groups
 }
 
-/// Says what an operation comes to in each protocol, unless that is the same in all.
-fn contrast<'a>(
-    sides: &[Side<'_>],
-    operation: &Operation<'_>,
-    outcomes: impl Iterator<Item = &'a str>,
-) -> Option<String> {
-    let groups = names_by(sides, outcomes);
-    let each: Vec<String> =
-        groups.iter().map(|(outcome, names)| format!("{outcome} in {}", listed(names))).collect();
+/// Says whether a write is applied. A value can be chosen without any server knowing it, so this doesn't say that the
+/// write is uncommitted.
+fn effect(run: &Script, write: &Operation) -> Option<Outcome> {
+    let entries = &run.play.tally.entries;
+    let hash = write.command.op().writes().then(|| write.command.hash())?;
 
-    let ClientAnswer { client, op, .. } = operation.request;
-    (groups.len() > 1).then(|| format!("{client}’s {}: {}.", op.text, each.join(", ")))
+    let applied_at = entries.contents.get(&hash).copied().flatten();
+    let settled_at = applied_at.or(entries.overwritten.last_loss(hash)).max(write.ended_at);
+    Some(Outcome::new(applied_at.map_or("", |_| "applied"), settled_at.unwrap_or(write.invoked_at)))
 }
 
-/// Describes an operation whose client gets different results.
-fn result_difference(sides: &[Side<'_>], operation: &Operation<'_>) -> Option<Difference> {
-    let words = contrast(sides, operation, operation.answers.iter().map(|answer| result_of(*answer)))?;
-    Some(Difference { at: operation.ended_at(), words })
-}
-
-fn result_of(answer: Option<&ClientAnswer>) -> &str {
-    let Some(ClientAnswer { op, .. }) = answer else { return "no answer" };
-    match op.outcome {
+/// Says what a client is told. `end` is the end of the run.
+fn answer(operation: &Operation, end: Time) -> Outcome {
+    let op = OpView::of(operation);
+    let result = match op.outcome {
         "ok" if op.reply_kind == Some(ReplyKind::Done) && op.kind != ContentKind::Sync => "saved",
         "ok" => &op.reply,
         other => other,
-    }
-}
-
-/// Describes a write that fares differently in the logs, although its client gets the same result.
-fn fate_difference(sides: &[Side<'_>], write: &Operation<'_>) -> Option<Difference> {
-    let fate =
-        |(side, answer): (&Side<'_>, &Option<&ClientAnswer>)| Some(fate_of(side.tally, (*answer)?.write?));
-    let fates = sides.iter().zip(&write.answers).map(fate).collect::<Option<Vec<_>>>()?;
-
-    let mut words = contrast(sides, write, fates.iter().map(|(fate, _)| *fate))?;
-    if write.request.op.outcome == "unknown" {
-        words += " The client never finds out.";
-    }
-
-    let at = fates.iter().filter_map(|(_, at)| *at).fold(write.ended_at(), Time::max);
-    Some(Difference { at, words })
-}
-
-/// Says what became of a write in the logs, and when that was settled.
-fn fate_of(Tally { entries, .. }: &Tally, write: u64) -> (&'static str, Option<Time>) {
-    match (entries.contents.get(&write), entries.overwritten.last_loss(write)) {
-        (None, _) => ("never stored", None),
-        (Some(Some(applied_at)), _) => ("committed", Some(*applied_at)),
-        (Some(None), Some(lost_at)) if !entries.holds(write) => ("overwritten", Some(lost_at)),
-        // A value can be chosen without any server knowing it, so this doesn't say that it is uncommitted.
-        (Some(None), _) => ("stored but not applied", None),
-    }
-}
-
-/// Names the protocols that propose a client's write again under a newer term, if only some do.
-fn renumbering_difference(sides: &[Side<'_>]) -> Option<Difference> {
-    let renumbered_at = |tally: &Tally| {
-        tally.answers.iter().filter_map(|answer| tally.entries.renumbered.last_loss(answer.write?)).min()
     };
-
-    let (_, term) =
-        sides.iter().filter_map(|side| Some((renumbered_at(side.tally)?, side.spec.term))).min()?;
-    let renumbers = ["gives", "give"].map(|verb| format!("{verb} a client's write a new {term}"));
-    only_some(sides, &renumbers, renumbered_at)
+    Outcome::new(&format!("“{result}”"), operation.ended_at.unwrap_or(end))
 }
 
-/// Names the protocols that lose their leader or can't replace it, if all had one and only some do that.
-fn leader_difference(sides: &[Side<'_>]) -> Option<Difference> {
-    if sides.iter().any(|side| side.tally.leader_changes.is_empty()) {
-        return None;
-    }
+/// Says what becomes of a write in the logs, unless it is applied.
+fn storage(run: &Script, write: &Operation) -> Option<Outcome> {
+    let (entries, hash) = (&run.play.tally.entries, write.command.hash());
+    let Outcome { at, .. } = effect(run, write).filter(|effect| effect.words.is_empty())?;
 
-    let loses = ["loses its leader", "lose their leaders"].map(str::to_owned);
-    let stalls = ["ends", "end"].map(|verb| format!("{verb} without a leader"));
-    only_some(sides, &loses, |tally| gaps(tally).first().map(|gap| gap.lost_at)).or_else(|| {
-        only_some(sides, &stalls, |tally| tally.leader_changes.last()?.leader.is_none().then_some(tally.now))
-    })
-}
-
-/// Describes something that only some of the protocols do, given its singular and plural wording.
-fn only_some(
-    sides: &[Side<'_>],
-    [one, several]: &[String; 2],
-    when: impl Fn(&Tally) -> Option<Time>,
-) -> Option<Difference> {
-    let (does, does_not): (Vec<_>, Vec<_>) = sides.iter().partition(|side| when(side.tally).is_some());
-    let at = does.iter().filter_map(|side| when(side.tally)).max()?;
-
-    let names = |sides: &[&Side<'_>]| listed(&sides.iter().map(|side| side.spec.name).collect::<Vec<_>>());
-    let what = if does.len() > 1 { several } else { one };
-    let verb = if does_not.len() > 1 { "don't" } else { "doesn't" };
-    let words = format!("{} {what}, but {} {verb}.", names(&does), names(&does_not));
-    (!does_not.is_empty()).then_some(Difference { at, words })
-}
-
-/// Says what each protocol waited for, if every run shows that for at least one new leader.
-fn wait_difference(sides: &[Side<'_>]) -> Option<Difference> {
-    let mut waits = Vec::new();
-    let mut at = Time(0);
-    for side in sides {
-        let gaps = gaps(side.tally);
-        at = at.max(gaps.iter().find(|gap| gap.wait.is_some())?.recovered_at?);
-
-        let kinds = [Wait::ClosedConnection, Wait::Timeout].into_iter();
-        let seen = kinds.filter(|wait| gaps.iter().any(|gap| gap.wait == Some(*wait)));
-        waits.push(seen.map(|wait| describe_wait(side, wait)).collect::<Option<Vec<_>>>()?.join(" or "));
-    }
-
-    let groups = names_by(sides, waits.into_iter());
-    let clause = |(wait, names): &(String, Vec<&str>)| {
-        format!("{} {} for {wait}", listed(names), if names.len() > 1 { "wait" } else { "waits" })
+    let words = match entries.contents.get(&hash) {
+        None => "never stored",
+        Some(_) if entries.overwritten.last_loss(hash).is_some() && !entries.holds(hash) => "overwritten",
+        Some(_) => "stored without being applied",
     };
-    let clauses: Vec<String> = groups.iter().map(clause).collect();
-    Some(Difference { at, words: format!("To replace the leader, {}.", clauses.join(", while ")) })
+    Some(Outcome::new(words, at))
+}
+
+/// Says what a run's new leaders waited for, if it shows that for at least one.
+fn wait(run: &Script) -> Option<Outcome> {
+    let gaps = gaps(&run.play.tally);
+    let at = gaps.iter().find(|gap| gap.wait.is_some())?.recovered_at?;
+
+    let kinds = [Wait::ClosedConnection, Wait::Timeout].into_iter();
+    let seen = kinds.filter(|wait| gaps.iter().any(|gap| gap.wait == Some(*wait)));
+    let waits = seen.map(|wait| describe_wait(run, wait)).collect::<Option<Vec<_>>>()?;
+    Some(Outcome::new(&format!("for {}", waits.join(" or ")), at))
 }
 
 /// Names a wait, with the settings that determine its length.
-fn describe_wait(Side { spec, config, .. }: &Side<'_>, wait: Wait) -> Option<String> {
-    let length = |pace| value_of(spec, config, pace).map(|micros| format_ms(micros.unsigned_abs()));
+fn describe_wait(Script { spec, scenario, .. }: &Script, wait: Wait) -> Option<String> {
+    let length = |pace| value_of(spec, &scenario.config, pace).map(|micros| format_ms(micros.unsigned_abs()));
     if wait == Wait::ClosedConnection {
         return Some("a closed connection".to_owned());
     }

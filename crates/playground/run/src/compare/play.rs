@@ -1,23 +1,26 @@
-//! Wraps one protocol's run, so that a comparison can advance it and query it without recording a trace.
+//! Wraps one protocol's run, so that a comparison can advance it, tally it and query it without recording a trace.
 
 use crate::display::looks::Spotlight;
 use crate::display::messages::MessageContext;
 use crate::open::Protocols;
+use crate::play::cluster::Cluster;
 use crate::play::conditions::ConditionContext;
 use crate::play::past_messages::PastMessages;
 use crate::play::recorder::RecordTo;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::tally::Tally;
 use crate::views::Error;
-use protocol::{NodeId, Time};
+use check::Violation;
+use protocol::Time;
 use scenario::{
     EvalError, Expr, LookAt, Moment, Scenario, fill, has_values, holds, parse_caption, report, words_of,
 };
-use sim::{Kind, Target};
+use sim::Kind;
 
 /// A run that advances line by line or up to a given time. Each call takes the scenario, because it may have grown.
 pub(super) struct Play {
     runner: ScriptRunner,
+    pub(super) tally: Tally,
 }
 
 impl Play {
@@ -26,17 +29,42 @@ impl Play {
     /// # Errors
     /// Fails if the protocol is unknown.
     pub(super) fn new(protocols: &Protocols, scenario: &Scenario) -> Result<Play, Error> {
-        Ok(Play { runner: ScriptRunner::new(protocols.boot(scenario)?, scenario) })
+        let runner = ScriptRunner::new(protocols.boot(scenario)?, scenario);
+        Ok(Play { runner, tally: Tally::new(scenario.config.servers) })
     }
 
     /// Plays every line before this one.
     pub(super) fn play_to_line(&mut self, scenario: &Scenario, end: usize) {
-        self.runner.play_to_line(scenario, end);
+        loop {
+            self.runner.settle_to(scenario, Time(u64::MAX), usize::MAX, end);
+            let is_there = self.runner.line >= end && self.cluster().position() > 0;
+            if is_there || !self.play_event(scenario, Time(u64::MAX)) {
+                return;
+            }
+        }
     }
 
-    /// Plays up to the given time, collecting statistics in `tally`.
-    pub(super) fn play_and_tally(&mut self, scenario: &Scenario, until: Time, tally: &mut Tally) {
-        while self.runner.advance(scenario, until, usize::MAX, RecordTo::Custom(tally)) == Progress::Event {}
+    /// Plays up to the given time.
+    pub(super) fn play_to_time(&mut self, scenario: &Scenario, until: Time) {
+        while self.play_event(scenario, until) {}
+    }
+
+    /// Plays the next event. Returns false if there is none by `limit`.
+    fn play_event(&mut self, scenario: &Scenario, limit: Time) -> bool {
+        self.runner.advance(scenario, limit, usize::MAX, RecordTo::Custom(&mut self.tally)) == Progress::Event
+    }
+
+    pub(super) fn cluster(&self) -> &dyn Cluster {
+        &*self.runner.cluster
+    }
+
+    pub(super) fn violations(&self) -> &[Violation] {
+        self.runner.checker.violations()
+    }
+
+    /// Returns true if the latest action was refused.
+    pub(super) fn was_refused(&self) -> bool {
+        !self.runner.refusal.is_empty()
     }
 
     /// Returns the simulated time.
@@ -91,10 +119,5 @@ impl Play {
     /// Adds the targets of a `look` that has been translated for this protocol.
     pub(super) fn look(&self, at: &LookAt, spotlight: &mut Spotlight) {
         spotlight.add(at, MessageContext { runner: &self.runner, trace: None, nodes: &[] }, true);
-    }
-
-    /// Resolves a target such as `leader` to a server.
-    pub(super) fn resolve_target(&self, target: Target) -> Option<NodeId> {
-        self.runner.cluster.node(target).ok()
     }
 }

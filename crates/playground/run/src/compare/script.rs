@@ -1,59 +1,89 @@
-//! Builds a script for each protocol that performs the same actions at the same times.
+//! Builds a script for each protocol that performs the same actions at the same times, and plays it to the end.
 //!
 //! Protocols reach a condition such as `until leader` at different times, so every run waits for the slowest one
 //! before it continues. The story's steps are collected along the way.
 
 use super::evaluate::{Side, conditions_for};
-use super::inequality::Omission;
+use super::inequality::{Lack, Omission};
 use super::play::Play;
-use super::roles::name_leader;
+use super::roles::{self, Seats};
 use super::story::{self, Story};
 use super::translate::{LeftOut, Vocabulary};
+use super::verdict::format_ms;
+use crate::frame::ImpactView;
 use crate::open::Protocols;
 use crate::play::past_messages::looked_kinds;
 use crate::views::Error;
-use protocol::{ProtocolSpec, Span, Time};
+use protocol::{ClientId, NodeId, ProtocolSpec, Span, Time};
 use scenario::{Expr, Invitation, Line, Moment, Scenario};
-use sim::{Earlier, Target};
+use sim::{Action, Config, Earlier, Operation};
 
 /// The maximum length of a script that can be compared.
 const MAX_LINES: usize = 2_000;
 /// After a wait, the runs continue at the next multiple of this many microseconds.
 const GRAIN: u64 = 1_000;
+/// How long a comparison may continue after its script ends, while a run is waiting for a leader or an answer.
+const SETTLE_TIMEOUT: Span = Span::ms(5_000);
+/// How often it checks that.
+const SETTLE_STEP: Span = Span::ms(100);
 
-/// The script of one protocol.
+/// The script of one protocol, and its finished run.
 pub(super) struct Script {
+    pub(super) spec: &'static ProtocolSpec,
     pub(super) scenario: Scenario,
-    /// The lines that couldn't be translated for this protocol or had no effect.
+    pub(super) play: Play,
+    /// For each of the scenario's requests, its client and its position among that client's operations. `None` if it
+    /// was refused.
+    pub(super) requests: Vec<Option<(ClientId, usize)>>,
+    /// What the run's violations come to, if it has any.
+    pub(super) impact: Option<ImpactView>,
+    /// The lines that couldn't be translated for this protocol, and the waits that timed out.
     pub(super) lacks: Vec<String>,
-    /// The settings and actions that couldn't be translated.
     pub(super) omissions: Vec<Omission>,
+}
+
+impl Script {
+    /// Returns the operation that one of the scenario's requests started.
+    pub(super) fn operation(&self, request: usize) -> Option<&Operation> {
+        let (client, position) = self.requests[request]?;
+        self.play.cluster().clients().get(client.slot())?.operations.get(position)
+    }
 }
 
 /// The state of one protocol while its script is being built.
 struct Writer {
     play: Play,
     vocabulary: Vocabulary,
+    /// `None` if the actions carry over by name.
+    seats: Option<Seats>,
     /// The lines played so far. Unlike `script`, this includes the `until` lines.
     played: Scenario,
     script: Vec<Line>,
+    requests: Vec<Option<(ClientId, usize)>>,
     lacks: Vec<String>,
     omissions: Vec<Omission>,
 }
 
 impl Writer {
-    fn new(protocols: &Protocols, scenario: &Scenario, vocabulary: Vocabulary) -> Result<Writer, Error> {
+    fn new(
+        protocols: &Protocols,
+        scenario: &Scenario,
+        vocabulary: Vocabulary,
+        seed: u64,
+    ) -> Result<Writer, Error> {
         let (config, left_out) = vocabulary.config(&scenario.config);
+        let omit = |item| Omission { lack: Lack::Setting, item, at: Time(0), request: None };
         let (lacks, omissions) =
-            left_out.into_iter().map(|LeftOut { line, words }| (line, Omission::Setting(words))).unzip();
+            left_out.into_iter().map(|LeftOut { line, words }| (line, omit(words))).unzip();
         let lines = scenario.lines.iter().filter_map(|line| vocabulary.line(line)).flatten();
         let lines = lines.chain(conditions(scenario, vocabulary).into_iter().map(Line::Expect)).collect();
 
         let whole = Scenario {
             protocol: vocabulary.to.key.to_owned(),
             beside: Vec::new(),
+            is_by_role: false,
             names: scenario.names.clone(),
-            config,
+            config: Config { seed, ..config },
             lines,
             open_at: None,
             left: None,
@@ -67,7 +97,17 @@ impl Writer {
 
         // This boots the cluster, which a condition before the first action already needs.
         play.play_to_line(&played, 0);
-        Ok(Writer { play, vocabulary, played, script: Vec::new(), lacks, omissions })
+        let seats = scenario.is_by_role.then(|| Seats::new(scenario.config.servers));
+        Ok(Writer {
+            play,
+            vocabulary,
+            seats,
+            played,
+            script: Vec::new(),
+            requests: Vec::new(),
+            lacks,
+            omissions,
+        })
     }
 
     /// Plays one more line.
@@ -85,14 +125,94 @@ impl Writer {
     fn translate(&mut self, line: &Line) -> Vec<Line> {
         let translated = self.vocabulary.line(line);
         if translated.is_none() {
-            let text = print_line(line, self.vocabulary.from);
-            // Every run waits for the others, so a missing wait changes nothing.
-            if !matches!(line, Line::Until { .. }) {
-                self.omissions.push(Omission::Action(text.clone()));
-            }
-            self.lacks.push(text);
+            self.lacks.push(print_line(line, self.vocabulary.from));
         }
         translated.unwrap_or_default()
+    }
+
+    /// Returns the actions that stand for a cue's action in this run. Without roles, `own_leader` is what `leader` means
+    /// if this run has none, so that all the runs get the same faults and requests.
+    fn carry_over(&mut self, cue: &Cue, own_leader: Option<NodeId>) -> Vec<Line> {
+        let mut lines = self.translate(&cue.line);
+        let cluster = self.play.cluster();
+        if let (Some(seats), Some(leader)) = (&mut self.seats, cue.leader) {
+            seats.match_leader(leader, cluster);
+        }
+
+        for line in &mut lines {
+            let Line::Act { action, .. } = line else { continue };
+            match (&self.seats, own_leader) {
+                (Some(seats), _) => seats.rename(action, cluster),
+                (None, Some(leader)) if cluster.leader().is_none() => roles::name_leader(action, leader),
+                (None, _) => {}
+            }
+        }
+        lines
+    }
+
+    /// Returns whether the first of these lines singles out the leader, and whether it singles out a server that has
+    /// ever led. A protocol without a standing leader has no such thing to hit or to miss.
+    fn aim(&self, lines: &[Line]) -> Option<(bool, bool)> {
+        let cluster = self.play.cluster();
+        let action = action_of(lines.first()?).filter(|_| cluster.spec().has_leader)?;
+        let servers = roles::singled_out(action, cluster);
+
+        let leads = cluster.leader().is_some_and(|leader| servers.has(leader));
+        let mut leaders = self.play.tally.leader_changes.iter().filter_map(|change| change.leader);
+        Some((leads, leads || leaders.any(|leader| servers.has(leader))))
+    }
+
+    /// Plays the lines that stand for an action, and notes if it's skipped or misses the leader.
+    fn perform(&mut self, action: &Action, lines: Vec<Line>, misses_leader: bool) {
+        let mut is_skipped = lines.is_empty();
+        for line in lines {
+            self.append(line);
+            is_skipped |= self.play.was_refused();
+        }
+
+        let mut request = None;
+        if let Action::Submit { client, .. } = action {
+            let operations =
+                self.play.cluster().clients().get(client.slot()).map(|client| client.operations.len());
+            request = Some(self.requests.len());
+            self.requests.push(
+                operations
+                    .and_then(|count| count.checked_sub(1))
+                    .filter(|_| !is_skipped)
+                    .map(|last| (*client, last)),
+            );
+        }
+
+        if is_skipped || misses_leader {
+            let at = self.play.now();
+            let lack = if is_skipped { Lack::Action } else { Lack::Leader };
+            let item = match request {
+                Some(_) => format!("the request at {}", format_ms(at.0)),
+                None => format!("“{}”", scenario::print_action(action, self.vocabulary.from)),
+            };
+            self.omissions.push(Omission { lack, item, at, request });
+        }
+    }
+
+    fn finish(self, protocols: &Protocols, until: Time) -> Result<Script, Error> {
+        let Writer { play, vocabulary, played, script, requests, mut lacks, omissions, .. } = self;
+        let scenario = Scenario { lines: script, ..played };
+        lacks.retain(|lack| !lack.is_empty());
+
+        let mut impact = None;
+        if !play.violations().is_empty() {
+            let mut run = protocols.open(scenario.clone())?.run;
+            run.seek_time(until);
+            impact = run.frame().harm;
+        }
+        Ok(Script { spec: vocabulary.to, scenario, play, requests, impact, lacks, omissions })
+    }
+}
+
+fn action_of(line: &Line) -> Option<&Action> {
+    match line {
+        Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. } => Some(action),
+        _ => None,
     }
 }
 
@@ -113,104 +233,151 @@ fn conditions(scenario: &Scenario, vocabulary: Vocabulary) -> Vec<Expr> {
 /// Prints an action or an `until` as its author wrote it.
 fn print_line(line: &Line, spec: &ProtocolSpec) -> String {
     match line {
-        Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. } => {
-            scenario::print_action(action, spec)
-        }
-        Line::Until { condition, .. } => {
-            format!("until {}", scenario::print_condition(condition, spec))
-        }
-        _ => String::new(),
+        Line::Until { condition, .. } => format!("until {}", scenario::print_condition(condition, spec)),
+        _ => action_of(line).map_or_default(|action| scenario::print_action(action, spec)),
     }
 }
 
-/// The finished scripts.
+/// The finished runs with one seed.
 pub(super) struct Written<'a> {
     /// One script for each protocol, starting with the scenario's own.
     pub(super) scripts: Vec<Script>,
-    /// The time at which the scripts end.
-    pub(super) ends_at: Time,
+    /// The time at which the runs end.
+    pub(super) until: Time,
     /// The story's steps and failures.
     pub(super) story: Story<'a>,
 }
 
-/// Builds the scripts for all the protocols in `specs`.
-pub(super) fn write<'a>(
-    protocols: &Protocols,
-    scenario: &'a Scenario,
-    specs: &[&'static ProtocolSpec],
-) -> Result<Written<'a>, Error> {
-    if scenario.lines.len() > MAX_LINES {
-        return Err(format!("can't compare a scenario with more than {MAX_LINES} lines"));
+/// A line of the scenario, with what it meant in the original run, which never waits for the others.
+struct Cue {
+    /// If actions carry over by role, the line names its servers by ID.
+    line: Line,
+    /// The time before the line.
+    before: Time,
+    /// The leader before the line.
+    leader: Option<NodeId>,
+}
+
+/// A scenario that is ready to be played under several protocols, with any seed.
+pub(super) struct Experiment {
+    scenario: Scenario,
+    specs: Vec<&'static ProtocolSpec>,
+    cues: Vec<Cue>,
+}
+
+impl Experiment {
+    /// # Errors
+    /// Fails if the scenario is too long or names an unknown protocol.
+    pub(super) fn new(protocols: &Protocols, scenario: &Scenario) -> Result<Experiment, Error> {
+        if scenario.lines.len() > MAX_LINES {
+            return Err(format!("can't compare a scenario with more than {MAX_LINES} lines"));
+        }
+
+        let keys = [&scenario.protocol].into_iter().chain(&scenario.beside);
+        let known = |key: &String| protocols.spec(key).ok_or_else(|| format!("unknown protocol “{key}”"));
+        let specs = keys.map(known).collect::<Result<Vec<&'static ProtocolSpec>, _>>()?;
+
+        let mut alone = Play::new(protocols, scenario)?;
+        let mut cues = Vec::new();
+        for (index, mut line) in scenario.lines.iter().cloned().enumerate() {
+            alone.play_to_line(scenario, index);
+            if let Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. } = &mut line
+                && scenario.is_by_role
+            {
+                roles::resolve(action, alone.cluster());
+            }
+            let leader = alone.cluster().leader().filter(|_| specs[0].has_leader);
+            cues.push(Cue { line, before: alone.now(), leader });
+        }
+
+        Ok(Experiment { scenario: scenario.clone(), specs, cues })
     }
 
-    let vocabulary = specs.iter().map(|to| Vocabulary { from: specs[0], to });
-    let mut writers = vocabulary
-        .map(|vocabulary| Writer::new(protocols, scenario, vocabulary))
-        .collect::<Result<Vec<_>, _>>()?;
+    /// Builds and plays the scripts of all the protocols.
+    ///
+    /// # Errors
+    /// Fails if a protocol is unknown.
+    pub(super) fn play(&self, protocols: &Protocols, seed: u64) -> Result<Written<'_>, Error> {
+        let Experiment { scenario, specs, cues } = self;
+        let vocabulary = specs.iter().map(|to| Vocabulary { from: specs[0], to });
+        let mut writers = vocabulary
+            .map(|vocabulary| Writer::new(protocols, scenario, vocabulary, seed))
+            .collect::<Result<Vec<_>, _>>()?;
 
-    // `at` lines refer to the timeline of the original run, which never waits for the others.
-    let mut alone = Play::new(protocols, scenario)?;
-    let mut story = Story::new(scenario, specs[0]);
-    let is_shown = story::is_shown(scenario);
-    // Only a story that names a protocol delays the action after a pause. Links to the others were stored without that.
-    let delays = scenario.compares();
+        let mut story = Story::new(scenario, specs[0]);
+        let is_shown = story::is_shown(scenario);
+        // Only a story that names a protocol delays the action after a pause. Links to the others were stored without that.
+        let delays = scenario.compares();
 
-    let mut waited = false;
-    for (i, line) in scenario.lines.iter().enumerate() {
-        let before = alone.now();
-        alone.play_to_line(scenario, i + 1);
-        if is_shown {
-            story.process_line(i, now(&writers), &sides(&writers));
-            if story::waits(line) {
-                waited = delays;
-                writers.iter_mut().for_each(|writer| writer.play.pass_stop());
+        let mut waited = false;
+        for (i, cue @ Cue { line, before, .. }) in cues.iter().enumerate() {
+            if is_shown {
+                story.process_line(i, now(&writers), &sides(&writers));
+                if story::waits(line) {
+                    waited = delays;
+                    writers.iter_mut().for_each(|writer| writer.play.pass_stop());
+                }
+            }
+
+            if waited && matches!(line, Line::Act { .. } | Line::Invite { .. } | Line::DeliverAll) {
+                advance(&mut writers, Span(1));
+            }
+            waited &= matches!(line, Line::Stop | Line::Ask { .. } | Line::Look(_) | Line::Expect(_));
+
+            match (line, action_of(line)) {
+                (_, Some(action)) => perform(&mut writers, cue, action),
+                (Line::Until { .. }, _) => wait(&mut writers, line),
+                (Line::At(moment), _) => go_to(&mut writers, *moment, *before),
+                (Line::Run(_) | Line::DeliverAll, _) => {
+                    writers.iter_mut().for_each(|writer| writer.append(line.clone()))
+                }
+                _ => {}
             }
         }
 
-        if waited && matches!(line, Line::Act { .. } | Line::Invite { .. } | Line::DeliverAll) {
-            advance(&mut writers, Span(1));
+        if is_shown {
+            story.end(now(&writers), &sides(&writers));
         }
-        waited &= matches!(line, Line::Stop | Line::Ask { .. } | Line::Look(_) | Line::Expect(_));
 
-        match line {
-            Line::Until { .. } => wait(&mut writers, line),
-            Line::At(moment) => go_to(&mut writers, *moment, before),
-            _ => perform(&mut writers, line),
-        }
+        let until = settle(&mut writers, scenario.open_at.map_or_default(|opening| opening.moment.at));
+        let scripts = writers.into_iter().map(|writer| writer.finish(protocols, until));
+        Ok(Written { scripts: scripts.collect::<Result<_, _>>()?, until, story })
     }
-
-    let ends_at = now(&writers);
-    if is_shown {
-        story.end(ends_at, &sides(&writers));
-    }
-
-    let scripts = writers.into_iter().map(|writer| Script {
-        scenario: Scenario { lines: writer.script, ..writer.played },
-        lacks: writer.lacks.into_iter().filter(|lack| !lack.is_empty()).collect(),
-        omissions: writer.omissions,
-    });
-    Ok(Written { scripts: scripts.collect(), ends_at, story })
 }
 
 fn sides(writers: &[Writer]) -> Vec<Side<'_>> {
     writers.iter().map(|writer| Side { vocabulary: writer.vocabulary, play: &writer.play }).collect()
 }
 
-/// Plays a line in every run. In a protocol that has no leader, `leader` means the one in the scenario's own run, so
-/// that all of them get the same faults and requests.
-fn perform(writers: &mut [Writer], line: &Line) {
+/// Performs an action in every run.
+fn perform(writers: &mut [Writer], cue: &Cue, action: &Action) {
     let own = &writers[0];
     let is_skipped = Earlier::of(own.played.config.engine).skips_absent_leader;
-    let own_leader = own.play.resolve_target(Target::Leader).filter(|_| !is_skipped);
+    let own_leader = own.play.cluster().leader().filter(|_| !is_skipped);
 
-    for writer in writers {
-        let stand_in = own_leader.filter(|_| writer.play.resolve_target(Target::Leader).is_none());
-        for mut line in writer.translate(line) {
-            if let (Line::Act { action, .. }, Some(leader)) = (&mut line, stand_in) {
-                name_leader(action, leader);
-            }
-            writer.append(line);
+    let carried: Vec<Vec<Line>> =
+        writers.iter_mut().map(|writer| writer.carry_over(cue, own_leader)).collect();
+    let aims: Vec<_> = writers.iter().zip(&carried).map(|(writer, lines)| writer.aim(lines)).collect();
+    let hits_a_leader = aims.iter().flatten().any(|(leads, _)| *leads);
+
+    for ((writer, lines), aim) in writers.iter_mut().zip(carried).zip(aims) {
+        // A leader that has stepped down in only some of the runs is a result, and not a different treatment.
+        writer.perform(action, lines, hits_a_leader && aim.is_some_and(|(_, has_led)| !has_led));
+    }
+}
+
+/// Plays on until no run is waiting for a leader or an answer and the link's time is reached, or until the time limit.
+/// Returns the end time.
+fn settle(writers: &mut [Writer], opens_at: Time) -> Time {
+    let mut until = Time(now(writers).0.div_ceil(SETTLE_STEP.0).max(1) * SETTLE_STEP.0);
+    let last = until + SETTLE_TIMEOUT;
+    loop {
+        writers.iter_mut().for_each(|writer| writer.play.play_to_time(&writer.played, until));
+        let is_settled = until >= opens_at && !writers.iter().any(|writer| writer.play.tally.unsettled());
+        if is_settled || until >= last {
+            return until;
         }
+        until = until + SETTLE_STEP;
     }
 }
 

@@ -1,5 +1,8 @@
 //! Summarises a comparison: the periods without a leader, and the whole of each run in one sentence.
 
+use super::script::Script;
+use super::view::FaultView;
+use crate::frame::ActionEffect;
 use crate::play::failover::Wait;
 use crate::play::tally::{ClientAnswer, Tally};
 use protocol::{ProtocolSpec, Time};
@@ -33,8 +36,8 @@ pub(super) fn gaps(tally: &Tally) -> Vec<Gap> {
 }
 
 fn first_answer(answers: &[ClientAnswer], since: Time) -> Option<Time> {
-    let after = answers.iter().filter(|answers| answers.op.outcome == "ok" && answers.sent_at >= Some(since));
-    after.filter_map(|answers| answers.op.ended_at.map(Time)).min()
+    let after = answers.iter().filter(|answers| answers.sent_at >= Some(since));
+    after.map(|answers| answers.received_at).min()
 }
 
 /// Returns the total time without a leader up to `until`, in microseconds.
@@ -43,20 +46,24 @@ pub(super) fn leaderless_micros(gaps: &[Gap], until: Time) -> u64 {
 }
 
 /// Summarises the whole comparison in one sentence. `is_equal` is false if the runs didn't all get the same input.
-pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time, is_equal: bool) -> String {
-    let all: Vec<Vec<Gap>> = tallies.iter().map(gaps).collect();
-    let has_led = |tally: &Tally| !tally.leader_changes.is_empty();
-    if all.iter().all(Vec::is_empty) && tallies.iter().all(has_led) {
-        let each = tallies.iter().zip(specs).map(|(tally, spec)| {
-            format!("{} {} and sends {} messages", spec.name, describe_commits(tally), tally.messages)
+pub(super) fn sentence(runs: &[Script], faults: &[FaultView], until: Time, is_equal: bool) -> String {
+    let with_leader = || runs.iter().filter(|run| run.spec.has_leader).map(|run| &run.play.tally);
+    if with_leader().all(|tally| !tally.leader_changes.is_empty() && gaps(tally).is_empty()) {
+        let each = runs.iter().map(|Script { spec, play, .. }| {
+            format!(
+                "{} {} and sends {} messages",
+                spec.name,
+                describe_commits(&play.tally),
+                play.tally.messages
+            )
         });
         return format!("No protocol loses its leader: {}.", each.collect::<Vec<_>>().join("; "));
     }
 
-    let causes: Vec<_> = all.iter().map(|gaps| gaps.first().map(|gap| (gap.fault, gap.lost_at))).collect();
+    let causes: Vec<_> = with_leader().map(|tally| only_cause(&gaps(tally), faults, until)).collect();
     let head = match causes[0] {
         _ if !is_equal => "In these runs".to_owned(),
-        Some((fault, _)) if !fault.is_empty() && causes.iter().all(|cause| *cause == causes[0]) => {
+        Some((fault, _)) if causes.iter().all(|cause| *cause == causes[0]) => {
             format!("After the same {fault}")
         }
         _ => "In the same scenario".to_owned(),
@@ -64,20 +71,35 @@ pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time, 
 
     let loses_entries =
         |Tally { entries, .. }: &Tally| entries.overwritten.count() + entries.renumbered.count() > 0;
-    let mentions_entries = tallies.iter().any(loses_entries);
+    let mentions_entries = runs.iter().any(|run| loses_entries(&run.play.tally));
 
-    let each = all.iter().zip(tallies).zip(specs).map(|((gaps, tally), spec)| {
-        let service = match gaps.last() {
-            None if !has_led(tally) => "never has a leader".to_owned(),
-            None => "never loses its leader".to_owned(),
-            Some(Gap { recovered_at: None, .. }) => "ends without a leader".to_owned(),
-            Some(_) => format!("has no leader for {}", format_ms(leaderless_micros(gaps, until))),
+    let each = runs.iter().map(|Script { spec, play, .. }| {
+        let (tally, gaps) = (&play.tally, gaps(&play.tally));
+        let time = format_ms(leaderless_micros(&gaps, until));
+        let service = match gaps[..] {
+            [] if !spec.has_leader => "has no standing leader".to_owned(),
+            [] if tally.leader_changes.is_empty() => "never has a leader".to_owned(),
+            [] => "never loses its leader".to_owned(),
+            [.., Gap { recovered_at: None, .. }] => "ends without a leader".to_owned(),
+            [_] => format!("has no leader for {time}"),
+            _ => format!("has {} outages that total {time}", gaps.len()),
         };
         let entries =
             if mentions_entries { format!(" and {}", describe_entries(tally, spec)) } else { String::new() };
         format!("{} {service}{entries}", spec.name)
     });
     format!("{head}: {}.", each.collect::<Vec<_>>().join("; "))
+}
+
+/// Returns the fault that a run's whole time without a leader belongs to, and its time, if there is just one.
+fn only_cause(gaps: &[Gap], faults: &[FaultView], until: Time) -> Option<(&'static str, Time)> {
+    let [Gap { lost_at, recovered_at, fault, .. }] = *gaps else { return None };
+    let prolongs = |later: &FaultView| {
+        later.info.effect == ActionEffect::Fault
+            && lost_at.0 < later.at
+            && later.at < recovered_at.unwrap_or(until).0
+    };
+    (!fault.is_empty() && !faults.iter().any(prolongs)).then_some((fault, lost_at))
 }
 
 fn describe_commits(tally: &Tally) -> String {
@@ -91,8 +113,7 @@ fn describe_commits(tally: &Tally) -> String {
 
 /// Formats how many client operations got a result, as in “2 of 3”.
 pub(super) fn answered(tally: &Tally) -> String {
-    let results = tally.answers.iter().filter(|answer| answer.op.outcome == "ok");
-    format!("{} of {}", results.count(), tally.requests)
+    format!("{} of {}", tally.answers.len(), tally.requests)
 }
 
 fn describe_entries(tally: &Tally, spec: &ProtocolSpec) -> String {

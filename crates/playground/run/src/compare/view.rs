@@ -1,12 +1,13 @@
 //! Defines the results of a comparison as plain data, including all the text, so that a front end only has to
 //! display it.
 
-use super::difference::{Side, difference};
-use super::inequality::{self, Omission};
+use super::inequality::Inequality;
+use super::repeats::{Repeats, Verdict};
 use super::script::Script;
 use super::story::StoryView;
 use super::verdict::{self, Gap};
 use crate::frame::ActionInfo;
+use crate::open::Protocols;
 use crate::play::tally::Tally;
 use crate::run::Run;
 use crate::views::DifferenceView;
@@ -18,6 +19,8 @@ use sim::Scale;
 /// The conditions of a comparison whose runs all got the same input.
 const EQUAL_TERMS: &str =
     "All protocols get the same clients, network and faults, and the same timer settings where they apply.";
+/// What it means that the actions carry over by role.
+const BY_ROLE: &str = "An action on the first protocol's leader goes to each protocol's own leader.";
 /// The disclaimer shown with every comparison.
 const DISCLAIMER: &str = "These are models of the protocols, not real implementations.";
 
@@ -27,6 +30,8 @@ const DISCLAIMER: &str = "These are models of the protocols, not real implementa
 pub struct GapView {
     /// When the leader was lost.
     pub lost: u64,
+    /// The fault that cost the cluster its leader, such as `leader crash`. Empty if the leader stepped down.
+    pub fault: &'static str,
     /// When there was a leader again.
     pub again: Option<u64>,
     /// When a client first received a result that was sent after the leader was lost.
@@ -110,86 +115,104 @@ pub struct Comparison {
     pub faults: Vec<FaultView>,
     /// The difference between the runs that matters most to the clients.
     pub difference: Option<DifferenceView>,
+    /// True if that difference hasn't held over other seeds.
+    pub is_luck: bool,
+    /// True while there are seeds left to try. Until then, the difference's text only says so.
+    pub is_repeating: bool,
+    /// What to know besides the difference: its reason, what depends on luck, and any inequality that it doesn't name.
+    pub note: String,
     /// The counters.
     pub counters: Vec<CounterView>,
     /// Each protocol's names for the shared concepts.
     pub words: Vec<WordView>,
 }
 
-/// Assembles the results from the finished runs.
+impl Comparison {
+    /// Updates the headline with what the repeats have shown.
+    pub(super) fn conclude(&mut self, protocols: &Protocols, repeats: &Repeats) {
+        let Verdict { difference, is_luck, note } = repeats.verdict(protocols);
+        (self.difference, self.is_luck, self.note) = (difference, is_luck, note.join(" "));
+        self.is_repeating = repeats.has_more();
+    }
+}
+
+/// Assembles the results from the finished runs, except for the story and the headline.
 pub(super) fn comparison(
     scenario: &Scenario,
-    specs: &[&'static ProtocolSpec],
-    scripts: &[Script],
-    tallies: &[Tally],
+    repeats: &Repeats,
     runs: &mut [Box<dyn Run>],
     until: Time,
 ) -> Comparison {
+    let scripts = repeats.runs();
     let mut sides = Vec::new();
     let mut faults: Vec<FaultView> = Vec::new();
-    let mut omissions = Vec::new();
-    for (index, (spec, run)) in specs.iter().zip(runs.iter_mut()).enumerate() {
-        let gaps = verdict::gaps(&tallies[index]);
-        let mut lacks = scripts[index].lacks.clone();
-        let mut omitted = scripts[index].omissions.clone();
+    for (index, (Script { spec, play, lacks, .. }, run)) in scripts.iter().zip(runs).enumerate() {
+        let mut lacks = lacks.clone();
         for done in run.window(0, until.0, 1, Scale::Time).actions {
             if !done.refused.is_empty() {
                 lacks.push(format!("{} ({})", done.text, done.refused));
-                omitted.push(Omission::Action(done.text));
             } else if index == 0 && done.info.kind != "submit" {
                 faults.push(FaultView { at: done.at, text: done.text, info: done.info });
             }
         }
 
+        let gaps = verdict::gaps(&play.tally);
         let without = verdict::leaderless_micros(&gaps, until);
         let gaps = gaps.iter().map(gap).collect();
         sides.push(SideView { key: spec.key, name: spec.name, gaps, without, lacks });
-        omissions.push(omitted);
     }
 
-    let inequality = inequality::caveat(specs, &omissions, tallies);
+    let inequality: Vec<String> = repeats.inequalities(|_| true).iter().map(Inequality::sentence).collect();
     let is_equal = inequality.is_empty();
-    let played = specs.iter().zip(scripts).zip(tallies);
-    let played: Vec<Side<'_>> =
-        played.map(|((spec, script), tally)| Side { spec, config: &script.scenario.config, tally }).collect();
+    let terms = [(is_equal, EQUAL_TERMS), (scenario.is_by_role, BY_ROLE), (true, DISCLAIMER)];
+    let terms: Vec<&str> = terms.into_iter().filter_map(|(applies, term)| applies.then_some(term)).collect();
+
     Comparison {
         title: scenario.title.clone(),
         until: until.0,
         open_at: scenario.open_at.map(|opening| opening.moment.at.0),
         passed: scenario.open_at.map_or(0, |opening| opening.passed),
         story: StoryView::default(),
-        inequality,
-        sentence: verdict::sentence(specs, tallies, until, is_equal),
-        terms: if is_equal { format!("{EQUAL_TERMS} {DISCLAIMER}") } else { DISCLAIMER.to_owned() },
+        inequality: inequality.join(" "),
+        sentence: verdict::sentence(scripts, &faults, until, is_equal),
+        terms: terms.join(" "),
         sides,
         faults,
-        difference: difference(&played).map(|part| DifferenceView { at: part.at.0, text: part.words }),
-        counters: counters(tallies, until),
-        words: words(specs),
+        difference: None,
+        is_luck: false,
+        is_repeating: true,
+        note: String::new(),
+        counters: counters(scripts, until),
+        words: words(&scripts.iter().map(|script| script.spec).collect::<Vec<_>>()),
     }
 }
 
 fn gap(gap: &Gap) -> GapView {
     GapView {
         lost: gap.lost_at.0,
+        fault: gap.fault,
         again: gap.recovered_at.map(|at| at.0),
         answer: gap.answered_at.map(|at| at.0),
     }
 }
 
-fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
+fn counters(scripts: &[Script], until: Time) -> Vec<CounterView> {
     let counter = |name, words, value: &dyn Fn(&Tally) -> String| CounterView {
         name,
         words,
-        values: tallies.iter().map(value).collect(),
+        values: scripts.iter().map(|script| value(&script.play.tally)).collect(),
+    };
+    let time_without_leader = |Script { spec, play, .. }: &Script| match spec.has_leader {
+        true => verdict::format_ms(verdict::leaderless_micros(&verdict::gaps(&play.tally), until)),
+        false => "–".to_owned(),
     };
 
     vec![
-        counter(
-            "Without a leader",
-            "The total time from losing a leader until there is one that can reach a majority.",
-            &|tally| verdict::format_ms(verdict::leaderless_micros(&verdict::gaps(tally), until)),
-        ),
+        CounterView {
+            name: "Without a leader",
+            words: "The total time from losing a leader until there is one that can reach a majority.",
+            values: scripts.iter().map(time_without_leader).collect(),
+        },
         counter(
             "Answered",
             "Client operations that got a result, out of all those submitted.",

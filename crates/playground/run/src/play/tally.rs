@@ -1,20 +1,16 @@
 //! Collects the statistics used to compare protocols. They are defined in the same way for every protocol.
 
-use crate::frame::OpView;
 use crate::play::cluster::{Cluster, Message, Server};
 use crate::play::failover::{Failovers, Wait};
 use crate::play::recorder::Recorder;
 use crate::play::stored_entries::StoredEntries;
-use protocol::{ClientId, Fact, Members, NodeId, NodeSet, ProtocolSpec, RoleKind, Time, WriteId};
+use protocol::{Fact, Members, NodeId, NodeSet, ProtocolSpec, RoleKind, Term, Time, WriteId};
 use sim::{Addr, Event, Kind, Operation, Outcome, What};
 
-/// The outcome of a client operation.
+/// A result that a client has received.
 #[derive(Clone, Debug)]
 pub(crate) struct ClientAnswer {
-    pub(crate) client: ClientId,
-    pub(crate) op: OpView,
-    /// The command's hash, if it is a write.
-    pub(crate) write: Option<u64>,
+    pub(crate) received_at: Time,
     /// When the server sent the reply; `None` if there was no reply.
     pub(crate) sent_at: Option<Time>,
 }
@@ -24,6 +20,8 @@ pub(crate) struct ClientAnswer {
 pub(crate) struct LeaderChange {
     pub(crate) at: Time,
     pub(crate) leader: Option<NodeId>,
+    /// The new leader's term.
+    pub(crate) term: Option<Term>,
     /// What happened to the previous leader, such as “leader crash”; empty if it stepped down.
     pub(crate) fault: &'static str,
     /// What the new leader waited for before it gave up on the previous one, if the run shows that.
@@ -53,6 +51,7 @@ pub(crate) struct Tally {
     /// The number of client operations submitted.
     pub(crate) requests: u32,
     pub(crate) answers: Vec<ClientAnswer>,
+    /// Empty for a protocol without a standing leader.
     pub(crate) leader_changes: Vec<LeaderChange>,
     /// For each successful write, the length of the message chain between the request's arrival and the
     /// reply, where there is such a chain.
@@ -115,8 +114,8 @@ impl Tally {
     }
 }
 
-/// Returns the leader with the highest term among those that are running and can reach a quorum.
-fn leader(cluster: &dyn Cluster) -> Option<NodeId> {
+/// Returns the highest term whose leader is running and can reach a quorum, and that leader.
+fn leader(cluster: &dyn Cluster) -> Option<(Term, NodeId)> {
     let awake = |server: &dyn Server| server.is_up() && !server.is_paused();
     let reaches = |from: NodeId, to: NodeId| {
         let from = Addr::Server(from);
@@ -139,7 +138,7 @@ fn leader(cluster: &dyn Cluster) -> Option<NodeId> {
         (have >= cluster.quorums().to_commit(of)).then_some((status.term, id))
     });
 
-    leading.max().map(|(_, node)| node)
+    leading.max()
 }
 
 /// Names the fault that has just cost the cluster this leader. Returns an empty string for any other cause.
@@ -191,22 +190,17 @@ impl Recorder for Tally {
     }
 
     fn concluded(&mut self, operation: &Operation) {
+        let Outcome::Done(_) = operation.outcome else { return };
         let answer = match self.event {
             Some(What::Delivered(id)) => Some(id),
             _ => None,
         };
-        let writes = operation.command.op().writes();
-        if let (Outcome::Done(_), true, Some(id)) = (&operation.outcome, writes, answer) {
+        if let Some(id) = answer.filter(|_| operation.command.op().writes()) {
             self.hops.extend(self.hops(id));
         }
 
         let sent_at = answer.and_then(|id| self.causes.get(id as usize)).map(|cause| cause.sent_at);
-        self.answers.push(ClientAnswer {
-            client: operation.command.client(),
-            op: OpView::of(operation),
-            write: writes.then(|| operation.command.hash()),
-            sent_at,
-        });
+        self.answers.push(ClientAnswer { received_at: self.now, sent_at });
     }
 
     fn end(&mut self, event: &Event, cluster: &dyn Cluster) {
@@ -233,15 +227,19 @@ impl Recorder for Tally {
         }
 
         self.has_waiting_client = cluster.clients().iter().any(|client| client.busy_with().is_some());
+        if !cluster.spec().has_leader {
+            return;
+        }
+
         self.failovers.follow(event, cluster);
-        let leads = leader(cluster);
+        let (term, leads) = leader(cluster).unzip();
         let led = self.leader_changes.last().and_then(|change| change.leader);
         if leads != led {
             let previous = led.and_then(|node| cluster.server(node));
             let fault = previous.map_or_default(|previous| fault_of(previous, event, has_new_cut));
             let lost_at = self.leader_changes.last().filter(|_| led.is_none()).map(|loss| loss.at);
             let wait = leads.zip(lost_at).and_then(|(node, lost_at)| self.failovers.wait_of(node, lost_at));
-            self.leader_changes.push(LeaderChange { at: self.now, leader: leads, fault, wait });
+            self.leader_changes.push(LeaderChange { at: self.now, leader: leads, term, fault, wait });
         }
     }
 }

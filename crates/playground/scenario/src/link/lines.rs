@@ -47,6 +47,8 @@ const NAME: u8 = 23;
 const REPLAY: u8 = 24;
 /// A pseudo-line which says that the run opens in its second ending.
 const IN_ENDING: u8 = 25;
+/// A pseudo-line after the compared protocols, which says that they get the actions by role.
+const BY_ROLE: u8 = 26;
 
 impl Coder<'_> {
     /// Encodes all lines. A click is saved as an `at` line followed by an action, so that pair shares one
@@ -67,6 +69,7 @@ impl Coder<'_> {
             + usize::from(passed > 0)
             + usize::from(in_ending)
             + usize::from(!beside.is_empty())
+            + usize::from(scenario.is_by_role)
             + presets.len()
             + scenario.names.len()
             + usize::from(!members.is_empty())
@@ -112,6 +115,9 @@ impl Coder<'_> {
             self.line_tag(WITH);
             self.number(COMPARED, beside.len() as u64);
             beside.iter().for_each(|key| self.put_protocol(key));
+        }
+        if scenario.is_by_role {
+            self.line_tag(BY_ROLE);
         }
 
         if let Some(rival) = &scenario.rival {
@@ -182,6 +188,8 @@ impl Coder<'_> {
                         scenario.beside.push(key);
                     }
                 }
+                BY_ROLE if scenario.beside.is_empty() => return Err(Invalid("roles without a comparison")),
+                BY_ROLE => scenario.is_by_role = true,
                 tag => lines.push(self.take_line(tag, spec)?),
             }
         }

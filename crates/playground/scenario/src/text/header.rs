@@ -75,6 +75,7 @@ pub(super) fn read(
         seen,
         title,
         compared: Vec::new(),
+        is_by_role: false,
         names: Vec::new(),
         open_at: None,
         presets: Presets::default(),
@@ -87,7 +88,7 @@ pub(super) fn read(
         lines.diagnostics.contradiction(*error);
     }
 
-    let Header { mut config, title, compared, names, open_at, presets, .. } = header;
+    let Header { mut config, title, compared, is_by_role, names, open_at, presets, .. } = header;
     match presets.validated(config.servers, config.members, spec) {
         Ok(validated) => config.presets = validated,
         Err(error) => lines.diagnostics.contradiction(*error),
@@ -97,6 +98,7 @@ pub(super) fn read(
         title,
         protocol: key,
         beside: compared,
+        is_by_role,
         names,
         config,
         lines: Vec::new(),
@@ -169,6 +171,7 @@ pub(super) struct Header<'a> {
     seen: Vec<String>,
     title: String,
     compared: Vec<String>,
+    is_by_role: bool,
     names: Vec<String>,
     open_at: Option<Opening>,
     presets: Presets<'a>,
@@ -323,6 +326,12 @@ impl<'a> Header<'a> {
         }
 
         while self.compared.is_empty() || !line.at_end() {
+            if !self.compared.is_empty() && line.eat_word("by") {
+                self.is_by_role = true;
+                line.eat_word("role").ok_or_else(|| line.unexpected("`role`"))?;
+                return line.at_end().ok_or_else(|| line.unexpected("the end of the line"));
+            }
+
             let at = line.here();
             line.offer_words(specs.keys().iter().copied().filter(|key| *key != own));
             let Some(word) = line.word() else { return Err(line.unexpected("the name of a protocol")) };

@@ -576,6 +576,7 @@ fn runs() -> impl Strategy<Value = Scenario> {
         |(title, (beside, compared), names, config, mut lines, open, left)| Scenario {
             title,
             protocol: TOY.key.to_owned(),
+            is_by_role: !beside.is_empty() && lines.len() % 2 == 1,
             beside,
             names: names.into_iter().collect(),
             left: left.map(|left| left.index(lines.len() + 1)),

@@ -1,0 +1,233 @@
+//! Repeats the runs with other seeds, to tell the protocols' differences from luck, and chooses the headline.
+
+use super::difference::{Outcome, Subject};
+use super::inequality::{Inequality, Lack, Omission, inequalities};
+use super::reason::reason;
+use super::script::{Experiment, Script};
+use crate::open::Protocols;
+use crate::views::{DifferenceView, Error};
+use protocol::Time;
+use protocol::phrase::{capitalised, listed};
+
+/// How many other seeds are tried.
+const MAX_SEEDS: usize = 20;
+/// With fewer seeds than this, “nine in ten” means nothing.
+const MIN_SEEDS: usize = 10;
+/// No further seed is tried once the repeats have played this many events.
+const MAX_EVENTS: usize = 1_000_000;
+
+/// A way in which the runs on screen differ.
+struct Difference {
+    subject: Subject,
+    /// The outcome in each run.
+    outcomes: Vec<Option<Outcome>>,
+    /// For each seed so far, whether each protocol had the same outcome again.
+    recurs: Vec<Vec<bool>>,
+}
+
+/// A difference between some of the runs, and how often it recurs.
+struct Finding<'a> {
+    subject: Subject,
+    outcomes: Vec<(&'a Script, &'a Outcome)>,
+    /// The protocols that are left out, because their outcome varies.
+    varying: Vec<&'static str>,
+    /// The number of seeds with which all those outcomes recur.
+    count: usize,
+    holds: bool,
+}
+
+/// What a comparison leads with.
+pub(super) struct Verdict {
+    pub(super) difference: Option<DifferenceView>,
+    pub(super) is_luck: bool,
+    /// The sentences that go below the headline.
+    pub(super) note: Vec<String>,
+}
+
+/// The runs on screen, and what their repeats have shown so far.
+pub(super) struct Repeats {
+    experiment: Experiment,
+    runs: Vec<Script>,
+    /// The most important comes first.
+    differences: Vec<Difference>,
+    seeds: usize,
+    events: usize,
+}
+
+impl Repeats {
+    pub(super) fn new(experiment: Experiment, runs: Vec<Script>) -> Repeats {
+        let differences = Subject::all(runs[0].requests.len()).into_iter().map(|subject| {
+            let outcomes = runs.iter().map(|run| subject.outcome(run)).collect();
+            Difference { subject, outcomes, recurs: Vec::new() }
+        });
+        let differences = differences.filter(|one| one.between(&runs, |_| true).is_some()).collect();
+        Repeats { experiment, runs, differences, seeds: 0, events: 0 }
+    }
+
+    /// Returns true if another seed is worth trying.
+    pub(super) fn has_more(&self) -> bool {
+        let fits = self.events < MAX_EVENTS && events_of(&self.runs) * MIN_SEEDS <= MAX_EVENTS;
+        !self.differences.is_empty() && self.seeds < MAX_SEEDS && fits
+    }
+
+    /// Plays every protocol with the next seed.
+    ///
+    /// # Errors
+    /// Fails if a protocol is unknown.
+    pub(super) fn play_next(&mut self, protocols: &Protocols) -> Result<(), Error> {
+        self.seeds += 1;
+        let seed = self.runs[0].scenario.config.seed.wrapping_add(self.seeds as u64);
+        let runs = self.experiment.play(protocols, seed)?.scripts;
+        self.events += events_of(&runs);
+
+        for Difference { subject, outcomes, recurs } in &mut self.differences {
+            let is_same = |(run, shown): (&Script, &Option<Outcome>)| {
+                subject
+                    .outcome(run)
+                    .zip(shown.as_ref())
+                    .is_some_and(|(again, shown)| again.words == shown.words)
+            };
+            recurs.push(runs.iter().zip(&*outcomes).map(is_same).collect());
+        }
+        Ok(())
+    }
+
+    /// Returns the headline and its note. They claim nothing while there are seeds left to try.
+    pub(super) fn verdict(&self, protocols: &Protocols) -> Verdict {
+        let findings: Vec<Finding<'_>> =
+            self.differences.iter().filter_map(|one| self.finding(one)).collect();
+        let uneven = self.inequalities(|_| true);
+        let mut note: Vec<String> = Vec::new();
+
+        let leads = |finding: &&Finding<'_>| finding.holds || finding.subject.is_violation();
+        let Some(lead) = findings.iter().find(leads).or(findings.first()) else {
+            return Verdict {
+                difference: None,
+                is_luck: false,
+                note: uneven.iter().map(Inequality::sentence).collect(),
+            };
+        };
+        let at = lead.at().0;
+        if self.has_more() {
+            let text = "Repeating the runs with other seeds…".to_owned();
+            let note = uneven.iter().map(Inequality::sentence).collect();
+            return Verdict { difference: Some(DifferenceView { at, text }), is_luck: false, note };
+        }
+
+        note.extend(reason(protocols, lead.subject, &lead.outcomes, lead.at()));
+        if !lead.varying.is_empty() {
+            note.push(format!("In {}, it depends on luck.", listed(&lead.varying)));
+        }
+        // A difference that matters more, but is down to luck, is worth learning too.
+        note.extend(
+            findings.first().filter(|first| first.subject != lead.subject).map(|first| self.describe(first)),
+        );
+
+        let premise = self.premise(lead);
+        note.extend(uneven.iter().filter(|one| Some(*one) != premise.as_ref()).map(Inequality::sentence));
+        Verdict {
+            difference: Some(DifferenceView { at, text: self.describe(lead) }),
+            is_luck: !lead.holds,
+            note,
+        }
+    }
+
+    /// Returns a difference between the protocols whose outcomes hold over the seeds, or else between all of them.
+    fn finding<'a>(&'a self, difference: &'a Difference) -> Option<Finding<'a>> {
+        let is_steady = |side: usize| is_usual(difference.count(|other| other == side), self.seeds);
+        let steady = difference.between(&self.runs, is_steady).filter(|finding| finding.holds);
+
+        // What the servers wait for isn't a result, so it's only worth saying if it holds.
+        steady.or_else(|| {
+            difference
+                .between(&self.runs, |_| true)
+                .filter(|all| all.subject != Subject::Wait || self.has_more())
+        })
+    }
+
+    /// Puts a finding into words, starting with anything that makes it an unequal contest.
+    fn describe(&self, finding: &Finding<'_>) -> String {
+        let Script { spec, scenario, .. } = &self.runs[0];
+        let shared_rule = scenario.config.off.iter().next().map(|rule| spec.rule(rule).key);
+        let premise = (self.premise(finding).map(|inequality| inequality.premise()))
+            .or(shared_rule.map(|key| format!("with the rule “{key}” switched off")));
+
+        let claim = finding.subject.claim(&finding.outcomes);
+        let claim = match premise {
+            Some(premise) => format!("{}, {claim}", capitalised(&premise)),
+            None if matches!(finding.subject, Subject::Effect(_) | Subject::Storage(_)) => claim,
+            None => capitalised(&claim),
+        };
+
+        let seeds = format!("{} of {} seeds", finding.count, self.seeds);
+        match finding.holds {
+            true => format!("{claim}, in {seeds}."),
+            false if self.seeds < MIN_SEEDS => {
+                format!("{claim}. That may be luck, but the run is too long to repeat.")
+            }
+            false => format!("{claim}. That depends on luck, and recurs in {seeds}."),
+        }
+    }
+
+    /// Returns the main inequality that came before a finding. A request that missed the leader only affects itself.
+    fn premise(&self, finding: &Finding<'_>) -> Option<Inequality> {
+        let request = finding.subject.request();
+        let is_relevant = |omission: &Omission| {
+            let is_other_request = omission.request.is_some() && omission.request != request;
+            omission.at <= finding.at() && !(omission.lack == Lack::Leader && is_other_request)
+        };
+        self.inequalities(is_relevant).into_iter().next()
+    }
+
+    /// Returns the ways in which the runs were unequal, among the omissions that pass the filter.
+    pub(super) fn inequalities(&self, is_wanted: impl Fn(&Omission) -> bool) -> Vec<Inequality> {
+        let runs: Vec<_> = self.runs.iter().map(|run| (run.spec, run.omissions.as_slice())).collect();
+        inequalities(&runs, is_wanted)
+    }
+
+    /// Returns the runs on screen.
+    pub(super) fn runs(&self) -> &[Script] {
+        &self.runs
+    }
+}
+
+impl Difference {
+    /// Returns the number of seeds with which the outcomes of all the chosen protocols recur.
+    fn count(&self, is_chosen: impl Fn(usize) -> bool) -> usize {
+        let is_needed = |side: &usize| is_chosen(*side) && self.outcomes[*side].is_some();
+        let needed: Vec<usize> = (0..self.outcomes.len()).filter(is_needed).collect();
+        self.recurs.iter().filter(|seed| needed.iter().all(|side| seed[*side])).count()
+    }
+
+    /// Returns the difference between the chosen protocols, if there is one.
+    fn between<'a>(&'a self, runs: &'a [Script], is_chosen: impl Fn(usize) -> bool) -> Option<Finding<'a>> {
+        let (mut outcomes, mut varying) = (Vec::new(), Vec::new());
+        for (side, (run, outcome)) in runs.iter().zip(&self.outcomes).enumerate() {
+            match outcome {
+                Some(outcome) if is_chosen(side) => outcomes.push((run, outcome)),
+                Some(_) => varying.push(run.spec.name),
+                None => {}
+            }
+        }
+
+        let (subject, count) = (self.subject, self.count(is_chosen));
+        let holds = is_usual(count, self.recurs.len());
+        subject.is_notable(&outcomes).then_some(Finding { subject, outcomes, varying, count, holds })
+    }
+}
+
+impl Finding<'_> {
+    /// Returns the time by which all the runs show their outcomes.
+    fn at(&self) -> Time {
+        self.outcomes.iter().map(|(_, outcome)| outcome.at).max().unwrap_or_default()
+    }
+}
+
+/// Returns true if something happened with at least nine in ten seeds, and there were enough of them.
+fn is_usual(count: usize, seeds: usize) -> bool {
+    seeds >= MIN_SEEDS && 10 * count >= 9 * seeds
+}
+
+fn events_of(runs: &[Script]) -> usize {
+    runs.iter().map(|run| run.play.cluster().position() as usize).sum()
+}
