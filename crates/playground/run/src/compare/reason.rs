@@ -23,7 +23,7 @@ pub(super) fn reason(
             return violation(subject, outcomes.iter().find(|(_, outcome)| !outcome.words.is_empty())?.0);
         }
         Subject::Effect(_) => &[Recovered, Truncated, Answered],
-        Subject::Answer(_) | Subject::Storage(_) => &[SteppedDown, Truncated, CannotCommit],
+        Subject::Answer(_) | Subject::Storage(_) => &[SteppedDown, Truncated, CannotCommit, Answered],
         Subject::Renumbering => &[Recovered],
         Subject::Outage | Subject::Reelection => &[SteppedDown],
         Subject::Stall | Subject::Wait => return None,
@@ -43,7 +43,10 @@ pub(super) fn reason(
     // An event only explains an outcome if the runs with another outcome have no such event.
     kinds.iter().find_map(|kind| {
         stories.iter().find_map(|(name, words, events)| {
-            let event = events.iter().rfind(|event| event.kind == *kind)?;
+            // Only a recovery can explain that a write is applied, and only the others that it isn't.
+            let fits = !matches!(subject, Subject::Effect(_)) || (*kind == Recovered) != words.is_empty();
+            let event = events.iter().rfind(|event| fits && event.kind == *kind)?;
+
             let mut rivals =
                 stories.iter().filter(|(_, other, _)| other != words).flat_map(|(.., events)| events);
             let text: String = event.sentence.iter().map(SentencePart::text).collect();

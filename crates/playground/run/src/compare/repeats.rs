@@ -4,6 +4,7 @@ use super::difference::{Outcome, Subject};
 use super::inequality::{Inequality, Lack, Omission, inequalities};
 use super::reason::reason;
 use super::script::{Experiment, Script};
+use super::verdict::gaps;
 use crate::open::Protocols;
 use crate::views::{DifferenceView, Error};
 use protocol::Time;
@@ -96,40 +97,52 @@ impl Repeats {
     pub(super) fn verdict(&self, protocols: &Protocols) -> Verdict {
         let findings: Vec<Finding<'_>> =
             self.differences.iter().filter_map(|one| self.finding(one)).collect();
-        let uneven = self.inequalities(|_| true);
-        let mut note: Vec<String> = Vec::new();
-
         let leads = |finding: &&Finding<'_>| finding.holds || finding.subject.is_violation();
-        let Some(lead) = findings.iter().find(leads).or(findings.first()) else {
-            return Verdict {
-                difference: None,
-                is_luck: false,
-                note: uneven.iter().map(Inequality::sentence).collect(),
-            };
-        };
-        let at = lead.at().0;
-        if self.has_more() {
-            let text = "Repeating the runs with other seeds…".to_owned();
-            let note = uneven.iter().map(Inequality::sentence).collect();
-            return Verdict { difference: Some(DifferenceView { at, text }), is_luck: false, note };
+        let lead = findings.iter().find(leads).or(findings.first());
+
+        let mut uneven = self.inequalities(|_| true);
+        let mut verdict = Verdict { difference: None, is_luck: false, note: Vec::new() };
+        match lead {
+            None => verdict.difference = self.outage_headline(),
+            Some(lead) if self.has_more() => {
+                let text = "Repeating the runs with other seeds…".to_owned();
+                verdict.difference = Some(DifferenceView { at: lead.at().0, text });
+            }
+            Some(lead) => {
+                verdict.difference = Some(DifferenceView { at: lead.at().0, text: self.describe(lead) });
+                verdict.is_luck = !lead.holds;
+                verdict.note = self.remarks(protocols, lead, &findings[0]);
+
+                let premise = self.premise(lead);
+                uneven.retain(|inequality| Some(inequality) != premise.as_ref());
+            }
         }
 
-        note.extend(reason(protocols, lead.subject, &lead.outcomes, lead.at()));
+        verdict.note.extend(uneven.iter().map(Inequality::sentence));
+        verdict
+    }
+
+    /// Says why the leading difference arose, and what is down to luck. `first` is the difference that matters most.
+    fn remarks(&self, protocols: &Protocols, lead: &Finding<'_>, first: &Finding<'_>) -> Vec<String> {
+        let mut remarks = Vec::from_iter(reason(protocols, lead.subject, &lead.outcomes, lead.at()));
         if !lead.varying.is_empty() {
-            note.push(format!("In {}, it depends on luck.", listed(&lead.varying)));
+            remarks.push(format!("In {}, it depends on luck.", listed(&lead.varying)));
         }
-        // A difference that matters more, but is down to luck, is worth learning too.
-        note.extend(
-            findings.first().filter(|first| first.subject != lead.subject).map(|first| self.describe(first)),
-        );
+        if first.subject != lead.subject {
+            remarks.push(self.describe(first));
+        }
+        remarks
+    }
 
-        let premise = self.premise(lead);
-        note.extend(uneven.iter().filter(|one| Some(*one) != premise.as_ref()).map(Inequality::sentence));
-        Verdict {
-            difference: Some(DifferenceView { at, text: self.describe(lead) }),
-            is_luck: !lead.holds,
-            note,
-        }
+    /// Returns the headline of runs that only differ in their time without a leader, which mustn't look like a race.
+    fn outage_headline(&self) -> Option<DifferenceView> {
+        let gaps = self.runs.iter().filter(|run| run.spec.has_leader).map(|run| gaps(&run.play.tally));
+        let ends: Vec<Option<Time>> = gaps.map(|gaps| gaps.last()?.recovered_at).collect();
+        let at = ends.iter().max().copied().flatten().filter(|_| ends.iter().any(|end| *end != ends[0]))?;
+
+        let text =
+            "The main difference is the time without a leader, which depends on the timers and on luck.";
+        Some(DifferenceView { at: at.0, text: text.to_owned() })
     }
 
     /// Returns a difference between the protocols whose outcomes hold over the seeds, or else between all of them.
@@ -137,46 +150,46 @@ impl Repeats {
         let is_steady = |side: usize| is_usual(difference.count(|other| other == side), self.seeds);
         let steady = difference.between(&self.runs, is_steady).filter(|finding| finding.holds);
 
-        // What the servers wait for isn't a result, so it's only worth saying if it holds.
-        steady.or_else(|| {
-            difference
-                .between(&self.runs, |_| true)
-                .filter(|all| all.subject != Subject::Wait || self.has_more())
-        })
+        // What the servers wait for isn't a result, so it isn't worth reporting as luck.
+        let is_dropped = difference.subject == Subject::Wait && self.seeds > 0;
+        steady.or_else(|| difference.between(&self.runs, |_| true).filter(|_| !is_dropped))
     }
 
     /// Puts a finding into words, starting with anything that makes it an unequal contest.
     fn describe(&self, finding: &Finding<'_>) -> String {
         let Script { spec, scenario, .. } = &self.runs[0];
-        let shared_rule = scenario.config.off.iter().next().map(|rule| spec.rule(rule).key);
-        let premise = (self.premise(finding).map(|inequality| inequality.premise()))
-            .or(shared_rule.map(|key| format!("with the rule “{key}” switched off")));
-
-        let claim = finding.subject.claim(&finding.outcomes);
-        let claim = match premise {
-            Some(premise) => format!("{}, {claim}", capitalised(&premise)),
-            None if matches!(finding.subject, Subject::Effect(_) | Subject::Storage(_)) => claim,
-            None => capitalised(&claim),
+        let premise = match (self.premise(finding), scenario.config.off.iter().next()) {
+            (Some(inequality), _) => inequality.premise() + ", ",
+            // All the protocols have this rule, or else it would be an inequality.
+            (None, Some(rule)) if finding.subject != Subject::Wait => {
+                format!("with the rule “{}” switched off, ", spec.rule(rule).key)
+            }
+            (None, _) => String::new(),
         };
 
+        let claim = finding.subject.claim(&finding.outcomes);
         let seeds = format!("{} of {} seeds", finding.count, self.seeds);
+        let starts_with_client =
+            premise.is_empty() && matches!(finding.subject, Subject::Effect(_) | Subject::Storage(_));
         match finding.holds {
-            true => format!("{claim}, in {seeds}."),
+            true if starts_with_client => format!("{claim}. That holds in {seeds}."),
+            true => capitalised(&format!("{premise}{claim}. That holds in {seeds}.")),
             false if self.seeds < MIN_SEEDS => {
-                format!("{claim}. That may be luck, but the run is too long to repeat.")
+                format!("In this run, {premise}{claim}. That may be luck, but the run is too long to repeat.")
             }
-            false => format!("{claim}. That depends on luck, and recurs in {seeds}."),
+            false => format!("In this run, {premise}{claim}. That depends on luck, and recurs in {seeds}."),
         }
     }
 
-    /// Returns the main inequality that came before a finding. A request that missed the leader only affects itself.
+    /// Returns the main inequality that came before a finding. A request that missed the leader only affects itself,
+    /// and the sentence about waits names the settings that it depends on.
     fn premise(&self, finding: &Finding<'_>) -> Option<Inequality> {
         let request = finding.subject.request();
         let is_relevant = |omission: &Omission| {
             let is_other_request = omission.request.is_some() && omission.request != request;
             omission.at <= finding.at() && !(omission.lack == Lack::Leader && is_other_request)
         };
-        self.inequalities(is_relevant).into_iter().next()
+        self.inequalities(is_relevant).into_iter().next().filter(|_| finding.subject != Subject::Wait)
     }
 
     /// Returns the ways in which the runs were unequal, among the omissions that pass the filter.

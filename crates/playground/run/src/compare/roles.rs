@@ -4,7 +4,7 @@
 //! run has one mapping from the user's servers to its own, and every name in every action goes through it.
 
 use crate::play::cluster::Cluster;
-use protocol::{NodeId, NodeSet};
+use protocol::{NodeId, NodeSet, RoleKind};
 use sim::{Action, Addr, Change, Filter, MessageRef, Place, Target};
 
 /// The server that stands in for each of the user's servers in one run.
@@ -18,7 +18,7 @@ impl Seats {
 
     /// Makes this run's leader stand in for the user's, unless the faults in force treat the two differently.
     pub(super) fn match_leader(&mut self, users_leader: NodeId, cluster: &dyn Cluster) {
-        let Some(leader) = cluster.leader().filter(|_| cluster.spec().has_leader) else { return };
+        let Some(leader) = leader_of(cluster) else { return };
         let stand_in = self.0[users_leader.slot()];
 
         if leader != stand_in && are_treated_alike(cluster, leader, stand_in) {
@@ -38,6 +38,19 @@ impl Seats {
             }
         }
     }
+}
+
+/// Returns a run's leader. In a protocol without a standing leader, that is the highest proposer at work.
+pub(super) fn leader_of(cluster: &dyn Cluster) -> Option<NodeId> {
+    let spec = cluster.spec();
+    if spec.has_leader {
+        return cluster.leader();
+    }
+
+    let statuses = cluster.servers().filter_map(|server| Some((server.status()?, server.id())));
+    let proposers =
+        statuses.filter(|(status, _)| spec.roles[usize::from(status.role)].kind != RoleKind::Idle);
+    proposers.max_by_key(|(status, _)| status.term).map(|(_, node)| node)
 }
 
 fn swapped(node: NodeId, one: NodeId, other: NodeId) -> NodeId {

@@ -286,8 +286,7 @@ impl Experiment {
             {
                 roles::resolve(action, alone.cluster());
             }
-            let leader = alone.cluster().leader().filter(|_| specs[0].has_leader);
-            cues.push(Cue { line, before: alone.now(), leader });
+            cues.push(Cue { line, before: alone.now(), leader: roles::leader_of(alone.cluster()) });
         }
 
         Ok(Experiment { scenario: scenario.clone(), specs, cues })

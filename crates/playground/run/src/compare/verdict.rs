@@ -93,13 +93,16 @@ pub(super) fn sentence(runs: &[Script], faults: &[FaultView], until: Time, is_eq
 
 /// Returns the fault that a run's whole time without a leader belongs to, and its time, if there is just one.
 fn only_cause(gaps: &[Gap], faults: &[FaultView], until: Time) -> Option<(&'static str, Time)> {
-    let [Gap { lost_at, recovered_at, fault, .. }] = *gaps else { return None };
-    let prolongs = |later: &FaultView| {
-        later.info.effect == ActionEffect::Fault
-            && lost_at.0 < later.at
-            && later.at < recovered_at.unwrap_or(until).0
-    };
-    (!fault.is_empty() && !faults.iter().any(prolongs)).then_some((fault, lost_at))
+    let [Gap { lost_at, recovered_at, fault, wait, .. }] = *gaps else { return None };
+    let during = lost_at.0..recovered_at.unwrap_or(until).0;
+    let times: Vec<u64> = (faults.iter().filter(|one| one.info.effect != ActionEffect::Control))
+        .map(|one| one.at)
+        .filter(|at| during.contains(at))
+        .collect();
+
+    // Faults at the same instant didn't prolong the outage if the next leader only had to wait for its timer.
+    let is_alone = times.len() == 1 || (wait.is_some() && times.iter().all(|at| *at == lost_at.0));
+    (!fault.is_empty() && is_alone).then_some((fault, lost_at))
 }
 
 fn describe_commits(tally: &Tally) -> String {
