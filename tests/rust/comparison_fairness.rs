@@ -14,6 +14,10 @@ fn compare(text: &str) -> ComparisonSession {
         .expect("the runs can be compared")
 }
 
+fn finished(mut session: ComparisonSession) -> Comparison {
+    session.finish(&PROTOCOLS).expect("the protocols exist").clone()
+}
+
 /// Asserts that the first column has the same events at the same times as the run by itself.
 fn assert_own_run_is_kept(text: &str) {
     let mut session = compare(text);
@@ -45,31 +49,94 @@ fn result(protocol: &str, script: &str) -> Comparison {
         "consensus 1\nprotocol {protocol}\nservers 5\nclients 2\nseed 16\nauto-retry off\n{script}\n"
     );
     assert_own_run_is_kept(&text);
-    compare(&text).comparison().clone()
+    finished(compare(&text))
 }
 
 fn headline(protocol: &str, script: &str) -> String {
     result(protocol, script).difference.map_or_default(|difference| difference.text)
 }
 
-#[test]
-fn a_protocol_without_a_leader_gets_the_same_fault_and_the_comparison_says_so() {
-    let comparison = result("zab", "run 1s\ncrash n5\nrun 320ms\nsubmit c1 -> n4 set x=1\ncrash n4\nrun 1s");
+/// Returns the actions that the other protocol performs when a Raft run, in which n2 leads, is compared with ZAB, in which
+/// n5 does.
+fn carried_over(settings: &str, script: &str) -> Vec<String> {
+    let text = format!("consensus 1\nprotocol raft\ncompare zab by role\nservers 5\n{settings}\n{script}\n");
+    let mut session = ComparisonSession::of_text(&PROTOCOLS, &text).expect("the runs can be compared");
+    let text = session.run(1).expect("the run exists").text();
+    text.lines().filter_map(|line| line.strip_prefix("try ")).map(str::to_owned).collect()
+}
 
-    assert!(comparison.sides.iter().all(|side| side.lacks.is_empty()), "{:?}", comparison.sides);
-    assert!(
-        comparison.inequality.ends_with("The fault at 1320 ms only hit a leader in ZAB."),
-        "{comparison:?}"
+#[test]
+fn every_name_in_every_action_goes_through_one_mapping() {
+    let script = "run 2s\nsubmit c1 -> n2 set x=1\ncut n2->n5\npartition n2 n5 c1 | n1 n3 n4\ncrash n2\n\
+                  hold messages n5->n2\nclock n5 200%\nrestart last-crashed";
+    assert_eq!(
+        carried_over("", script),
+        [
+            "submit c1 -> leader set x=1",
+            "cut leader->n2",
+            "partition leader n2 c1 | n1 n3 n4",
+            "crash leader",
+            "hold messages n2->n5",
+            "clock n2 200%",
+            "restart n5"
+        ]
     );
 }
 
 #[test]
-fn a_request_before_the_first_election_of_only_some_protocols_is_pointed_out() {
-    let caveat =
-        |wait| result("zab", &format!("option sync-limit 900ms\nrun {wait}\nsubmit c1 set x=1")).inequality;
+fn leaders_are_only_matched_if_the_settings_and_faults_treat_them_alike() {
+    let crashed =
+        |settings: &str, fault: &str| carried_over(settings, &format!("{fault}\nrun 2s\ncrash n2")).pop();
 
-    assert_eq!(caveat("500ms"), "Raft and Multi-Paxos had no leader yet when the first request was sent.");
-    assert_eq!([caveat("10ms"), caveat("2s")], ["", ""]);
+    assert_eq!(crashed("", "disk n1 1ms..2ms").as_deref(), Some("crash leader"));
+    assert_eq!(crashed("link n5<->c1 latency 1ms", "").as_deref(), Some("crash n2"));
+    for fault in ["disk n5 1ms..2ms", "cut c1->n5", "hold messages c1->n5", "clock n5 101%"] {
+        assert_eq!(crashed("", fault).as_deref(), Some("crash n2"), "{fault}");
+    }
+}
+
+#[test]
+fn only_a_run_that_becomes_a_comparison_carries_its_actions_over_by_role() {
+    let lay = |text: &str, others: &[&str]| {
+        let others: Vec<String> = others.iter().map(|key| (*key).to_owned()).collect();
+        lay_beside(&PROTOCOLS, text, &others).expect("the protocols exist")
+    };
+    let (header, script) = ("consensus 1\nprotocol raft\n", "servers 5\nrun 2s\ncrash n2\n");
+
+    let by_role = lay(&lay(&format!("{header}{script}"), &["zab"]), &["multi-paxos", "zab"]);
+    assert!(by_role.contains("\ncompare multi-paxos zab by role\n"), "{by_role}");
+    assert!(!lay(&by_role, &[]).contains("by role"));
+
+    let written = lay(&format!("{header}compare multi-paxos\n{script}"), &["zab"]);
+    let mut session = ComparisonSession::of_text(&PROTOCOLS, &written).expect("the runs can be compared");
+    assert!(session.run(1).expect("the run exists").text().contains("crash n2"));
+    assert_eq!(finished(session).difference.map_or_default(|difference| difference.text), "?");
+}
+
+#[test]
+fn a_run_that_cannot_be_matched_gets_the_same_fault_and_says_so_once() {
+    let comparison = result("zab", "run 1s\ncrash n5\nrun 320ms\nsubmit c1 -> n4 set x=1\ncrash n4\nrun 1s");
+
+    assert!(comparison.sides.iter().all(|side| side.lacks.is_empty()), "{:?}", comparison.sides);
+    assert_eq!(comparison.inequality, "The request at 1320 ms missed the leader in Raft and Multi-Paxos.");
+}
+
+#[test]
+fn a_write_to_a_stranded_leader_reaches_each_protocols_own() {
+    let script = "option sync-limit 900ms\nat 1775ms\ncrash n5\nat 4517ms\npartition n3 n4 c1 | n1 n2 n5 c2\n\
+                  at 5142ms\nsubmit c1 -> n4 set x=2\nat 7133ms\nheal\nat 8500ms";
+    let comparison = result("zab", script);
+
+    assert_eq!(comparison.inequality, "");
+    assert!(comparison.difference.is_some_and(|difference| !difference.text.contains("x=2")));
+    assert!(comparison.sentence.starts_with("In the same scenario: ZAB has 2 outages that total 3190 ms"));
+}
+
+#[test]
+fn a_crash_of_the_proposer_is_a_crash_of_the_leader() {
+    let comparison = result("paxos", "run 2s\nsubmit c1 -> n1 set x=1\nrun 110ms\ncrash n1\nrun 2s");
+    let outages: Vec<usize> = comparison.sides.iter().map(|side| side.gaps.len()).collect();
+    assert_eq!(outages, [0, 1, 1]);
 }
 
 #[test]
@@ -77,42 +144,125 @@ fn if_only_the_times_differ_the_headline_says_what_each_protocol_waited_for() {
     assert_eq!(
         headline("raft", "option election-timeout-max 1200ms\nrun 2s\npartition n5\nrun 3s"),
         "To replace the leader, Raft and Multi-Paxos wait for an election timeout (300–1200 ms), while ZAB waits \
-         for its sync limit (750 ms)."
+         for its sync limit (750 ms). That holds in 20 of 20 seeds."
     );
     assert_eq!(
         headline("zab", "option sync-limit 600ms\nrun 2s\ncrash n5\nrun 3s"),
         "To replace the leader, ZAB waits for a closed connection, while Raft and Multi-Paxos wait for an \
-         election timeout (400–800 ms)."
+         election timeout (400–800 ms). That holds in 20 of 20 seeds."
     );
 }
 
 #[test]
-fn no_timer_is_blamed_while_the_majority_is_down_and_no_protocol_is_the_first() {
-    assert_eq!(headline("raft", "run 2s\ncrash n5\ncrash n1\ncrash n2\nrun 2s\nrestart n1\nrun 3s"), "");
+fn no_timer_or_single_fault_is_blamed_while_the_majority_is_down_and_no_protocol_is_the_first() {
+    let comparison = result("raft", "run 2s\ncrash n5\ncrash n1\ncrash n2\nrun 2s\nrestart n1\nrun 3s");
+    assert!(comparison.sentence.starts_with("In the same scenario: "), "{}", comparison.sentence);
+    assert_eq!(
+        comparison.difference.map_or_default(|difference| difference.text),
+        "The main difference is the time without a leader, which depends on the timers and on luck."
+    );
     assert_eq!(headline("raft", "run 2s"), "");
 }
 
+/// Returns a comparison's headline, and the note below it.
+fn verdict(protocol: &str, script: &str) -> [String; 2] {
+    let Comparison { difference, note, .. } = result(protocol, script);
+    [difference.map_or_default(|difference| difference.text), note]
+}
+
 #[test]
-fn what_happened_to_a_write_comes_before_everything_else() {
+fn a_lost_write_comes_first_and_names_the_switched_rule() {
+    let script = "without up-to-date-log\nrun 1s\npartition n1\nsubmit c1 -> n5 set x=1\nrun 600ms\ncrash n5\nheal\n\
+                  fire n1 election\nrun 1500ms\nsubmit c1 -> n1 set y=2\nrun 1s";
     assert_eq!(
-        headline(
-            "raft",
-            "option election-timeout-min 600ms\noption election-timeout-max 900ms\n\
-                          run 2s\ncrash n5\nrun 400ms\nsubmit c1 -> n1 set x=1\nrun 3s"
-        ),
-        "c1’s set x=1: unknown in Raft and Multi-Paxos, saved in ZAB."
+        verdict("raft", script),
+        [
+            "With the rule “up-to-date-log” switched off only in Raft, Raft loses x=1, but Multi-Paxos and ZAB don't. \
+             That holds in 20 of 20 seeds.",
+            "Raft violates Leader Completeness: n1 became the leader without it. ZAB couldn't perform “fire n1 election”."
+        ]
     );
+}
 
-    let only_n1_has_it = "run 2s\nhold messages n5->n2\nhold messages n5->n3\nhold messages n5->n4\n\
-                          submit c1 -> n5 set x=1\nrun 80ms\ncrash n5\nrun 3s";
+#[test]
+fn a_write_that_only_one_protocol_keeps_comes_with_the_reason() {
+    let script = "run 2s\npartition n5 n1 c1 | n2 n3 n4 c2\nrun 100ms\nsubmit c1 -> n5 set x=1\nrun 2s\nheal\nrun 1s\n\
+                  crash leader\nrun 2s";
     assert_eq!(
-        headline("raft", only_n1_has_it),
-        "c1’s set x=1: stored but not applied in Raft and Multi-Paxos, committed in ZAB. The client never finds out."
+        verdict("raft", script),
+        [
+            "c1’s set x=1 is applied in Multi-Paxos, but not in Raft or ZAB. That holds in 20 of 20 seeds.",
+            "In Multi-Paxos, n1 found x=1 in slot 1 and proposed it again."
+        ]
     );
+}
 
-    let after_the_sync_limit =
+#[test]
+fn a_write_that_no_protocol_keeps_can_still_fare_differently() {
+    let script =
         "run 2s\npartition n5 c1 | n1 n2 n3 n4\nrun 2s\nsubmit c1 -> n5 set x=1\nrun 1s\nheal\nrun 1s";
-    assert!(headline("raft", after_the_sync_limit).contains("never stored in ZAB"));
+    assert_eq!(
+        verdict("raft", script),
+        ["?", "In ZAB, n5 stepped down after losing contact with a majority."]
+    );
+}
+
+#[test]
+fn a_difference_that_depends_on_luck_says_so_and_yields_to_one_that_holds() {
+    let script =
+        "option election-timeout-max 1200ms\nrun 2s\nsubmit c1 -> n5 set x=1\nrun 50ms\ncrash n5\nrun 3s";
+    assert_eq!(verdict("raft", script), ["?", "?"]);
+}
+
+#[test]
+fn a_request_that_missed_the_leader_is_the_premise_of_its_own_result() {
+    let script = "option sync-limit 900ms\nrun 2s\ncrash n5\nrun 400ms\nsubmit c1 -> n4 set x=1\nrun 3s";
+    assert_eq!(
+        verdict("zab", script),
+        [
+            "With the request at 2400 ms missing the leader in Raft and Multi-Paxos, c1’s set x=1 is applied in ZAB, \
+             but not in Raft or Multi-Paxos. That holds in 20 of 20 seeds.",
+            ""
+        ]
+    );
+}
+
+#[test]
+fn a_difference_after_a_skipped_action_starts_with_that() {
+    assert_eq!(
+        headline("raft", "run 2s\nfire n1 election\nrun 2s"),
+        "With “fire n1 election” skipped in ZAB, Raft and Multi-Paxos lose the leader, but ZAB doesn't. \
+         That holds in 20 of 20 seeds."
+    );
+}
+
+#[test]
+fn the_headline_claims_nothing_until_the_repeats_have_finished() {
+    let mut session = compare("consensus 1\nprotocol raft\nrun 2s\ncrash leader\nrun 2s\n");
+    let mut seeds = 1;
+    while session.repeat(&PROTOCOLS).expect("the protocols exist") {
+        let Comparison { difference, is_repeating, .. } = session.comparison();
+        assert!(*is_repeating && difference.as_ref().is_some_and(|one| one.text.starts_with("Repeating")));
+        seeds += 1;
+    }
+    assert_eq!((seeds, session.comparison().is_repeating), (20, false));
+}
+
+#[test]
+fn a_long_run_is_not_repeated_and_says_so() {
+    let session = compare("consensus 1\nprotocol raft\nservers 5\nrun 2s\ncrash leader\nrun 1000s\n");
+    let Comparison { difference, is_repeating, is_luck, .. } = session.comparison();
+    assert!(!is_repeating && *is_luck);
+    assert!(difference.as_ref().is_some_and(|one| one.text.ends_with("the run is too long to repeat.")));
+}
+
+#[test]
+fn a_protocol_without_a_standing_leader_has_no_outages() {
+    let comparison = result("paxos", "run 2s\nsubmit c1 set x=1\nrun 1s");
+
+    assert_eq!((comparison.difference, comparison.sides[0].gaps.len()), (None, 0));
+    assert!(comparison.sentence.starts_with("No protocol loses its leader: Paxos commits in 2 round trips"));
+    assert_eq!(comparison.counters[0].values, ["–", "0 ms", "0 ms"]);
 }
 
 #[test]

@@ -66,6 +66,15 @@ fn stored_keywords_are_read_and_printed_as_the_standard_ones() {
 }
 
 #[test]
+fn by_role_is_offered_after_a_compared_protocol() {
+    let is_offered = |line: &str, word: &str| {
+        offers(&format!("consensus 1\nprotocol raft\n{line}"), &specs).iter().any(|offer| offer.word == word)
+    };
+    assert!(is_offered("compare zab ", "by") && is_offered("compare zab by ", "role"));
+    assert!(!is_offered("compare ", "by"));
+}
+
+#[test]
 fn only_the_standard_keywords_are_offered() {
     let offered = offers("consensus 1\nprotocol raft\n", &specs);
     let is_offered = |word: &str| offered.iter().any(|offer| offer.word == word);
