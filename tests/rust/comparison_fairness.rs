@@ -179,7 +179,20 @@ fn a_lost_write_comes_first_and_names_the_switched_rule() {
         [
             "With the rule “up-to-date-log” switched off only in Raft, Raft loses x=1, but Multi-Paxos and ZAB don't. \
              That holds in 20 of 20 seeds.",
-            "Raft violates Leader Completeness: n1 became the leader without it. ZAB couldn't perform “fire n1 election”."
+            "Raft violates “Leader Completeness”: n1 became the leader without it. ZAB couldn't perform “fire n1 election”."
+        ]
+    );
+}
+
+#[test]
+fn a_protocol_with_another_violation_is_no_exception_to_a_loss() {
+    let script = "run 2s\ncrash n1\ncrash n2\nrun 500ms\nsubmit c1 -> n5 set x=1\nrun 500ms\nwipe n3\ncrash n4\ncrash n5\n\
+                  run 100ms\nrestart n1\nrestart n2\nrestart n3\nrun 2s\nsubmit c1 -> leader set y=1\nrun 1s";
+    assert_eq!(
+        verdict("raft", script),
+        [
+            "Raft, Multi-Paxos and ZAB violate an invariant. That holds in 20 of 20 seeds.",
+            "Raft violates “Leader Completeness”: x=1 is lost."
         ]
     );
 }

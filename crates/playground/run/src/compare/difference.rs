@@ -31,7 +31,7 @@ pub(super) enum Subject {
     Outage,
     /// Whether the run ends without such a leader.
     Stall,
-    /// Whether the first leader's term ends.
+    /// Whether a leader is elected after the first one.
     Reelection,
     /// What the servers wait for before they replace a leader.
     Wait,
@@ -86,10 +86,11 @@ impl Subject {
         let violated_at = run.play.violations().iter().map(|violation| violation.at).max();
 
         Some(match self {
-            Subject::Loss => {
-                let lost = run.impact.as_ref().and_then(|impact| impact.lost.as_deref());
-                Outcome::when(lost.unwrap_or_default(), lost.and(violated_at))
-            }
+            Subject::Loss => match &run.impact {
+                // Any other violation may come to the same thing, so such a run is neither a loser nor an exception.
+                Some(impact) => Outcome::when(impact.lost.as_ref()?, violated_at),
+                None => Outcome::when("", None),
+            },
             Subject::Violation => Outcome::when("an invariant", violated_at),
             Subject::Effect(request) => effect(run, run.operation(request)?)?,
             Subject::Answer(request) => answer(run.operation(request)?, tally.now),
@@ -110,7 +111,7 @@ impl Subject {
             Subject::Reelection => {
                 let first = tally.leader_changes.first()?.term;
                 let later = tally.leader_changes.iter().find(|change| change.term > first);
-                Outcome::when(&format!("a new {}", run.spec.term), later.map(|change| change.at))
+                Outcome::when("a new election", later.map(|change| change.at))
             }
             Subject::Wait => wait(run)?,
         })
@@ -118,13 +119,11 @@ impl Subject {
 
     /// Returns true if these outcomes are worth reporting. A violation is, even if every run has it.
     pub(super) fn is_notable(self, outcomes: &[(&Script, &Outcome)]) -> bool {
-        let happens = |(_, outcome): &(&Script, &Outcome)| !outcome.words.is_empty();
         match self {
-            Subject::Loss | Subject::Violation => outcomes.iter().any(happens),
-            Subject::Wait => outcomes.len() > 1,
-            Subject::Renumbering | Subject::Reelection => {
-                outcomes.iter().any(happens) && !outcomes.iter().all(happens)
+            Subject::Loss | Subject::Violation => {
+                outcomes.iter().any(|(_, outcome)| !outcome.words.is_empty())
             }
+            Subject::Wait => outcomes.len() > 1,
             _ => names_by_outcome(outcomes).len() > 1,
         }
     }
@@ -161,7 +160,7 @@ impl Subject {
             }
             Subject::Renumbering => (String::new(), does("give")),
             Subject::Stall => (String::new(), does("end")),
-            Subject::Reelection => (String::new(), does("start")),
+            Subject::Reelection => (String::new(), does("complete")),
             Subject::Wait => return format!("to replace the leader, {}", does("wait").join(", while ")),
         };
 

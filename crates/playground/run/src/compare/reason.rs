@@ -23,7 +23,7 @@ pub(super) fn reason(
             return violation(subject, outcomes.iter().find(|(_, outcome)| !outcome.words.is_empty())?.0);
         }
         Subject::Effect(_) => &[Recovered, Truncated, Answered],
-        Subject::Answer(_) | Subject::Storage(_) => &[SteppedDown, Truncated, CannotCommit, Answered],
+        Subject::Answer(_) | Subject::Storage(_) => &[SteppedDown, Truncated, CannotCommit],
         Subject::Renumbering => &[Recovered],
         Subject::Outage | Subject::Reelection => &[SteppedDown],
         Subject::Stall | Subject::Wait => return None,
@@ -57,12 +57,9 @@ pub(super) fn reason(
 
 fn violation(subject: Subject, run: &Script) -> Option<String> {
     let ImpactView { harm, how, promise, .. } = run.impact.as_ref()?;
-    let name = run.spec.name;
-    Some(if subject == Subject::Loss {
-        format!("{name} violates {promise}: {how}")
-    } else {
-        format!("{name} violates {promise}: {harm}")
-    })
+    // The headline already says that a write is lost.
+    let detail = if subject == Subject::Loss { how } else { harm };
+    Some(format!("{} violates “{promise}”: {detail}", run.spec.name))
 }
 
 /// Keeps the events that concern a subject. Both lists start with the newest.

@@ -61,7 +61,12 @@ impl Repeats {
             let outcomes = runs.iter().map(|run| subject.outcome(run)).collect();
             Difference { subject, outcomes, recurs: Vec::new() }
         });
-        let differences = differences.filter(|one| one.between(&runs, |_| true).is_some()).collect();
+
+        // A loss mustn't hide that another run has a violation too.
+        let is_partial =
+            |one: &Difference| one.subject == Subject::Loss && one.outcomes.iter().any(Option::is_none);
+        let differences =
+            differences.filter(|one| !is_partial(one) && one.between(&runs, |_| true).is_some()).collect();
         Repeats { experiment, runs, differences, seeds: 0, events: 0 }
     }
 
@@ -97,8 +102,7 @@ impl Repeats {
     pub(super) fn verdict(&self, protocols: &Protocols) -> Verdict {
         let findings: Vec<Finding<'_>> =
             self.differences.iter().filter_map(|one| self.finding(one)).collect();
-        let leads = |finding: &&Finding<'_>| finding.holds || finding.subject.is_violation();
-        let lead = findings.iter().find(leads).or(findings.first());
+        let lead = findings.iter().min_by_key(|finding| (!finding.subject.is_violation(), !finding.holds));
 
         let mut uneven = self.inequalities(|_| true);
         let mut verdict = Verdict { difference: None, is_luck: false, note: Vec::new() };
