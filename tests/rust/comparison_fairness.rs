@@ -110,7 +110,11 @@ fn only_a_run_that_becomes_a_comparison_carries_its_actions_over_by_role() {
     let written = lay(&format!("{header}compare multi-paxos\n{script}"), &["zab"]);
     let mut session = ComparisonSession::of_text(&PROTOCOLS, &written).expect("the runs can be compared");
     assert!(session.run(1).expect("the run exists").text().contains("crash n2"));
-    assert_eq!(finished(session).difference.map_or_default(|difference| difference.text), "?");
+    assert_eq!(
+        finished(session).difference.map_or_default(|difference| difference.text),
+        "In this run, with “crash n2” missing the leader in ZAB, Raft loses the leader, but ZAB doesn't. That depends on \
+         luck, and recurs in 1 of 20 seeds."
+    );
 }
 
 #[test]
@@ -123,7 +127,8 @@ fn a_run_that_cannot_be_matched_gets_the_same_fault_and_says_so_once() {
 
 #[test]
 fn a_write_to_a_stranded_leader_reaches_each_protocols_own() {
-    let script = "option sync-limit 900ms\nat 1775ms\ncrash n5\nat 4517ms\npartition n3 n4 c1 | n1 n2 n5 c2\n\
+    let script = "option sync-limit 900ms\nat 1775ms\ncrash n5\nat 3550ms\nsubmit c1 -> n4 set x=1\n\
+                  at 4517ms\npartition n3 n4 c1 | n1 n2 n5 c2\n\
                   at 5142ms\nsubmit c1 -> n4 set x=2\nat 7133ms\nheal\nat 8500ms";
     let comparison = result("zab", script);
 
@@ -205,7 +210,7 @@ fn a_write_that_only_one_protocol_keeps_comes_with_the_reason() {
         verdict("raft", script),
         [
             "c1’s set x=1 is applied in Multi-Paxos, but not in Raft or ZAB. That holds in 20 of 20 seeds.",
-            "In Multi-Paxos, n1 found x=1 in slot 1 and proposed it again."
+            "In Multi-Paxos, n3 found x=1 in slot 1 and proposed it again."
         ]
     );
 }
@@ -216,7 +221,11 @@ fn a_write_that_no_protocol_keeps_can_still_fare_differently() {
         "run 2s\npartition n5 c1 | n1 n2 n3 n4\nrun 2s\nsubmit c1 -> n5 set x=1\nrun 1s\nheal\nrun 1s";
     assert_eq!(
         verdict("raft", script),
-        ["?", "In ZAB, n5 stepped down after losing contact with a majority."]
+        [
+            "c1’s set x=1 is overwritten in Raft, stored without being applied in Multi-Paxos, but never stored in \
+             ZAB. That holds in 20 of 20 seeds.",
+            "In ZAB, n5 stepped down after losing contact with a majority."
+        ]
     );
 }
 
@@ -224,7 +233,14 @@ fn a_write_that_no_protocol_keeps_can_still_fare_differently() {
 fn a_difference_that_depends_on_luck_says_so_and_yields_to_one_that_holds() {
     let script =
         "option election-timeout-max 1200ms\nrun 2s\nsubmit c1 -> n5 set x=1\nrun 50ms\ncrash n5\nrun 3s";
-    assert_eq!(verdict("raft", script), ["?", "?"]);
+    assert_eq!(
+        verdict("raft", script),
+        [
+            "Multi-Paxos gives a client's write a new ballot, but Raft and ZAB don't. That holds in 20 of 20 seeds.",
+            "In Multi-Paxos, n3 found x=1 in slot 1 and proposed it again. In this run, c1’s set x=1 is applied in \
+             Raft and Multi-Paxos, but not in ZAB. That depends on luck, and recurs in 13 of 20 seeds."
+        ]
+    );
 }
 
 #[test]

@@ -323,7 +323,7 @@ impl Experiment {
             }
             waited &= matches!(line, Line::Stop | Line::Ask { .. } | Line::Look(_) | Line::Expect(_));
 
-            match (line, action_of(line)) {
+            match (line, action_of(&scenario.lines[i])) {
                 (_, Some(action)) => perform(&mut writers, cue, action),
                 (Line::Until { .. }, _) => wait(&mut writers, line),
                 (Line::At(moment), _) => go_to(&mut writers, *moment, *before),
@@ -348,7 +348,7 @@ fn sides(writers: &[Writer]) -> Vec<Side<'_>> {
     writers.iter().map(|writer| Side { vocabulary: writer.vocabulary, play: &writer.play }).collect()
 }
 
-/// Performs an action in every run.
+/// Performs a cue's action in every run. `action` is how its author wrote it.
 fn perform(writers: &mut [Writer], cue: &Cue, action: &Action) {
     let own = &writers[0];
     let is_skipped = Earlier::of(own.played.config.engine).skips_absent_leader;
