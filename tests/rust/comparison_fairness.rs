@@ -113,7 +113,7 @@ fn only_a_run_that_becomes_a_comparison_carries_its_actions_over_by_role() {
     assert_eq!(
         finished(session).difference.map_or_default(|difference| difference.text),
         "In this run, with “crash n2” missing the leader in ZAB, Raft loses the leader, but ZAB doesn't. That depends on \
-         luck, and recurs in 1 of 20 seeds."
+         luck in Raft, and recurs in 1 of 20 seeds."
     );
 }
 
@@ -238,7 +238,7 @@ fn a_difference_that_depends_on_luck_says_so_and_yields_to_one_that_holds() {
         [
             "Multi-Paxos gives a client's write a new ballot, but Raft and ZAB don't. That holds in 20 of 20 seeds.",
             "In Multi-Paxos, n3 found x=1 in slot 1 and proposed it again. In this run, c1’s set x=1 is applied in \
-             Raft and Multi-Paxos, but not in ZAB. That depends on luck, and recurs in 13 of 20 seeds."
+             Raft and Multi-Paxos, but not in ZAB. That depends on luck in ZAB, and recurs in 13 of 20 seeds."
         ]
     );
 }

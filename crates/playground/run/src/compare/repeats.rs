@@ -30,7 +30,7 @@ struct Difference {
 struct Finding<'a> {
     subject: Subject,
     outcomes: Vec<(&'a Script, &'a Outcome)>,
-    /// The protocols that are left out, because their outcome varies.
+    /// The protocols whose outcome varies with the seed. A difference that holds leaves them out.
     varying: Vec<&'static str>,
     /// The number of seeds with which all those outcomes recur.
     count: usize,
@@ -129,7 +129,7 @@ impl Repeats {
     /// Says why the leading difference arose, and what is down to luck. `first` is the difference that matters most.
     fn remarks(&self, protocols: &Protocols, lead: &Finding<'_>, first: &Finding<'_>) -> Vec<String> {
         let mut remarks = Vec::from_iter(reason(protocols, lead.subject, &lead.outcomes, lead.at()));
-        if !lead.varying.is_empty() {
+        if lead.holds && !lead.varying.is_empty() {
             remarks.push(format!("In {}, it depends on luck.", listed(&lead.varying)));
         }
         if first.subject != lead.subject {
@@ -156,7 +156,11 @@ impl Repeats {
 
         // What the servers wait for isn't a result, so it isn't worth reporting as luck.
         let is_dropped = difference.subject == Subject::Wait && self.seeds > 0;
-        steady.or_else(|| difference.between(&self.runs, |_| true).filter(|_| !is_dropped))
+        let finding = steady.or_else(|| difference.between(&self.runs, |_| true).filter(|_| !is_dropped))?;
+
+        let varies = |side: &usize| difference.outcomes[*side].is_some() && !is_steady(*side);
+        let varying = (0..self.runs.len()).filter(varies).map(|side| self.runs[side].spec.name).collect();
+        Some(Finding { varying, ..finding })
     }
 
     /// Puts a finding into words, starting with anything that makes it an unequal contest.
@@ -181,7 +185,11 @@ impl Repeats {
             false if self.seeds < MIN_SEEDS => {
                 format!("In this run, {premise}{claim}. That may be luck, but the run is too long to repeat.")
             }
-            false => format!("In this run, {premise}{claim}. That depends on luck, and recurs in {seeds}."),
+            false => {
+                let names =
+                    finding.varying.first().map_or_default(|_| format!(" in {}", listed(&finding.varying)));
+                format!("In this run, {premise}{claim}. That depends on luck{names}, and recurs in {seeds}.")
+            }
         }
     }
 
@@ -218,18 +226,19 @@ impl Difference {
 
     /// Returns the difference between the chosen protocols, if there is one.
     fn between<'a>(&'a self, runs: &'a [Script], is_chosen: impl Fn(usize) -> bool) -> Option<Finding<'a>> {
-        let (mut outcomes, mut varying) = (Vec::new(), Vec::new());
-        for (side, (run, outcome)) in runs.iter().zip(&self.outcomes).enumerate() {
-            match outcome {
-                Some(outcome) if is_chosen(side) => outcomes.push((run, outcome)),
-                Some(_) => varying.push(run.spec.name),
-                None => {}
-            }
-        }
+        let chosen = runs.iter().zip(&self.outcomes).enumerate().filter(|(side, _)| is_chosen(*side));
+        let outcomes: Vec<_> =
+            chosen.filter_map(|(_, (run, outcome))| Some((run, outcome.as_ref()?))).collect();
 
         let (subject, count) = (self.subject, self.count(is_chosen));
         let holds = is_usual(count, self.recurs.len());
-        subject.is_notable(&outcomes).then_some(Finding { subject, outcomes, varying, count, holds })
+        subject.is_notable(&outcomes).then_some(Finding {
+            subject,
+            outcomes,
+            varying: Vec::new(),
+            count,
+            holds,
+        })
     }
 }
 
