@@ -106,6 +106,32 @@ test("a comparison link opens at the first difference, plays and returns to it",
   await expect.poll(() => at(page)).toBe(comparison.difference.at);
 });
 
+test("a user's run is compared by role, also after a reload and with other protocols", async ({ page }) => {
+  const text = "consensus 1\nprotocol raft\nservers 5\nat 2s\ncrash n2\nat 4s\n";
+  await open(page, `#text=${encodeURIComponent(text)}`);
+  await page.evaluate(() =>
+    document.querySelector("consensus-app").player.move((cursor) => cursor.runTo(4e6)),
+  );
+  await compareProtocols(page);
+  const headline = /ZAB waits for a closed connection\. That holds in \d+ of 20 seeds/;
+  await expect(sentence(page)).toContainText(headline);
+
+  await page.reload();
+  await settled(page);
+  await expect(sentence(page)).toContainText(headline);
+
+  await optionsButton(page).click();
+  await page.getByRole("checkbox", { name: "Multi-Paxos", exact: true }).uncheck();
+  await settled(page);
+  await expect(sentence(page)).not.toContainText("Multi-Paxos");
+  await expect(sentence(page)).toContainText(headline);
+
+  await page.goBack();
+  await settled(page);
+  await expect(sentence(page)).toContainText("Multi-Paxos");
+  await expect(sentence(page)).toContainText(headline);
+});
+
 test("the protocols to compare are chosen in the cluster menu", async ({ page }) => {
   const { comparison, link } = await compared(TEXT);
   await page.goto(`./#${link}`);

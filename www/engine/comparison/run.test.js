@@ -21,6 +21,21 @@ function begun(more = {}, sides = {}) {
 }
 
 describe("a side-by-side comparison", () => {
+  test("asks for its repeats, unless it has a story, and shows the headline once they have finished", () => {
+    expect(begun({ isRepeating: true }).run.frame().isRepeating).toBe(false);
+
+    const story = { steps: [], lines: 0, endsAt: 0 };
+    const results = { story, isRepeating: true, difference: { at: 0, text: "Repeating…" } };
+    let seeds = 2;
+    const { run, said } = begun(results, { repeat: () => --seeds > 0 });
+    expect([run.repeat(), said(), run.frame().isRepeating]).toEqual([null, "Repeating…", true]);
+
+    Object.assign(results, { isRepeating: false, difference: { at: 700, text: "It holds." } });
+    expect(run.repeat()).toMatchObject(results);
+    expect([said(), run.frame().isRepeating]).toEqual(["It holds.", false]);
+    expect(run.milestones).toContain(700);
+  });
+
   test("shows each step at its time and stops at story pauses", () => {
     const { run, said, place } = begun();
     expect([said(), ...place()]).toEqual(["caption 0", 0, undefined]);

@@ -8,6 +8,14 @@ import { track } from "../../ui/pending.js";
 const repeating = new WeakSet();
 
 /**
+ * True for a comparison of protocols whose headline is a difference, which may only be known after the repeats.
+ * @param {Player["info"]} info
+ */
+export function hasLateHeadline(info) {
+  return Boolean(info?.comparison?.difference && info.beside.length > 0 && info.story.length === 0);
+}
+
+/**
  * Plays the remaining repeats of the run on screen, unless that has already begun.
  * @param {Player} player
  */

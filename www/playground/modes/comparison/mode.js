@@ -145,8 +145,6 @@ export class ComparisonMode {
     const { story, player } = page;
     const hasStory = story.steps.length > 0;
     const { note = "", sentence = "", difference } = comparison ?? {};
-    // Without a story or a difference, the headline already has the sentence.
-    const summary = [note, sentence === content.text ? "" : sentence].filter(Boolean).join(" ");
 
     const links = [
       ...(branches
@@ -158,12 +156,20 @@ export class ComparisonMode {
 
     const showsSummary = !hasStory || (story.isOver && !player.isTicking);
     const ending = hasStory && showsSummary ? endOfEssentials(player.info?.title ?? "") : "";
+    // Without a story or a difference, the headline already has the sentence.
+    const summary = showsSummary
+      ? [note, sentence === content.text ? "" : sentence, ending].filter(Boolean)
+      : [];
+    const [detail = "", ...more] = summary;
     return {
       ...content,
       about: "",
       isAlone: !hasStory,
-      detail: showsSummary ? summary : "",
-      ...(ending && { sentences: [partsOf(ending, content.stateOfCommand)], spoken: [summary, ending] }),
+      detail,
+      ...(more.length > 0 && {
+        sentences: more.map((text) => partsOf(text, content.stateOfCommand)),
+        spoken: summary,
+      }),
       links: content.answers.length ? [] : links,
     };
   }
