@@ -203,6 +203,16 @@ fn a_protocol_with_another_violation_is_no_exception_to_a_loss() {
 }
 
 #[test]
+fn a_protocol_that_is_not_checked_for_an_invariant_is_no_exception_to_its_violation() {
+    let text = "consensus 1\nprotocol raft\nservers 1\nrun 2s\nsubmit c1 set x=1\nrun 1s\nwipe n1\nrun 1s\n";
+    let Comparison { difference, note, .. } = finished(compare(text));
+
+    let headline = difference.map_or_default(|difference| difference.text);
+    assert_eq!(headline, "Raft violates an invariant. That holds in 20 of 20 seeds.");
+    assert!(note.ends_with("That invariant isn't checked in Multi-Paxos or ZAB."), "{note}");
+}
+
+#[test]
 fn a_write_that_only_one_protocol_keeps_comes_with_the_reason() {
     let script = "run 2s\npartition n5 n1 c1 | n2 n3 n4 c2\nrun 100ms\nsubmit c1 -> n5 set x=1\nrun 2s\nheal\nrun 1s\n\
                   crash leader\nrun 2s";

@@ -80,23 +80,38 @@ impl Subject {
         }
     }
 
-    /// Returns how this turns out in a finished run, or `None` if it doesn't apply to the run.
+    /// Returns how this turns out in each of the finished runs, with `None` where it doesn't apply.
+    pub(super) fn outcomes(self, runs: &[Script]) -> Vec<Option<Outcome>> {
+        // The protocols have different invariants, so a run is only an exception if it's checked for a violated one.
+        let is_checked = |run: &Script| {
+            let mut violations = runs.iter().flat_map(|other| other.play.violations());
+            violations.any(|violation| run.spec.promises.iter().any(|own| own.key == violation.promise))
+        };
+        let outcome = |run| self.outcome(run).filter(|_| self != Subject::Violation || is_checked(run));
+        let outcomes: Vec<Option<Outcome>> = runs.iter().map(outcome).collect();
+
+        // A loss mustn't hide that another run has come to much the same thing.
+        let is_partial = self == Subject::Loss && outcomes.iter().any(Option::is_none);
+        if is_partial { Vec::new() } else { outcomes }
+    }
+
+    /// Returns how this turns out in one finished run, or `None` if it doesn't apply to the run.
     pub(super) fn outcome(self, run: &Script) -> Option<Outcome> {
         let tally = &run.play.tally;
         let violated_at = run.play.violations().iter().map(|violation| violation.at).max();
 
         Some(match self {
             Subject::Loss => match &run.impact {
-                // Any other violation may come to the same thing, so such a run is neither a loser nor an exception.
                 Some(impact) => Outcome::when(impact.lost.as_ref()?, violated_at),
-                None => Outcome::when("", None),
+                None => run.play.keeps_commits().then(|| Outcome::when("", None))?,
             },
             Subject::Violation => Outcome::when("an invariant", violated_at),
             Subject::Effect(request) => effect(run, run.operation(request)?)?,
             Subject::Answer(request) => answer(run.operation(request)?, tally.now),
             Subject::Storage(request) => storage(run, run.operation(request)?)?,
             Subject::Renumbering => {
-                let writes = (0..run.requests.len()).filter_map(|request| run.operation(request));
+                let operations = (0..run.requests.len()).filter_map(|request| run.operation(request));
+                let writes = operations.filter(|operation| operation.command.op().writes());
                 let times =
                     writes.filter_map(|write| tally.entries.renumbered.last_loss(write.command.hash()));
                 Outcome::when(&format!("a client's write a new {}", run.spec.term), times.min())
@@ -171,7 +186,7 @@ impl Subject {
     }
 }
 
-/// Groups the protocols' names by their outcomes. Those in which nothing happens come last.
+/// Groups the protocols' names by their outcomes. The protocols in which nothing happens come last.
 fn names_by_outcome<'a>(outcomes: &[(&Script, &'a Outcome)]) -> Vec<(&'a str, Vec<&'static str>)> {
     let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
     for (run, Outcome { words, .. }) in outcomes {

@@ -62,6 +62,14 @@ impl Play {
         self.runner.checker.violations()
     }
 
+    /// Returns true if some server still has the latest committed entry, or nothing has been committed.
+    pub(super) fn keeps_commits(&self) -> bool {
+        let cluster = self.cluster();
+        self.runner.checker.chosen().last().is_none_or(|last| {
+            cluster.servers().any(|server| cluster.has_entry(server.id(), last.index, last.content))
+        })
+    }
+
     /// Returns true if the latest action was refused.
     pub(super) fn was_refused(&self) -> bool {
         !self.runner.refusal.is_empty()

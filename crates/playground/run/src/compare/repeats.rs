@@ -57,16 +57,10 @@ pub(super) struct Repeats {
 
 impl Repeats {
     pub(super) fn new(experiment: Experiment, runs: Vec<Script>) -> Repeats {
-        let differences = Subject::all(runs[0].requests.len()).into_iter().map(|subject| {
-            let outcomes = runs.iter().map(|run| subject.outcome(run)).collect();
-            Difference { subject, outcomes, recurs: Vec::new() }
-        });
-
-        // A loss mustn't hide that another run has a violation too.
-        let is_partial =
-            |one: &Difference| one.subject == Subject::Loss && one.outcomes.iter().any(Option::is_none);
-        let differences =
-            differences.filter(|one| !is_partial(one) && one.between(&runs, |_| true).is_some()).collect();
+        let differences = (Subject::all(runs[0].requests.len()).into_iter())
+            .map(|subject| Difference { subject, outcomes: subject.outcomes(&runs), recurs: Vec::new() })
+            .filter(|difference| difference.between(&runs, |_| true).is_some())
+            .collect();
         Repeats { experiment, runs, differences, seeds: 0, events: 0 }
     }
 
@@ -117,8 +111,8 @@ impl Repeats {
                 verdict.is_luck = !lead.holds;
                 verdict.note = self.remarks(protocols, lead, &findings[0]);
 
-                let premise = self.premise(lead);
-                uneven.retain(|inequality| Some(inequality) != premise.as_ref());
+                let premises = [self.premise(lead), self.premise(&findings[0])];
+                uneven.retain(|inequality| !premises.iter().flatten().any(|premise| premise == inequality));
             }
         }
 
@@ -129,6 +123,13 @@ impl Repeats {
     /// Says why the leading difference arose, and what is down to luck. `first` is the difference that matters most.
     fn remarks(&self, protocols: &Protocols, lead: &Finding<'_>, first: &Finding<'_>) -> Vec<String> {
         let mut remarks = Vec::from_iter(reason(protocols, lead.subject, &lead.outcomes, lead.at()));
+
+        let is_unchecked = |name: &&str| !lead.names().contains(name) && !lead.varying.contains(name);
+        let unchecked: Vec<&str> = self.runs.iter().map(|run| run.spec.name).filter(is_unchecked).collect();
+        if lead.subject == Subject::Violation && !unchecked.is_empty() {
+            remarks.push(format!("That invariant isn't checked in {}.", unchecked.join(" or ")));
+        }
+
         if lead.holds && !lead.varying.is_empty() {
             remarks.push(format!("In {}, it depends on luck.", listed(&lead.varying)));
         }
@@ -165,10 +166,10 @@ impl Repeats {
 
     /// Puts a finding into words, starting with anything that makes it an unequal contest.
     fn describe(&self, finding: &Finding<'_>) -> String {
-        let Script { spec, scenario, .. } = &self.runs[0];
+        let (Script { spec, scenario, .. }, _) = finding.outcomes[0];
         let premise = match (self.premise(finding), scenario.config.off.iter().next()) {
             (Some(inequality), _) => inequality.premise() + ", ",
-            // All the protocols have this rule, or else it would be an inequality.
+            // It's off in all of these runs, or else it would be an inequality.
             (None, Some(rule)) if finding.subject != Subject::Wait => {
                 format!("with the rule “{}” switched off, ", spec.rule(rule).key)
             }
@@ -193,15 +194,21 @@ impl Repeats {
         }
     }
 
-    /// Returns the main inequality that came before a finding. A request that missed the leader only affects itself,
-    /// and the sentence about waits names the settings that it depends on.
+    /// Returns the main inequality between a finding's runs that came before it.
     fn premise(&self, finding: &Finding<'_>) -> Option<Inequality> {
-        let request = finding.subject.request();
+        // The sentence about waits names the settings that it depends on.
+        if finding.subject == Subject::Wait {
+            return None;
+        }
+
         let is_relevant = |omission: &Omission| {
-            let is_other_request = omission.request.is_some() && omission.request != request;
-            omission.at <= finding.at() && !(omission.lack == Lack::Leader && is_other_request)
+            let has_it = |(run, _): &(&Script, _)| run.omissions.contains(omission);
+            let separates = finding.outcomes.iter().any(has_it) && !finding.outcomes.iter().all(has_it);
+            // A request that missed the leader only affects itself.
+            let is_about_other = omission.request.is_some() && omission.request != finding.subject.request();
+            separates && omission.at <= finding.at() && !(omission.lack == Lack::Leader && is_about_other)
         };
-        self.inequalities(is_relevant).into_iter().next().filter(|_| finding.subject != Subject::Wait)
+        self.inequalities(is_relevant).into_iter().next()
     }
 
     /// Returns the ways in which the runs were unequal, among the omissions that pass the filter.
@@ -243,6 +250,10 @@ impl Difference {
 }
 
 impl Finding<'_> {
+    fn names(&self) -> Vec<&'static str> {
+        self.outcomes.iter().map(|(run, _)| run.spec.name).collect()
+    }
+
     /// Returns the time by which all the runs show their outcomes.
     fn at(&self) -> Time {
         self.outcomes.iter().map(|(_, outcome)| outcome.at).max().unwrap_or_default()
