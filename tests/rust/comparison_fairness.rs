@@ -182,9 +182,9 @@ fn a_lost_write_comes_first_and_names_the_switched_rule() {
     assert_eq!(
         verdict("raft", script),
         [
-            "With the rule “up-to-date-log” switched off only in Raft, Raft loses x=1, but Multi-Paxos and ZAB don't. \
-             That holds in 20 of 20 seeds.",
-            "Raft violates “Leader Completeness”: n1 became the leader without it. ZAB couldn't perform “fire n1 election”."
+            "With the rule “up-to-date-log” switched off only in Raft and “fire n1 election” skipped in ZAB, Raft \
+             loses x=1, but Multi-Paxos and ZAB don't. That holds in 20 of 20 seeds.",
+            "Raft violates “Leader Completeness”: n1 became the leader without it."
         ]
     );
 }
@@ -254,14 +254,15 @@ fn a_difference_that_depends_on_luck_says_so_and_yields_to_one_that_holds() {
 }
 
 #[test]
-fn a_request_that_missed_the_leader_is_the_premise_of_its_own_result() {
+fn the_result_of_a_request_that_missed_the_leader_is_not_credited_to_the_protocols() {
     let script = "option sync-limit 900ms\nrun 2s\ncrash n5\nrun 400ms\nsubmit c1 -> n4 set x=1\nrun 3s";
     assert_eq!(
         verdict("zab", script),
         [
+            "To replace the leader, ZAB waits for a closed connection, while Raft and Multi-Paxos wait for an \
+             election timeout (600–1200 ms). That holds in 20 of 20 seeds.",
             "With the request at 2400 ms missing the leader in Raft and Multi-Paxos, c1’s set x=1 is applied in ZAB, \
-             but not in Raft or Multi-Paxos. That holds in 20 of 20 seeds.",
-            ""
+             but not in Raft or Multi-Paxos. That holds in 20 of 20 seeds."
         ]
     );
 }
@@ -273,6 +274,16 @@ fn a_difference_after_a_skipped_action_starts_with_that() {
         "With “fire n1 election” skipped in ZAB, Raft and Multi-Paxos lose the leader, but ZAB doesn't. \
          That holds in 20 of 20 seeds."
     );
+}
+
+#[test]
+fn a_skipped_action_is_named_even_if_all_the_differing_runs_skipped_it() {
+    let experiments = tests::cases("www/playground/sandbox/experiments/multi-paxos");
+    let gap =
+        experiments.iter().find(|case| case.name.ends_with("fill-a-gap")).expect("the experiment exists");
+
+    let headline = finished(compare(&gap.text)).difference.map_or_default(|difference| difference.text);
+    assert!(headline.starts_with("With 4 actions skipped in Raft and ZAB, "), "{headline}");
 }
 
 #[test]

@@ -25,14 +25,14 @@ pub(super) enum Subject {
     Answer(usize),
     /// What the logs do with a write that isn't applied.
     Storage(usize),
-    /// Whether a write is proposed again under a newer term.
-    Renumbering,
     /// Whether there is ever no leader that can reach a majority.
     Outage,
     /// Whether the run ends without such a leader.
     Stall,
     /// Whether a leader is elected after the first one.
     Reelection,
+    /// Whether a write is proposed again under a newer term.
+    Renumbering,
     /// What the servers wait for before they replace a leader.
     Wait,
 }
@@ -63,7 +63,7 @@ impl Subject {
         let of_requests = [Subject::Effect, Subject::Answer, Subject::Storage];
         let of_requests = of_requests.into_iter().flat_map(|subject| (0..requests).map(subject));
         let rest =
-            [Subject::Renumbering, Subject::Outage, Subject::Stall, Subject::Reelection, Subject::Wait];
+            [Subject::Outage, Subject::Stall, Subject::Reelection, Subject::Renumbering, Subject::Wait];
         [Subject::Loss, Subject::Violation].into_iter().chain(of_requests).chain(rest).collect()
     }
 

@@ -29,9 +29,9 @@ pub(super) struct Omission {
 }
 
 /// The omissions of one kind that the same protocols have in common.
-#[derive(PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(super) struct Inequality {
-    lack: Lack,
+    pub(super) lack: Lack,
     items: Vec<String>,
     with: Vec<&'static str>,
     without: Vec<&'static str>,
@@ -79,14 +79,22 @@ impl Inequality {
         }
     }
 
-    /// Returns the inequality as the start of a sentence about its result.
+    /// Returns the inequality as a condition of a result, worded to follow “with”.
     pub(super) fn premise(&self) -> String {
         let (items, with, without) = (self.items(), listed(&self.with), listed(&self.without));
         match self.lack {
-            Lack::Setting => format!("with {items} only in {with}"),
-            Lack::Action => format!("with {items} skipped in {without}"),
-            Lack::Leader => format!("with {items} missing the leader in {without}"),
+            Lack::Setting => format!("{items} only in {with}"),
+            Lack::Action if self.is_abridged() => {
+                format!("{} actions skipped in {without}", self.items.len())
+            }
+            Lack::Action => format!("{items} skipped in {without}"),
+            Lack::Leader => format!("{items} missing the leader in {without}"),
         }
+    }
+
+    /// Returns true if the premise only counts its actions, so that a headline stays short.
+    pub(super) fn is_abridged(&self) -> bool {
+        self.lack == Lack::Action && self.items.len() > 1
     }
 
     fn items(&self) -> String {

@@ -34,6 +34,8 @@ struct Finding<'a> {
     varying: Vec<&'static str>,
     /// The number of seeds with which all those outcomes recur.
     count: usize,
+    /// The number of seeds that were tried.
+    seeds: usize,
     holds: bool,
 }
 
@@ -81,13 +83,15 @@ impl Repeats {
         self.events += events_of(&runs);
 
         for Difference { subject, outcomes, recurs } in &mut self.differences {
-            let is_same = |(run, shown): (&Script, &Option<Outcome>)| {
-                subject
-                    .outcome(run)
-                    .zip(shown.as_ref())
-                    .is_some_and(|(again, shown)| again.words == shown.words)
-            };
-            recurs.push(runs.iter().zip(&*outcomes).map(is_same).collect());
+            let again: Vec<Option<Outcome>> = runs.iter().map(|run| subject.outcome(run)).collect();
+            let pairs = || again.iter().zip(&*outcomes);
+
+            // A repair may come before the next leader, and then the seed says nothing about what it waits for.
+            if *subject == Subject::Wait && pairs().any(|(again, shown)| again.is_none() && shown.is_some()) {
+                continue;
+            }
+            let words = |outcome: &Option<Outcome>| outcome.as_ref().map(|outcome| outcome.words.clone());
+            recurs.push(pairs().map(|(again, shown)| words(again) == words(shown)).collect());
         }
         Ok(())
     }
@@ -96,7 +100,7 @@ impl Repeats {
     pub(super) fn verdict(&self, protocols: &Protocols) -> Verdict {
         let findings: Vec<Finding<'_>> =
             self.differences.iter().filter_map(|one| self.finding(one)).collect();
-        let lead = findings.iter().min_by_key(|finding| (!finding.subject.is_violation(), !finding.holds));
+        let lead = findings.iter().min_by_key(|one| (!one.subject.is_violation(), !self.is_credited(one)));
 
         let mut uneven = self.inequalities(|_| true);
         let mut verdict = Verdict { difference: None, is_luck: false, note: Vec::new() };
@@ -111,13 +115,18 @@ impl Repeats {
                 verdict.is_luck = !lead.holds;
                 verdict.note = self.remarks(protocols, lead, &findings[0]);
 
-                let premises = [self.premise(lead), self.premise(&findings[0])];
-                uneven.retain(|inequality| !premises.iter().flatten().any(|premise| premise == inequality));
+                let premises = [self.premises(lead), self.premises(&findings[0])].concat();
+                uneven.retain(|inequality| !premises.contains(inequality) || inequality.is_abridged());
             }
         }
 
         verdict.note.extend(uneven.iter().map(Inequality::sentence));
         verdict
+    }
+
+    /// Returns true if a finding is due to the protocols. After a missed leader, it only shows whose timer fired first.
+    fn is_credited(&self, finding: &Finding<'_>) -> bool {
+        finding.holds && self.premises(finding).iter().all(|premise| premise.lack != Lack::Leader)
     }
 
     /// Says why the leading difference arose, and what is down to luck. `first` is the difference that matters most.
@@ -152,7 +161,8 @@ impl Repeats {
 
     /// Returns a difference between the protocols whose outcomes hold over the seeds, or else between all of them.
     fn finding<'a>(&'a self, difference: &'a Difference) -> Option<Finding<'a>> {
-        let is_steady = |side: usize| is_usual(difference.count(|other| other == side), self.seeds);
+        let is_steady =
+            |side: usize| is_usual(difference.count(|other| other == side), difference.recurs.len());
         let steady = difference.between(&self.runs, is_steady).filter(|finding| finding.holds);
 
         // What the servers wait for isn't a result, so it isn't worth reporting as luck.
@@ -167,17 +177,18 @@ impl Repeats {
     /// Puts a finding into words, starting with anything that makes it an unequal contest.
     fn describe(&self, finding: &Finding<'_>) -> String {
         let (Script { spec, scenario, .. }, _) = finding.outcomes[0];
-        let premise = match (self.premise(finding), scenario.config.off.iter().next()) {
-            (Some(inequality), _) => inequality.premise() + ", ",
+        let premises: Vec<String> = self.premises(finding).iter().map(Inequality::premise).collect();
+        let premise = match scenario.config.off.iter().next() {
+            _ if !premises.is_empty() => format!("with {}, ", premises.join(" and ")),
             // It's off in all of these runs, or else it would be an inequality.
-            (None, Some(rule)) if finding.subject != Subject::Wait => {
+            Some(rule) if finding.subject != Subject::Wait => {
                 format!("with the rule “{}” switched off, ", spec.rule(rule).key)
             }
-            (None, _) => String::new(),
+            _ => String::new(),
         };
 
         let claim = finding.subject.claim(&finding.outcomes);
-        let seeds = format!("{} of {} seeds", finding.count, self.seeds);
+        let seeds = format!("{} of {} seeds", finding.count, finding.seeds);
         let starts_with_client =
             premise.is_empty() && matches!(finding.subject, Subject::Effect(_) | Subject::Storage(_));
         match finding.holds {
@@ -194,21 +205,27 @@ impl Repeats {
         }
     }
 
-    /// Returns the main inequality between a finding's runs that came before it.
-    fn premise(&self, finding: &Finding<'_>) -> Option<Inequality> {
+    /// Returns the main inequalities of a finding's runs before it: a setting and an action, or else a missed leader.
+    fn premises(&self, finding: &Finding<'_>) -> Vec<Inequality> {
         // The sentence about waits names the settings that it depends on.
         if finding.subject == Subject::Wait {
-            return None;
+            return Vec::new();
         }
 
         let is_relevant = |omission: &Omission| {
-            let has_it = |(run, _): &(&Script, _)| run.omissions.contains(omission);
-            let separates = finding.outcomes.iter().any(has_it) && !finding.outcomes.iter().all(has_it);
-            // A request that missed the leader only affects itself.
-            let is_about_other = omission.request.is_some() && omission.request != finding.subject.request();
-            separates && omission.at <= finding.at() && !(omission.lack == Lack::Leader && is_about_other)
+            let lacking = finding.outcomes.iter().filter(|(run, _)| run.omissions.contains(omission)).count();
+            let matters = match omission.lack {
+                Lack::Setting => lacking < finding.outcomes.len(),
+                Lack::Action => true,
+                // A request that missed the leader only affects itself.
+                Lack::Leader => omission.request.is_none() || omission.request == finding.subject.request(),
+            };
+            matters && lacking > 0 && omission.at <= finding.at()
         };
-        self.inequalities(is_relevant).into_iter().next()
+
+        let mut premises = self.inequalities(is_relevant);
+        premises.dedup_by(|later, earlier| later.lack == earlier.lack || later.lack == Lack::Leader);
+        premises
     }
 
     /// Returns the ways in which the runs were unequal, among the omissions that pass the filter.
@@ -237,13 +254,14 @@ impl Difference {
         let outcomes: Vec<_> =
             chosen.filter_map(|(_, (run, outcome))| Some((run, outcome.as_ref()?))).collect();
 
-        let (subject, count) = (self.subject, self.count(is_chosen));
-        let holds = is_usual(count, self.recurs.len());
+        let (subject, count, seeds) = (self.subject, self.count(is_chosen), self.recurs.len());
+        let holds = is_usual(count, seeds);
         subject.is_notable(&outcomes).then_some(Finding {
             subject,
             outcomes,
             varying: Vec::new(),
             count,
+            seeds,
             holds,
         })
     }
