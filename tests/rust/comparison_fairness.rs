@@ -126,6 +126,16 @@ fn a_run_that_cannot_be_matched_gets_the_same_fault_and_says_so_once() {
 }
 
 #[test]
+fn a_server_that_led_long_ago_is_no_match_for_a_new_leader() {
+    let script = "option sync-limit 900ms\nat 2s\ncrash n5\nat 4s\nrestart n5\nat 6s\ncrash n4\nat 6400ms\n\
+                  submit c1 -> n5 set x=1\nrun 2s";
+    assert_eq!(
+        result("zab", script).inequality,
+        "The request at 6400 ms missed the leader in Raft and Multi-Paxos."
+    );
+}
+
+#[test]
 fn a_write_to_a_stranded_leader_reaches_each_protocols_own() {
     let script = "option sync-limit 900ms\nat 1775ms\ncrash n5\nat 3550ms\nsubmit c1 -> n4 set x=1\n\
                   at 4517ms\npartition n3 n4 c1 | n1 n2 n5 c2\n\

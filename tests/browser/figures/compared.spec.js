@@ -119,6 +119,13 @@ test("it shows a story that names no protocol", async ({ page, show }) => {
   await expect(caption(page)).toContainText("Again.");
 });
 
+test("without a story, it shows the headline once the repeats have finished", async ({ page, show }) => {
+  await show(figureWith("compare zab\nuntil leader within 3s\ncrash leader\nrun 2s"));
+  await expect(caption(page)).toContainText(
+    "ZAB waits for a closed connection. That holds in 20 of 20 seeds.",
+  );
+});
+
 test("its logs come with their clients, and its time bar uses the servers' names", async ({ page, show }) => {
   const story = `compare zab
 names east west north

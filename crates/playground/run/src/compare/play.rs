@@ -58,6 +58,11 @@ impl Play {
         &*self.runner.cluster
     }
 
+    /// Returns the work that the run has taken, in events.
+    pub(super) fn cost(&self) -> u64 {
+        self.runner.effort.in_events(self.cluster())
+    }
+
     pub(super) fn violations(&self) -> &[Violation] {
         self.runner.checker.violations()
     }

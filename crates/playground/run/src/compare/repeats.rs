@@ -14,8 +14,8 @@ use protocol::phrase::{capitalised, listed};
 const MAX_SEEDS: usize = 20;
 /// With fewer seeds than this, “nine in ten” means nothing.
 const MIN_SEEDS: usize = 10;
-/// No further seed is tried once the repeats have played this many events.
-const MAX_EVENTS: usize = 1_000_000;
+/// No further seed is tried once the repeats have played this many events. Costly conditions count as events too.
+const MAX_EVENTS: u64 = 1_000_000;
 
 /// A way in which the runs on screen differ.
 struct Difference {
@@ -54,7 +54,7 @@ pub(super) struct Repeats {
     /// The most important comes first.
     differences: Vec<Difference>,
     seeds: usize,
-    events: usize,
+    events: u64,
 }
 
 impl Repeats {
@@ -68,7 +68,7 @@ impl Repeats {
 
     /// Returns true if another seed is worth trying.
     pub(super) fn has_more(&self) -> bool {
-        let fits = self.events < MAX_EVENTS && events_of(&self.runs) * MIN_SEEDS <= MAX_EVENTS;
+        let fits = self.events < MAX_EVENTS && events_of(&self.runs) * MIN_SEEDS as u64 <= MAX_EVENTS;
         !self.differences.is_empty() && self.seeds < MAX_SEEDS && fits
     }
 
@@ -283,6 +283,6 @@ fn is_usual(count: usize, seeds: usize) -> bool {
     seeds >= MIN_SEEDS && 10 * count >= 9 * seeds
 }
 
-fn events_of(runs: &[Script]) -> usize {
-    runs.iter().map(|run| run.play.cluster().position() as usize).sum()
+fn events_of(runs: &[Script]) -> u64 {
+    runs.iter().map(|run| run.play.cost()).sum()
 }

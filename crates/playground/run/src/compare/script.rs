@@ -50,6 +50,21 @@ impl Script {
     }
 }
 
+/// The role of the servers that an action singles out in one run.
+#[derive(Clone, Copy)]
+enum Aim {
+    Leader { since: Time },
+    Other { led_until: Option<Time> },
+}
+
+impl Aim {
+    /// Returns true if this misses the leader although `other` hits one. If both servers once led at the same time,
+    /// they have had the same treatment, and it's a result that only one has stepped down.
+    fn misses(self, other: Aim) -> bool {
+        matches!((self, other), (Aim::Other { led_until }, Aim::Leader { since }) if led_until < Some(since))
+    }
+}
+
 /// The state of one protocol while its script is being built.
 struct Writer {
     play: Play,
@@ -150,16 +165,24 @@ impl Writer {
         lines
     }
 
-    /// Returns whether the first of these lines singles out the leader, and whether it singles out a server that has
-    /// ever led. A protocol without a standing leader has no such thing to hit or to miss.
-    fn aim(&self, lines: &[Line]) -> Option<(bool, bool)> {
+    /// Returns what the first of these lines aims at. A protocol without a standing leader has none to hit or to miss.
+    fn aim(&self, lines: &[Line]) -> Option<Aim> {
         let cluster = self.play.cluster();
         let action = action_of(lines.first()?).filter(|_| cluster.spec().has_leader)?;
         let servers = roles::singled_out(action, cluster);
 
-        let leads = cluster.leader().is_some_and(|leader| servers.has(leader));
-        let mut leaders = self.play.tally.leader_changes.iter().filter_map(|change| change.leader);
-        Some((leads, leads || leaders.any(|leader| servers.has(leader))))
+        let changes = &self.play.tally.leader_changes;
+        let latest =
+            changes.iter().rposition(|change| change.leader.is_some_and(|leader| servers.has(leader)));
+        Some(if cluster.leader().is_some_and(|leader| servers.has(leader)) {
+            let elected =
+                latest.and_then(|latest| changes.iter().find(|change| change.term == changes[latest].term));
+            Aim::Leader { since: elected.map_or(cluster.now(), |change| change.at) }
+        } else {
+            Aim::Other {
+                led_until: latest.and_then(|latest| changes.get(latest + 1)).map(|change| change.at),
+            }
+        })
     }
 
     /// Plays the lines that stand for an action, and notes if it's skipped or misses the leader.
@@ -357,11 +380,10 @@ fn perform(writers: &mut [Writer], cue: &Cue, action: &Action) {
     let carried: Vec<Vec<Line>> =
         writers.iter_mut().map(|writer| writer.carry_over(cue, own_leader)).collect();
     let aims: Vec<_> = writers.iter().zip(&carried).map(|(writer, lines)| writer.aim(lines)).collect();
-    let hits_a_leader = aims.iter().flatten().any(|(leads, _)| *leads);
 
-    for ((writer, lines), aim) in writers.iter_mut().zip(carried).zip(aims) {
-        // A leader that has stepped down in only some of the runs is a result, and not a different treatment.
-        writer.perform(action, lines, hits_a_leader && aim.is_some_and(|(_, has_led)| !has_led));
+    for ((writer, lines), aim) in writers.iter_mut().zip(carried).zip(&aims) {
+        let misses_leader = aim.is_some_and(|aim| aims.iter().flatten().any(|other| aim.misses(*other)));
+        writer.perform(action, lines, misses_leader);
     }
 }
 

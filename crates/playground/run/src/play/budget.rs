@@ -94,6 +94,11 @@ impl Effort {
         }
     }
 
+    /// Returns roughly how many plain events would take as long as the run so far.
+    pub(crate) fn in_events(self, cluster: &dyn Cluster) -> u64 {
+        u64::from(cluster.position()) + self.0 * u64::from(MAX_EVENTS) / MAX_EFFORT
+    }
+
     /// Returns the reason why the run can't continue, if there is one.
     pub(crate) fn exhausted(self, cluster: &dyn Cluster) -> Option<&'static str> {
         if cluster.position() >= MAX_EVENTS {

@@ -128,7 +128,7 @@ pub(crate) struct ScriptRunner {
     /// True if the scenario has `always` or `never` conditions to monitor.
     watches: bool,
     watch_cost: Cost,
-    effort: Effort,
+    pub(crate) effort: Effort,
     /// The current line, or the next one to start.
     pub(crate) line: usize,
     /// The position at which the last line completed.
