@@ -48,9 +48,8 @@ pub(super) fn leader_of(cluster: &dyn Cluster) -> Option<NodeId> {
     }
 
     let statuses = cluster.servers().filter_map(|server| Some((server.status()?, server.id())));
-    let proposers =
-        statuses.filter(|(status, _)| spec.roles[usize::from(status.role)].kind != RoleKind::Idle);
-    proposers.max_by_key(|(status, _)| status.term).map(|(_, node)| node)
+    let active = statuses.filter(|(status, _)| spec.roles[usize::from(status.role)].kind != RoleKind::Idle);
+    active.max_by_key(|(status, _)| status.term).map(|(_, node)| node)
 }
 
 fn swapped(node: NodeId, one: NodeId, other: NodeId) -> NodeId {
