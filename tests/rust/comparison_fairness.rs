@@ -236,6 +236,16 @@ fn a_write_that_only_one_protocol_keeps_comes_with_the_reason() {
 }
 
 #[test]
+fn a_write_that_a_new_leader_is_about_to_commit_is_not_a_difference() {
+    let script = "option election-timeout-max 1200ms\nat 3427ms\nsubmit c1 -> n5 set x=1\nat 4034ms\ncrash n5\nat 5487ms\n\
+                  partition n3 n4 c1 | n1 n2 n5 c2\nat 5973ms\nsubmit c1 -> n3 set y=1\nat 7723ms\nheal";
+    assert_eq!(
+        headline("multi-paxos", script),
+        "Multi-Paxos gives a client's write a new ballot, but Raft and ZAB don't. That holds in 20 of 20 seeds."
+    );
+}
+
+#[test]
 fn a_write_that_no_protocol_keeps_can_still_fare_differently() {
     let script =
         "run 2s\npartition n5 c1 | n1 n2 n3 n4\nrun 2s\nsubmit c1 -> n5 set x=1\nrun 1s\nheal\nrun 1s";

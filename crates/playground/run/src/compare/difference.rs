@@ -207,6 +207,13 @@ fn effect(run: &Script, write: &Operation) -> Option<Outcome> {
     let hash = write.command.op().writes().then(|| write.command.hash())?;
 
     let applied_at = entries.contents.get(&hash).copied().flatten();
+
+    // If a leader with a majority has the write, the run has only ended too soon to show its fate.
+    let leader = run.play.tally.leader_changes.last().and_then(|change| change.leader);
+    if applied_at.is_none() && leader.is_some_and(|leader| entries.holds_at(leader, hash)) {
+        return None;
+    }
+
     let settled_at = applied_at.or(entries.overwritten.last_loss(hash)).max(write.ended_at);
     Some(Outcome::new(applied_at.map_or("", |_| "applied"), settled_at.unwrap_or(write.invoked_at)))
 }

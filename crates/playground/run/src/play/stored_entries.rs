@@ -62,8 +62,12 @@ impl StoredEntries {
 
     /// Returns true if any server still has an entry with this content.
     pub(crate) fn holds(&self, content: u64) -> bool {
-        let mut entries = self.logs.iter().flat_map(Table::iter);
-        entries.any(|(_, entry)| entry.is_some_and(|entry| entry.content == content))
+        self.logs.iter().any(|log| has_content(log, content))
+    }
+
+    /// Returns true if this server has an entry with this content.
+    pub(crate) fn holds_at(&self, node: NodeId, content: u64) -> bool {
+        has_content(&self.logs[node.slot()], content)
     }
 
     pub(crate) fn note_fact(&mut self, node: NodeId, fact: Fact, at: Time) {
@@ -131,6 +135,10 @@ impl StoredEntries {
             }
         }
     }
+}
+
+fn has_content(log: &Log, content: u64) -> bool {
+    log.iter().any(|(_, entry)| entry.is_some_and(|entry| entry.content == content))
 }
 
 fn entries_from(log: &Log, from: Index) -> Vec<(Index, Entry)> {
