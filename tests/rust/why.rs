@@ -61,7 +61,7 @@ fn an_entry_stored_by_a_minority_lists_the_missing_servers() {
     let lacks = entry.lacks.join("\n");
     assert!(lacks.contains("n1 counts 1 of 3 servers for entry 2 and needs 2."), "{lacks}");
     assert!(lacks.contains("n2 is down."), "{lacks}");
-    assert!(lacks.contains("Messages from n1 can't reach n3."), "{lacks}");
+    assert!(lacks.contains("n1's link to n3 is cut."), "{lacks}");
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn an_unanswered_command_is_explained_by_what_blocks_it() {
     );
     let lacks = why(&*run, "c1.op[1].outcome").lacks.join("\n");
     assert!(lacks.contains("c1 has sent “set x=1” once and is waiting for an answer."), "{lacks}");
-    assert!(lacks.contains("The link between n1 and n2 is cut."), "{lacks}");
+    assert!(lacks.contains("n1 needs a majority's acknowledgements, but its links to n2 and n3 are cut."), "{lacks}");
 }
 
 #[test]
