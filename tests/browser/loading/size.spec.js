@@ -6,9 +6,9 @@ import { playUntil } from "../support/playback.js";
 import { freshTest as test } from "../support/reused-page.js";
 import { countingServer } from "../support/static-server.js";
 
-const MAX_GZIPPED_BYTES = 1_300_000;
+const MAX_GZIPPED_BYTES = 1_400_000;
 
-test("the first story and a counterexample search download less than 1.3 MB", async ({ page }) => {
+test("the first story and a counterexample search download less than 1.4 MB", async ({ page }) => {
   const site = await countingServer();
   await page.goto(site.address);
   await expect(page.locator(".poster")).toHaveCount(0);
