@@ -85,7 +85,10 @@ fn an_unanswered_command_is_explained_by_what_blocks_it() {
     );
     let lacks = why(&*run, "c1.op[1].outcome").lacks.join("\n");
     assert!(lacks.contains("c1 has sent “set x=1” once and is waiting for an answer."), "{lacks}");
-    assert!(lacks.contains("n1 needs a majority's acknowledgements, but its links to n2 and n3 are cut."), "{lacks}");
+    assert!(
+        lacks.contains("n1 needs a majority's acknowledgements, but its links to n2 and n3 are cut."),
+        "{lacks}"
+    );
 }
 
 #[test]

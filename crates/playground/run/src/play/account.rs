@@ -9,6 +9,7 @@ use crate::play::session::RunSession;
 use crate::play::stale::missed_write;
 use protocol::{Answer, Awaited, Command, NodeId, NodeSet, RoleKind, Time, Verdict};
 use sim::{Action, Addr, MarkKind, MessageRow, Operation, Outcome, WaitRow};
+use std::cell::OnceCell;
 
 /// What became of a request.
 #[derive(Clone, Debug, Default)]
@@ -24,6 +25,8 @@ pub(crate) struct Account {
     pub(crate) holdups: Vec<Holdup>,
     /// For a stale read, the acknowledged write that its server hadn't applied.
     pub(crate) missed: Option<Command>,
+    /// The account in words, once something has shown it. Every later frame and feed may show it again.
+    pub(crate) text: OnceCell<String>,
 }
 
 /// A server's refusal to take a request.

@@ -40,7 +40,7 @@ pub(crate) fn account_view(
     let mut faults: Vec<HoldupView> = account.holdups.iter().map(view).collect();
     faults.dedup();
 
-    let text = account_text(session, account, command, Tense::Past).join(" ");
+    let text = final_text(session, account, command).to_owned();
     (!text.is_empty()).then_some(AccountView { text, label, is_stale: account.missed.is_some(), faults })
 }
 
@@ -57,6 +57,11 @@ fn label_of(kind: FaultKind) -> &'static str {
         FaultKind::Delayed => "delayed",
         FaultKind::Dropped => "dropped",
     }
+}
+
+/// Returns the account of a request that has ended, as a single string.
+pub(super) fn final_text<'a>(session: &RunSession, account: &'a Account, command: &Command) -> &'a str {
+    account.text.get_or_init(|| account_text(session, account, command, Tense::Past).join(" "))
 }
 
 /// Returns an account as plain sentences. It's in the present tense for a request that is still waiting.
