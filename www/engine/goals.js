@@ -69,6 +69,7 @@ export function attemptAhead(run, { onStory, line }) {
     reached: false,
     deadline: 0,
     place: null,
+    solution: null,
   };
 }
 

@@ -262,16 +262,17 @@ impl<'a> Wait<'a> {
         };
         let met = self.spells.iter().filter(has_met);
 
-        let Some((_, _, Fate::Lost(loss))) = end else {
-            return met.filter_map(|spell| self.delay(spell, id, link, end.map(|(at, ..)| at))).collect();
-        };
         let dropped = Spell { fault: Fault::Dropped, since: ended, until: None };
-        let cause = met.chain([&dropped]).find(|spell| self.explains_loss(spell.fault, loss, link));
-        let cost = replaced_at.max(row.sent_at) - row.sent_at;
-        cause
-            .map(|spell| Holdup { spell: *spell, link, cost, is_blocking: false, is_in_flight: false })
-            .into_iter()
-            .collect()
+        if let Some((_, _, Fate::Lost(loss))) = end
+            && let Some(spell) =
+                met.clone().chain([&dropped]).find(|spell| self.explains_loss(spell.fault, loss, link))
+        {
+            let cost = replaced_at.max(row.sent_at) - row.sent_at;
+            return vec![Holdup { spell: *spell, link, cost, is_blocking: false, is_in_flight: false }];
+        }
+
+        // If a server timed out and closed the connection, what matters is what had delayed the message until then.
+        met.filter_map(|spell| self.delay(spell, id, link, end.map(|(at, ..)| at))).collect()
     }
 
     fn explains_loss(&self, fault: Fault, loss: Loss, link: (Addr, Addr)) -> bool {
@@ -285,7 +286,7 @@ impl<'a> Wait<'a> {
         }
     }
 
-    /// Returns how a fault has delayed a message that hasn't been lost, if it applies to that message.
+    /// Returns how a fault has delayed a message, if it applies to that message.
     fn delay(
         &self,
         spell: &Spell,

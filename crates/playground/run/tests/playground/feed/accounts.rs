@@ -44,6 +44,10 @@ fn after(settings: &str, script: &str) -> Box<dyn Run> {
     played(&settings, &format!("fire n1 election; run 600ms; {script}").replace("; ", "\n"))
 }
 
+fn pick<T: Copy>(random: &mut Random, choices: &[T]) -> T {
+    choices[usize::try_from(random.below(choices.len() as u64)).expect("a small number")]
+}
+
 fn account(run: &dyn Run, client: usize) -> Option<AccountView> {
     run.frame().clients[client].ops.last().expect("the client has a request").account.clone()
 }
@@ -69,7 +73,7 @@ fn with_one_fault_the_account_names_that_fault_and_no_other() {
     let mut failures = [0; FAULTS.len()];
 
     for seed in 0..400 {
-        let (cluster, (kind, line)) = (CLUSTERS[random.below(8) as usize], FAULTS[seed % FAULTS.len()]);
+        let (cluster, (kind, line)) = (pick(&mut random, &CLUSTERS), FAULTS[seed % FAULTS.len()]);
         let servers = 3 + 2 * random.below(2);
         let mut run =
             played(&format!("{cluster}\nservers {servers}\nseed {seed}\nauto-retry off"), "run 1500ms");
@@ -84,8 +88,8 @@ fn with_one_fault_the_account_names_that_fault_and_no_other() {
         }
         let actions = before + 1..=run.position();
 
-        run.run(Time(run.frame().at + [0, 200_000, 1_000_000][random.below(3) as usize]));
-        let command = ["set x=1", "get x"][random.below(2) as usize];
+        run.run(Time(run.frame().at + pick(&mut random, &[0, 200_000, 1_000_000])));
+        let command = pick(&mut random, &["set x=1", "get x"]);
         run.act(&format!("submit c1 -> n{leader} {command}")).expect("the client is idle");
         run.run(Time(run.frame().at + 6_000_000));
         if run.frame().clients[0].ops[0].outcome == "ok" {
@@ -141,6 +145,14 @@ fn an_action_on_one_message_or_an_instant_s_crash_is_named() {
         let run = after("raft", &format!("submit c1 -> n1 set x=1; {script}; run 500ms"));
         assert_eq!(account(run.as_ref(), 0).unwrap().text, said);
     }
+}
+
+#[test]
+fn a_held_message_still_counts_after_its_connection_has_closed() {
+    let script =
+        "until leader == n3 within 2s\nrun 200ms\nhold messages *->n3\nsubmit c1 -> n1 set x=1\nrun 2s";
+    let run = played("zab\nauto-retry off\nclient-timeout 2s", script);
+    assert_eq!(kinds(&account(run.as_ref(), 0).unwrap()), [FaultKind::Held]);
 }
 
 #[test]
