@@ -236,6 +236,14 @@ fn a_write_that_only_one_protocol_keeps_comes_with_the_reason() {
 }
 
 #[test]
+fn a_comparison_goes_on_until_a_recovered_write_is_applied() {
+    let script = "option election-timeout-max 1200ms\nat 2s\npartition n5 n1 c1 | n2 n3 n4 c2\nat 2100ms\n\
+                  submit c1 -> n5 set x=1\nat 4600ms\nheal\nat 5100ms\ncrash leader";
+    let said = headline("multi-paxos", script);
+    assert!(said.starts_with("c1’s set x=1 is applied in Multi-Paxos, but not in Raft or ZAB."), "{said}");
+}
+
+#[test]
 fn a_write_that_a_new_leader_is_about_to_commit_is_not_a_difference() {
     let script = "option election-timeout-max 1200ms\nat 3427ms\nsubmit c1 -> n5 set x=1\nat 4034ms\ncrash n5\nat 5487ms\n\
                   partition n3 n4 c1 | n1 n2 n5 c2\nat 5973ms\nsubmit c1 -> n3 set y=1\nat 7723ms\nheal";

@@ -13,6 +13,7 @@ use super::verdict::format_ms;
 use crate::frame::ImpactView;
 use crate::open::Protocols;
 use crate::play::past_messages::looked_kinds;
+use crate::play::tally::Tally;
 use crate::views::Error;
 use protocol::{ClientId, NodeId, ProtocolSpec, Span, Time};
 use scenario::{Expr, Invitation, Line, Moment, Scenario};
@@ -361,7 +362,7 @@ impl Experiment {
             story.end(now(&writers), &sides(&writers));
         }
 
-        let until = settle(&mut writers, scenario.open_at.map_or_default(|opening| opening.moment.at));
+        let until = settle(&mut writers, scenario);
         let scripts = writers.into_iter().map(|writer| writer.finish(protocols, until));
         Ok(Written { scripts: scripts.collect::<Result<_, _>>()?, until, story })
     }
@@ -389,12 +390,16 @@ fn perform(writers: &mut [Writer], cue: &Cue, action: &Action) {
 
 /// Plays on until no run is waiting for a leader or an answer and the link's time is reached, or until the time limit.
 /// Returns the end time.
-fn settle(writers: &mut [Writer], opens_at: Time) -> Time {
+fn settle(writers: &mut [Writer], scenario: &Scenario) -> Time {
+    let opens_at = scenario.open_at.map_or_default(|opening| opening.moment.at);
+    // An author decides where a written scenario ends. A user's run goes on until a new leader's entries are applied.
+    let is_busy = |tally: &Tally| tally.unsettled() || scenario.is_by_role && tally.is_committing();
+
     let mut until = Time(now(writers).0.div_ceil(SETTLE_STEP.0).max(1) * SETTLE_STEP.0);
     let last = until + SETTLE_TIMEOUT;
     loop {
         writers.iter_mut().for_each(|writer| writer.play.play_to_time(&writer.played, until));
-        let is_settled = until >= opens_at && !writers.iter().any(|writer| writer.play.tally.unsettled());
+        let is_settled = until >= opens_at && !writers.iter().any(|writer| is_busy(&writer.play.tally));
         if is_settled || until >= last {
             return until;
         }

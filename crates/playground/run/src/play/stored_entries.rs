@@ -70,6 +70,12 @@ impl StoredEntries {
         has_content(&self.logs[node.slot()], content)
     }
 
+    /// Returns true if this server has an entry that no server has applied yet.
+    pub(crate) fn has_unapplied(&self, node: NodeId) -> bool {
+        let mut entries = self.logs[node.slot()].iter().filter_map(|(_, entry)| *entry);
+        entries.any(|entry| self.contents.get(&entry.content) == Some(&None))
+    }
+
     pub(crate) fn note_fact(&mut self, node: NodeId, fact: Fact, at: Time) {
         let Some(log) = self.logs.get_mut(node.slot()) else { return };
         match fact {

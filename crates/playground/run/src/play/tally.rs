@@ -87,6 +87,12 @@ impl Tally {
         lost || self.has_waiting_client
     }
 
+    /// Whether a leader that can reach a majority has an entry whose fate is still open.
+    pub(crate) fn is_committing(&self) -> bool {
+        let leader = self.leader_changes.last().and_then(|change| change.leader);
+        leader.is_some_and(|leader| self.entries.has_unapplied(leader))
+    }
+
     /// Returns the message that caused the current event, if any.
     fn cause(&self) -> Option<u32> {
         match self.event? {
