@@ -80,14 +80,17 @@ impl<'a> Draft<'a> {
     pub(super) fn handling(&self, server: NodeId, write: &Command) -> Option<Handling> {
         let session = self.narrator.session;
         let operation = self.operation_of(write)?;
-        let position = operation.ended_in.map_or(self.narrator.position, |event| event + 1);
+        // A headline stays the same between key events, so a write that is still waiting is followed to the latest.
+        let position = operation.ended_in.map_or(self.latest.first()?.moment.position, |event| event + 1);
         let until = RunPosition { position, at: session.trace.records[position as usize - 1].at };
 
         let attempts = Account::of_attempts(session, operation, until).flatten();
         attempts.filter(|attempt| attempt.server == server).find_map(|attempt| {
             match (attempt.wait, attempt.refusal) {
-                (Some(wait), _) => (wait.node == server && !matches!(wait.what, Awaited::Leader(_)))
-                    .then_some(Handling::Proposed),
+                (Some(wait), _) => {
+                    let is_own = wait.node == server && !matches!(wait.what, Awaited::Leader(_));
+                    (is_own && !attempt.holdups.is_empty()).then_some(Handling::Proposed)
+                }
                 (None, refusal) => (refusal?.reason != Reason::Redirect).then_some(Handling::TurnedAway),
             }
         })
