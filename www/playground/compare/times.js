@@ -21,6 +21,7 @@ function formatAction(text) {
   return text
     .replaceAll("->", " → ")
     .replaceAll(/\bfollower\.\d+/g, "a follower")
+    .replaceAll(/\bleader(?= [nc]\d)/g, "leader and") // or else “the leader n1” would be one server
     .replaceAll(/\bleader\b/g, "the leader");
 }
 

@@ -20,6 +20,11 @@ test("a label names every failure at its instant", () => {
   ]);
 });
 
+test("a label doesn't run the leader into the next server of its group", () => {
+  const faults = [{ at: 1, text: "partition leader n1 | n2 n3", info: { effect: "fault" } }];
+  expect(groupedFaults(faults)[0].text).toBe("partition the leader and n1 | n2 n3");
+});
+
 test("a fault at the time of a story's pause is still to come if the run is about to act", () => {
   const paused = { at: 5, nextAt: 5, pause: {} };
   expect([4, 5, 6].map((at) => isToCome(at, paused))).toEqual([false, true, true]);
