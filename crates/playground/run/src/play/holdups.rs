@@ -121,7 +121,7 @@ impl<'a> Wait<'a> {
     /// Returns what held up a message that is only sent once, so that losing it settles the matter.
     pub(crate) fn of_only_message(&self, id: usize) -> Option<Holdup> {
         let has_arrived = arrival(&self.session.trace.messages[id], self.until).is_some();
-        let holdups = self.of_message(id, self.until.at).into_iter();
+        let holdups = self.of_message(id, &self.spells, self.until.at).into_iter();
         self.worst(
             holdups.map(|holdup| Holdup { is_blocking: !has_arrived && !holdup.is_slowness(), ..holdup }),
         )
@@ -239,18 +239,27 @@ impl<'a> Wait<'a> {
         let mut holdups: Vec<Holdup> =
             self.spells.iter().filter(stops_all).map(|spell| self.throughout(spell, link)).collect();
 
+        // A large cluster has hundreds of links, and a long wait has thousands of messages.
+        let is_elsewhere = |spell: &Spell| match spell.fault {
+            Fault::Cut { from, to }
+            | Fault::SlowLink { from, to, .. }
+            | Fault::LossyLink { from, to, .. } => link != (from, to) && link != (to, from),
+            _ => false,
+        };
+        let spells: Vec<Spell> = self.spells.iter().copied().filter(|spell| !is_elsewhere(spell)).collect();
+
         // A lost message costs the time until a later one of its kind gets through.
         let mut arrivals: Table<u8, Option<Time>> = Table::default();
         for (id, row) in self.sent(link.0, link.1).rev() {
             let next = arrivals.at(row.kind);
-            holdups.extend(self.of_message(id, next.unwrap_or(self.until.at)));
+            holdups.extend(self.of_message(id, &spells, next.unwrap_or(self.until.at)));
             *next = arrival(row, self.until).map(|moment| moment.at).or(*next);
         }
         holdups
     }
 
-    /// Returns the faults that a message has met. If it was lost, it's missed until `replaced_at`.
-    fn of_message(&self, id: usize, replaced_at: Time) -> Vec<Holdup> {
+    /// Returns which of some faults a message has met. If it was lost, it's missed until `replaced_at`.
+    fn of_message(&self, id: usize, spells: &[Spell], replaced_at: Time) -> Vec<Holdup> {
         let row = &self.session.trace.messages[id];
         let link = (self.endpoint(row.from), self.endpoint(row.to));
         let end = row.end.filter(|(_, event, _)| *event < self.until.position);
@@ -260,7 +269,7 @@ impl<'a> Wait<'a> {
             spell.since.position <= ended.position
                 && spell.until.is_none_or(|until| until.position > row.sent_in)
         };
-        let met = self.spells.iter().filter(has_met);
+        let met = spells.iter().filter(has_met);
 
         let dropped = Spell { fault: Fault::Dropped, since: ended, until: None };
         if let Some((_, _, Fate::Lost(loss))) = end
