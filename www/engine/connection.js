@@ -1,22 +1,24 @@
-// The connection to an engine, which usually lives in a worker and holds several runs. If it crashes, the next call
-// starts another, in which each run restores itself (see remote-run.js).
+// The connection to an engine, which usually lives in a worker. Every call to a worker goes through `request`, which
+// replaces one that has died. Runs and services restore their own state there (see remote-run.js and service.js).
 
-import { Superseded } from "./errors.js";
+import { EngineDied, Superseded } from "./errors.js";
 
 /** @import { Host } from "./worker-host.js" */
 
 /** How long a run may go on opening once it is no longer wanted, in milliseconds. */
 const CANCEL_DELAY_MS = 300;
 
+/** @template {Pick<Host, "close">} [H=Host] */
 export class Connection {
-  /** @type {Host | null} */
+  /** @type {H | null} */
   host = null;
   #start;
   #needsOwnHost = false;
+  #closings = 0;
   /** @type {Set<() => void>} a function that cancels each run that is opening */
   #openings = new Set();
 
-  /** @param {(alone: boolean) => Host} start `alone` asks for an unshared host, after one of our runs broke one */
+  /** @param {(alone: boolean) => H} start `alone` asks for an unshared host, after one of our runs broke one */
   constructor(start) {
     this.#start = start;
   }
@@ -27,19 +29,44 @@ export class Connection {
     return this.host;
   }
 
+  /**
+   * Makes a request, and repeats it in a new host if this one dies. The browser may end a worker at any time, so a
+   * request only fails once two hosts have died while carrying it out, or if the user's program is at fault.
+   * @template T
+   * @param {(host: H) => Promise<T>} ask
+   * @param {boolean} [isSuspect] true if a host has already died while carrying it out
+   * @returns {Promise<T>}
+   */
+  async request(ask, isSuspect = false) {
+    const host = this.connect();
+    const closings = this.#closings;
+    try {
+      return await ask(host);
+    } catch (error) {
+      if (!(error instanceof EngineDied)) throw error;
+      if (closings !== this.#closings) throw new Superseded("The engine was closed.");
+
+      this.#abandon(host, error.isCausedByCall);
+      if (error.isCausedByCall && (isSuspect || error.cause)) throw error;
+      return this.request(ask, isSuspect || error.isCausedByCall);
+    }
+  }
+
+  /** Ends the host. Its pending requests reject with `Superseded`, and the next one starts another. */
   close() {
-    this.host?.close();
-    this.host = null;
+    this.#closings += 1;
+    this.#abandon(this.host, false);
   }
 
   /**
-   * Gives up a host that has crashed or is stuck.
-   * @param {Host | null} host
+   * @param {H | null} host
    * @param {boolean} isOurFault
    */
-  abandon(host, isOurFault) {
+  #abandon(host, isOurFault) {
     this.#needsOwnHost ||= isOurFault;
-    if (host === this.host) this.close();
+    if (host !== this.host) return;
+    host?.close();
+    this.host = null;
   }
 
   /**
@@ -60,7 +87,7 @@ export class Connection {
       setTimeout(() => {
         if (!this.#openings.delete(cancel)) return;
         cancel();
-        this.abandon(this.host, true);
+        this.#abandon(this.host, true);
       }, CANCEL_DELAY_MS);
   }
 }

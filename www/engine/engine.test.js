@@ -59,11 +59,12 @@ for (const [name, start] of Object.entries(transports(FragileRun))) {
     const engine = new Engine(start);
     await engine.open({ text: SAMPLE });
     await engine.all([["seek", [42]], ["frame"]]);
-    FragileRun.broken = 1;
+    FragileRun.broken = 2;
     await expect(engine.do("crash", "n1")).rejects.toThrow("nothing was changed");
     expect((await engine.do("frame")).position).toBe(42);
+    FragileRun.broken = 1; // a single crash may not be the call's fault
     await engine.do("crash", "n1");
-    FragileRun.broken = 1;
+    FragileRun.broken = 2;
     await expect(engine.do("explain", 1)).rejects.toThrow();
     expect((await engine.do("frame")).position).toBe(42);
     engine.close();
@@ -112,6 +113,21 @@ test("a slow open is cancelled for a newer one, and the previous run is restored
   await expect(long).rejects.toThrow(Superseded);
   await expect(engine.open({ text: "nonsense" })).rejects.toThrow("line 1, column 1");
   expect((await engine.do("frame")).at).toBe(400_000);
+});
+
+test("a run keeps its position if the engine dies once while restoring it", async () => {
+  let crashes = 1;
+  class CrashesOnce extends SampleRun {
+    seekBookmark(...args) {
+      if (crashes-- > 0) throw new WebAssembly.RuntimeError("unreachable");
+      super.seekBookmark(...args);
+    }
+  }
+  const engine = new Engine(() => new MainThreadHost(CrashesOnce));
+  await engine.open({ text: SAMPLE });
+  await engine.all([["run", [200_000]], ["frame"]]);
+  engine.close();
+  expect([(await engine.do("frame")).at, crashes]).toEqual([200_000, -1]);
 });
 
 test("a run whose replay crashes the engine is restored at its start", async () => {

@@ -36,19 +36,13 @@ class SharedEngine {
   constructor(host) {
     this.host = host;
     this.dead = false;
-    /** Why the engine was closed. */
-    this.why = "";
     this.users = 0;
   }
 
-  /**
-   * Closes the engine after a crash, or when its last figure is gone.
-   * @param {string} [why]
-   */
-  close(why = "it was closed") {
+  /** Closes the engine after a crash, or when its last figure is gone. */
+  close() {
     if (this.dead) return;
     this.dead = true;
-    this.why = why;
 
     // Otherwise its last error would keep the affected figure from being garbage-collected.
     if (current === this) current = null;
@@ -78,17 +72,14 @@ class SharedHost {
    */
   async call(run, calls) {
     const { engine } = this;
-    if (engine.dead) throw new EngineDied(engine.why);
-
     if (calls[0]?.[0] === "free") this.runs.delete(run);
     else this.runs.add(run);
 
     try {
       return await engine.host.call(run, calls);
     } catch (error) {
-      if (!(error instanceof EngineDied)) throw error;
-      engine.close(error.message); // the other figures will also move to a new engine
-      throw new EngineDied(engine.why, error.isCausedByCall);
+      if (error instanceof EngineDied) engine.close(); // the other figures will also move to a new engine
+      throw error;
     }
   }
 

@@ -49,7 +49,7 @@ test("when one figure crashes the shared engine, the others resume in a new one"
   await expect(one.do("crash", "n1")).rejects.toThrow("so nothing was changed");
   expect((await other.do("frame")).at).toBe(500_000);
   expect((await one.do("frame")).at).toBe(500_000);
-  expect(started).toBe(3); // the figure that caused the crash gets its own engine
+  expect(started).toBe(4); // the figure that caused the crash gets its own engine, and crashes that once too
   one.close();
   other.close();
 });

@@ -98,7 +98,7 @@ freshTest("a link can be reopened after the engine fails to download", async ({ 
   await site.close();
 });
 
-test("a worker that dies during a request is reported, and the next attempt succeeds", async ({ page }) => {
+test("a worker that dies during a request is replaced, and the request succeeds", async ({ page }) => {
   await open(page);
   const leader = await stepUntilLeader(page);
   await settled(page);
@@ -106,10 +106,9 @@ test("a worker that dies during a request is reported, and the next attempt succ
     globalThis.onmessage = () => globalThis.close();
   });
   await server(page, leader).click();
-  await expect(page.getByRole("alert")).toContainText("its worker ended. The run is back where it was.");
-  await server(page, leader).click();
   await menuItem(page, /^Crash/).click();
   await expect(server(page, leader)).toHaveAccessibleName(/down/);
+  await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
 freshTest("a damaged last run gives way to a fresh cluster", async ({ page }) => {

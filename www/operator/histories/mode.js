@@ -2,6 +2,7 @@
 // explains every result, or shows the result that no order can explain.
 
 import "./picture.js";
+import { Service } from "../../engine/service.js";
 import { Remote } from "../../engine/worker/remote.js";
 import { html } from "../../ui/element.js";
 import { track } from "../../ui/pending.js";
@@ -56,7 +57,7 @@ export class HistoryMode {
     this.page = page;
     /**
      * The connection to the checker, while this mode is open.
-     * @type {Remote<HistorySession> | null}
+     * @type {Service<HistorySession> | null}
      */
     this.session = null;
     /**
@@ -75,6 +76,8 @@ export class HistoryMode {
     this.step = null;
     /** @type {File | null} */
     this.file = null;
+    /** @type {["read" | "judge", any][]} the checks of that file so far, which a new worker has to repeat */
+    this.checks = [];
     this.handlers = {
       choose: () => chooseFiles((files) => page.reportErrors(this.read(files[0]))),
       example: () => this.read(EXAMPLE),
@@ -100,7 +103,11 @@ export class HistoryMode {
    */
   async enter(to, [file] = []) {
     const { modes, reportErrors, router } = this.page;
-    const enter = () => this.set({ session: new Remote(startHistoryWorker, checkOnMainThread) });
+    const session = new Service(
+      () => new Remote(startHistoryWorker, checkOnMainThread),
+      (remote) => Promise.all(this.checks.map(([method, input]) => remote.call(method, input))),
+    );
+    const enter = () => this.set({ session });
     if (!file || !this.isOpen)
       await to.show(null, { enter, returnTo: file ? modes.usersRun : router.returnTo });
     if (file) reportErrors(this.read(file));
@@ -120,7 +127,7 @@ export class HistoryMode {
 
   /** @param {File} file */
   async read(file) {
-    this.set({ file, history: null });
+    this.set({ file, history: null, checks: [] });
     await this.check("read", file);
   }
 
@@ -134,6 +141,7 @@ export class HistoryMode {
     this.page.notify("");
     /** @type {HistoryView} */
     const history = await this.call(/** @type {"read" | "judge"} */ (method), /** @type {any} */ (input));
+    this.checks.push([method, input]);
     await this.showKey(history.keys[0].number);
     this.set({ history });
   }

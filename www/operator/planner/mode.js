@@ -2,6 +2,7 @@
 // This module owns the simulation and fills the story bar. view.js draws the map and the table.
 
 import "./view.js";
+import { Service } from "../../engine/service.js";
 import { Remote } from "../../engine/worker/remote.js";
 import { copyText } from "../../ui/copy.js";
 import { html, nothing } from "../../ui/element.js";
@@ -31,7 +32,7 @@ export class PlanMode {
   barStyles = barStyles;
   /**
    * The simulation, while the mode is open.
-   * @type {Remote<PlanSession> | null}
+   * @type {Service<PlanSession> | null}
    */
   session = null;
   /** @type {Answer | null} */
@@ -87,7 +88,10 @@ export class PlanMode {
    * @param {string} link
    */
   async enter(to, link) {
-    const session = new Remote(startPlanWorker, openLocalSession);
+    const session = new Service(
+      () => new Remote(startPlanWorker, openLocalSession),
+      (remote) => this.restore(remote),
+    );
     const enter = () => {
       this.session = session;
       this.load(link.split("/").slice(1).join("/"));
@@ -100,6 +104,12 @@ export class PlanMode {
     } finally {
       if (session !== this.session) session.close();
     }
+  }
+
+  /** @param {Remote<PlanSession>} remote a new worker, which has to catch up with the answer on screen */
+  async restore(remote) {
+    let progress = this.answer && (await remote.call("load", this.answer.words));
+    while (this.isDone && progress?.isDone === false) progress = await remote.call("advance");
   }
 
   /**

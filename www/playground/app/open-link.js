@@ -34,7 +34,7 @@ const READY = [
  */
 export async function repaired(connection, pasted) {
   if (READY.some((form) => form.test(pasted))) return pasted;
-  const [link] = await connection.connect().call(0, [["repairLink", [pasted]]]);
+  const [link] = await connection.request((host) => host.call(0, [["repairLink", [pasted]]]));
   return String(link);
 }
 

@@ -2,10 +2,11 @@ import { expect, test } from "vitest";
 import { course } from "../../../scripts/build/course.mjs";
 import { Run } from "../../../tests/javascript/engines.js";
 import { challengeLinkOf, linkOf } from "../../content/game-link.js";
+import { Connection } from "../../engine/connection.js";
 import { RunTable } from "../../engine/run-table.js";
 import { repaired } from "./open-link.js";
 
-const connection = { connect: () => new RunTable(Run) };
+const connection = new Connection(() => new RunTable(Run));
 const run = Run.fromText('consensus 1\ntitle "Plan B"\nprotocol raft\n').toLink(false);
 
 test("the links that the page writes are the same with or without repair", async () => {

@@ -23,9 +23,9 @@ const ADVICE = {
  */
 export async function manglingOf({ host, connection }, written) {
   if (!written) return "";
-  const ask = async () => connection.connect().call(0, [["mangling", [written]]]);
+  const asking = connection.request((engine) => engine.call(0, [["mangling", [written]]]));
   // If the engine dies or the figure is removed, the run reports that itself.
-  const [mangling = ""] = /** @type {Mangling[]} */ (await ask().catch(() => []));
+  const [mangling = ""] = /** @type {Mangling[]} */ (await asking.catch(() => []));
 
   if (host.hasAttribute("text")) return mangling.endsWith("joined") ? mangling : "";
   return mangling.endsWith("joined") && host.querySelector("pre") ? "" : mangling;

@@ -3,6 +3,7 @@
 
 import { messageOf } from "../../engine/errors.js";
 import { loadSearch } from "../../engine/load-wasm.js";
+import { Service } from "../../engine/service.js";
 import { Remote } from "../../engine/worker/remote.js";
 import { startSearchWorker } from "../../workers.js";
 import { runSearch } from "./search-loop.js";
@@ -121,23 +122,22 @@ const IN_PAGE = {
  */
 function startSearch(request, onupdate) {
   let over = false;
-  const report = (/** @type {SearchView} */ view) => onupdate({ view, inPage: remote.local !== null });
-  const remote = new Remote(
-    startSearchWorker,
-    async () => {
-      const { Search } = await loadSearch();
-      const pace = { ...IN_PAGE, isOver: () => over };
-      return { search: (/** @type {SearchRequest} */ request) => runSearch(Search, request, pace, report) };
-    },
-    { onprogress: report },
-  );
+  let inPage = false;
+  const report = (/** @type {SearchView} */ view) => onupdate({ view, inPage });
+  const searchInPage = async () => {
+    inPage = true;
+    const { Search } = await loadSearch();
+    const pace = { ...IN_PAGE, isOver: () => over };
+    return { search: (/** @type {SearchRequest} */ request) => runSearch(Search, request, pace, report) };
+  };
 
-  remote.call("search", request).catch((error) => onupdate({ error: messageOf(error) }));
+  const service = new Service(() => new Remote(startSearchWorker, searchInPage, { onprogress: report }));
+  service.call("search", request).catch((error) => onupdate({ error: messageOf(error) }));
 
   return {
     close: () => {
       over = true;
-      remote.close();
+      service.close();
     },
   };
 }

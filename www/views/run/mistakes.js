@@ -45,7 +45,7 @@ export class MistakeReporter {
     await afterFirstPicture();
     if (run.signal.aborted || run.isWhatIf || source.program) return;
 
-    const checking = this.element.connection.connect().call(0, [["failedLines", [text]]]);
+    const checking = this.element.connection.request((host) => host.call(0, [["failedLines", [text]]]));
     // If the engine dies, the run reports that itself.
     const [remarks = []] = /** @type {Remark[][]} */ (await track(checking).catch(() => []));
     if (run.signal.aborted) return;

@@ -4,12 +4,14 @@
 // lowest-numbered batch that fails, so it doesn't depend on how many workers there are or which is fastest.
 // That is what makes a grade reproducible.
 
+import { Service } from "../../engine/service.js";
 import { ProgramError } from "./mistake.js";
 import { WatchedWorker } from "./watchdog.js";
 
 /** @import { WorkerHandle } from "../../engine/worker/remote.js" */
 /** @import { AttackOptions, AttackResult, BatchView, Failure, Inspection, Mistake, Program } from "./types" */
 
+/** @typedef {Service<import("./session.js").ProgramSession>} Worker */
 /**
  * @typedef {object} Pool
  * @property {() => WorkerHandle} connect starts a worker
@@ -90,7 +92,7 @@ class Coordinator {
     /**
      * Each worker's batch, and how many of its schedules are included in `played`. A worker that hasn't been
      * given a batch yet has an infinite number, so any failure releases it.
-     * @type {Map<WatchedWorker, { number: number, played: number }>}
+     * @type {Map<Worker, { number: number, played: number }>}
      */
     this.workers = new Map();
   }
@@ -124,8 +126,11 @@ class Coordinator {
   }
 
   startWorker() {
-    /** @type {WatchedWorker} */
-    const worker = new WatchedWorker(this.pool.connect, (view) => this.follow(worker, view));
+    /** @type {Worker} */
+    const worker = new Service(
+      () => new WatchedWorker(this.pool.connect, (view) => this.follow(worker, view)),
+      (remote) => remote.call("prepare", this.program),
+    );
     this.workers.set(worker, { number: Number.POSITIVE_INFINITY, played: 0 });
     return worker;
   }
@@ -143,7 +148,7 @@ class Coordinator {
 
   /**
    * Gives a worker one batch after another until none is needed.
-   * @param {WatchedWorker} worker
+   * @param {Worker} worker
    */
   async work(worker) {
     const batches = this.budget / this.batchSize;
@@ -176,7 +181,7 @@ class Coordinator {
 
   /**
    * Records a worker's progress.
-   * @param {WatchedWorker} worker
+   * @param {Worker} worker
    * @param {BatchView} view
    */
   follow(worker, { phase, schedules, failure }) {
@@ -208,7 +213,7 @@ class Coordinator {
   }
 
   /**
-   * @param {WatchedWorker} worker
+   * @param {Worker} worker
    * @param {Failure} failure
    * @param {number} schedules
    * @returns {Promise<AttackResult>}

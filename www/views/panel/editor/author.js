@@ -1,18 +1,17 @@
 // Checks scenario text for the editor. It runs the all-protocol engine in its own worker, so that playback
 // isn't interrupted.
 
-import { EngineDied } from "../../../engine/errors.js";
+import { Superseded } from "../../../engine/errors.js";
 import { loadSearch } from "../../../engine/load-wasm.js";
+import { Service } from "../../../engine/service.js";
 import { Remote } from "../../../engine/worker/remote.js";
 import { startAuthorWorker } from "../../../workers.js";
 
 /** @import { AuthorConstructor } from "../../../engine/types" */
 
 export class Author {
-  /** @type {Remote<AuthorConstructor> | null} */
-  remote = null;
-  /** How many times the editor has gone away. */
-  departures = 0;
+  /** @type {Service<AuthorConstructor> | null} */
+  service = null;
 
   /**
    * Calls a method: `author.do("check", text)`.
@@ -22,26 +21,20 @@ export class Author {
    * @returns {Promise<ReturnType<AuthorConstructor[M]>>}
    */
   async do(method, ...args) {
-    this.remote ??= new Remote(startAuthorWorker, async () => (await loadSearch()).Author);
-    const { departures } = this;
+    this.service ??= new Service(
+      () => new Remote(startAuthorWorker, async () => (await loadSearch()).Author),
+    );
     try {
-      return await this.remote.call(method, .../** @type {any} */ (args));
+      return await this.service.call(method, .../** @type {any} */ (args));
     } catch (error) {
-      if (departures !== this.departures) return new Promise(() => {}); // nobody is waiting for the result
-      if (error instanceof EngineDied) this.close(); // the next call starts a new worker
+      if (error instanceof Superseded) return new Promise(() => {}); // nobody is waiting for the result
       throw error;
     }
   }
 
   /** Stops the worker because the editor is gone. Calls that are still pending are dropped silently. */
   leave() {
-    this.departures += 1;
-    this.close();
-  }
-
-  close() {
-    const { remote } = this;
-    this.remote = null;
-    remote?.close();
+    this.service?.close();
+    this.service = null;
   }
 }
