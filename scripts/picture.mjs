@@ -16,6 +16,7 @@ await main(async (args) => {
   keepOutputClean();
   await installPackages();
   const { readPicture, reportMistakes } = await import("../www/package/cli/picture.js");
+  const { stepsOf } = await import("../www/views/player/story/story.js");
   const { gifOf, resolveUserPath, openRun, pngOf, sourceOf, svgOf } = await import("./picture/draw.mjs");
   const { run, file, where, appearance } = readPicture(args, resolveUserPath("."));
   await buildEngines(["engine"]);
@@ -25,7 +26,8 @@ await main(async (args) => {
   if (file.endsWith(".gif")) {
     writeFileSync(resolveUserPath(file), await gifOf(opened, appearance));
   } else {
-    const svg = await svgOf(opened, where ?? source.step?.toString(), appearance);
+    const step = source.step === Infinity ? stepsOf(opened.info()).length : source.step;
+    const svg = await svgOf(opened, where ?? step?.toString(), appearance);
     if (!file) process.stdout.write(svg);
     else writeFileSync(resolveUserPath(file), file.endsWith(".png") ? await pngOf(svg) : svg);
   }

@@ -6,7 +6,16 @@ import { readText } from "../tools.mjs";
 const QUERY = "?raw";
 
 /**
- * Handles imports that end in `?raw`, in place of Vite's own loader.
+ * Returns the title of one of our own scenarios, or an empty string.
+ * @param {string} text
+ */
+export function titleOf(text) {
+  return /^title "(.+)"$/m.exec(text)?.[1].replace(/\\(.)/g, "$1") ?? "";
+}
+
+/**
+ * Handles imports that end in `?raw`, in place of Vite's own loader. A scenario also exports its title, which the page
+ * needs before the engine has loaded.
  * @satisfies {import("vite").Plugin}
  */
 export const rawTextPlugin = {
@@ -17,6 +26,8 @@ export const rawTextPlugin = {
 
     const file = id.slice(0, -QUERY.length);
     this.addWatchFile(file);
-    return { code: `export default ${JSON.stringify(readText(file))};`, moduleType: "js" };
+    const text = readText(file);
+    const title = file.endsWith(".scenario") ? `export const title = ${JSON.stringify(titleOf(text))};` : "";
+    return { code: `export default ${JSON.stringify(text)};${title}`, moduleType: "js" };
   },
 };

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { listFiles } from "../files.mjs";
 import { at, readText } from "../tools.mjs";
+import { titleOf } from "./raw-text.mjs";
 
 const FOLDER = at("www", "content", "rules");
 const OPENING = "opening";
@@ -32,7 +33,7 @@ export function openingRun(protocol) {
  * @param {string} rule
  */
 export function questionOf(protocol, rule) {
-  return /^title "(.+)"$/m.exec(recordedStory(protocol, rule))?.[1].replace(/\\(.)/g, "$1") ?? "";
+  return titleOf(recordedStory(protocol, rule));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadEngine } from "../../scripts/build/engine.mjs";
-import { extendToWatchedTime } from "../../www/content/comparisons.js";
+import { toWatchedTime } from "../../www/content/comparisons.js";
 
 const { Beside, Run } = await loadEngine();
 
@@ -12,7 +12,7 @@ test.each([
   const run = Run.fromText(`consensus 1\nprotocol ${own}\nservers 5\n`);
   run.run(at);
   const session = Beside.fromText(
-    Beside.lay(extendToWatchedTime(run.toText(), at, run.info().protocol.findsLeader), [other]),
+    Beside.lay(Run.edited(run.toText(), [toWatchedTime(at, run.info().protocol.findsLeader)]).text, [other]),
   );
   const { until } = session.comparison();
   expect(until).toBeGreaterThanOrEqual(at);

@@ -1,10 +1,12 @@
 // Plays the games' rounds on the real engine, for unit tests. Rounds and cards count from 1.
 
+import { DirectEngine } from "../../www/engine/direct.js";
 import { Network } from "../../www/playground/games/network/network.js";
 import { attackOf, replayOf } from "../../www/playground/games/story.js";
 import { SUBJECTS } from "../../www/playground/games/subjects.js";
 import { play } from "../../www/playground/games/trial.js";
-import { open } from "./engines.js";
+import { Run } from "./engines.js";
+import { textOf } from "./sources.js";
 
 /** Every round, as arguments for `describe.each`. */
 export const ROUNDS = SUBJECTS.flatMap((subject) =>
@@ -12,9 +14,9 @@ export const ROUNDS = SUBJECTS.flatMap((subject) =>
 );
 
 /** Calls the engine the way the page does. */
-export async function ask(text, calls) {
-  const run = await open(text);
-  const answers = calls.map(([method, args = []]) => run[method](...args));
+export async function ask(source, calls) {
+  const run = Run.fromText(textOf(source));
+  const answers = await new DirectEngine(Run, run).all(calls);
   run.free();
   return answers;
 }
@@ -44,7 +46,7 @@ export const PUZZLES = SUBJECTS.flatMap((subject) =>
 );
 
 /** Like `ask`, but only returns the last frame, which is all that a search needs. */
-const askForLast = (text, calls) => ask(text, [calls[0], ...calls.slice(-2)]);
+const askForLast = (source, calls) => ask(source, [...calls.slice(0, 2), ...calls.slice(2).slice(-2)]);
 
 /**
  * Visits every position of a puzzle, with some more rules on, and returns the first. Each position has `keys`, one way
@@ -52,7 +54,7 @@ const askForLast = (text, calls) => ask(text, [calls[0], ...calls.slice(-2)]);
  */
 export async function explore(subject, puzzle, rules = []) {
   const network = new Network(subject, puzzle, askForLast);
-  for (const rule of rules) network.header = network.header.replace(`\nwithout ${rule}`, "");
+  for (const rule of rules) network.settings.edits.push({ rule: [rule, true] });
   await network.begin();
 
   const known = new Map();

@@ -3,7 +3,6 @@
 import { expect, test } from "vitest";
 import { DirectEngine } from "../../www/engine/direct.js";
 import { leadersOf } from "../../www/engine/leaders.js";
-import { freshCluster } from "../../www/playground/sandbox/fresh-cluster.js";
 import { clientFor, leaderMinority } from "../../www/playground/sandbox/partitions.js";
 import { withEventMarked } from "../../www/playground/sandbox/step-event.js";
 import { Draft } from "../../www/playground/share/story/draft.js";
@@ -11,11 +10,12 @@ import { transcript } from "../../www/playground/share/transcript/transcript.js"
 import { plainText } from "../../www/views/player/commands.js";
 import { withoutRoutine } from "../../www/views/stage/quiet.js";
 import { playTo, Run, toScriptEnd } from "./engines.js";
+import { freshText } from "./sources.js";
 
 const MAX_PRESSES = 300;
 
 function ordinaryRun(protocol, servers = 5) {
-  const run = Run.fromText(freshCluster(protocol, servers));
+  const run = Run.fromText(freshText(protocol, servers));
   const cards = [];
   const leader = () => leadersOf(run.frame())[0]?.name;
   const write = (to, value) => run.submit(clientFor(run.frame(), to), to, `set x=${value}`);
@@ -96,7 +96,7 @@ test("a fault's step shows the message that it names", async () => {
   const run = Run.fromText("consensus 1\nprotocol raft\nfire n1 election\ndrop RequestVote n1->n2\n");
   run.seek(toScriptEnd(run));
   const { steps } = await storyOf(run);
-  expect(steps.at(-1).looks).toEqual(["look message RequestVote n1->n2"]);
+  expect(steps.at(-1).looks).toEqual([{ message: ["RequestVote", "n1", "n2"] }]);
 });
 
 test("a heal doesn't show the messages that the partition has doomed", async () => {
@@ -139,7 +139,7 @@ test.each(["raft", "multi-paxos", "zab"])(
     const [short, long] = await Promise.all(
       [4, 8].map((seconds) => {
         const script = `run 1s\npartition n4 n5 c1 c2\nsubmit c1 -> n5 set x=1\nsubmit c2 -> n5 set x=2\nrun ${seconds}s\n`;
-        return mermaidOf(Run.fromText(`${freshCluster(protocol, 5)}\n${script}`));
+        return mermaidOf(Run.fromText(`${freshText(protocol, 5)}\n${script}`));
       }),
     );
     expect(long).toBe(short);

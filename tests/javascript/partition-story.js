@@ -1,12 +1,12 @@
 // The most ordinary story that Share proposes: write, partition, write on both sides and heal.
 
 import { DirectEngine } from "../../www/engine/direct.js";
-import { freshCluster } from "../../www/playground/sandbox/fresh-cluster.js";
 import { Draft } from "../../www/playground/share/story/draft.js";
+import { freshText } from "./sources.js";
 
 /** Returns the story's draft and its scenario. The leader and its neighbour are the minority. */
 export async function partitionStory(Run, protocol, seed) {
-  const run = Run.fromText(freshCluster(protocol).replace(/seed \d+/, `seed ${seed}`));
+  const run = Run.fromText(freshText(protocol).replace(/seed \d+/, `seed ${seed}`));
   const wait = (ms) => run.run(run.frame().at + (ms + seed * 7) * 1000);
   const leaderBut = (other) =>
     run.frame().nodes.find(({ kind, name }) => kind === "leading" && name !== other)?.name;

@@ -5,6 +5,7 @@ import { loadEngine } from "../../scripts/build/engine.mjs";
 import { recordedStory } from "../../www/content/rule-stories.js";
 import { disguised, quizRules } from "../../www/playground/modes/quiz/mode.js";
 import { hideAnswer } from "../../www/playground/search/hide-answer.js";
+import { textOf } from "./sources.js";
 
 const { Run } = await loadEngine();
 
@@ -65,11 +66,11 @@ test.each(CASES)("a run of %s without %s doesn't reveal which rule is off", asyn
   const leaks = (all) =>
     [key, rule.words, rule.whenOff].filter((words) => JSON.stringify(all).includes(words));
   expect(leaks(await answers(Run.fromText(text), false)).length).toBeGreaterThan(1);
-  expect(leaks(await answers(Run.fromText(disguised(text)), true))).toEqual([]);
+  expect(leaks(await answers(Run.fromText(textOf(disguised(text))), true))).toEqual([]);
 });
 
 test("rule explanations and violations are hidden until the user has guessed", async () => {
-  const run = Run.fromText(disguised(recordedStory("raft", "up-to-date-log")));
+  const run = Run.fromText(textOf(disguised(recordedStory("raft", "up-to-date-log"))));
   const said = new Set();
   do {
     const { position } = run.frame();

@@ -1,6 +1,6 @@
 // A sandbox run in which a user acts at random.
 
-import { freshCluster } from "../../www/playground/sandbox/fresh-cluster.js";
+import { freshText } from "./sources.js";
 
 /** Returns a function that picks one of some items, in an order that only depends on the seed. */
 export function seededPicker(seed) {
@@ -28,7 +28,7 @@ function movesIn(run, pick, value) {
 /** Plays a run with 3 or 5 servers. The user may switch a rule off, and acts both in and between rounds of messages. */
 export function randomRun(Run, protocol, seed) {
   const pick = seededPicker(seed);
-  const run = Run.fromText(freshCluster(protocol, pick([3, 5, 5])).replace(/seed \d+/, `seed ${seed}`));
+  const run = Run.fromText(freshText(protocol, pick([3, 5, 5])).replace(/seed \d+/, `seed ${seed}`));
   const wait = (choices) => run.run(run.frame().at + pick(choices) * 1_000);
   if (seed % 5 === 0) run.switchRule(pick(run.rules()).key, false);
 

@@ -2,17 +2,14 @@ import { expect, test } from "vitest";
 import { sourceOf } from "../../scripts/picture/draw.mjs";
 import { openingRun, recordedStory } from "../../www/content/rule-stories.js";
 import { runOf } from "../../www/playground/embed/attributes.js";
-import { stepsOf } from "../../www/views/player/story/story.js";
-import { Run } from "./engines.js";
 
 const text = recordedStory("raft", "up-to-date-log");
-const last = stepsOf(Run.fromText(text).info()).length;
 
 test.each([
   ["rules/raft/up-to-date-log", { text }],
   ["rules/raft/up-to-date-log/3).", { text, step: 3 }],
   ["rules/raft/up-to-date-log/99", { text, step: 99 }],
-  ["rules/raft/up-to-date-log/answer", { text, step: last }],
+  ["rules/raft/up-to-date-log/answer", { text, step: Infinity }],
   ["rules/multi-paxos", { text: openingRun("multi-paxos") }],
 ])("%s means the same in a figure and in a command", async (link, expected) => {
   expect(await runOf(link)).toEqual(expected);

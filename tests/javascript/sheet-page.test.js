@@ -8,6 +8,7 @@ import { RulesMode } from "../../www/playground/modes/rules/mode.js";
 import { clusterWithRuleSwitched } from "../../www/playground/modes/rules/sheet-page.js";
 import { Run } from "./engines.js";
 import { RoutedPage } from "./player/routed-page.js";
+import { textOf } from "./sources.js";
 
 vi.mock("../../www/ui/theme.js", () => ({})); // it needs a document
 
@@ -47,7 +48,7 @@ test.each(PROTOCOLS)(
   "$name: a link to the sandbox switches its rule and sets its option",
   ({ key: protocol }) => {
     for (const rule of rulesOf(protocol).filter(({ key }) => !recordedStory(protocol, key))) {
-      const run = Run.fromText(clusterWithRuleSwitched(protocol, rule));
+      const run = Run.fromText(textOf(clusterWithRuleSwitched(protocol, rule)));
       expect(run.rules().find(({ key }) => key === rule.key)).toMatchObject({
         on: !rule.on,
         inactiveWithout: null,

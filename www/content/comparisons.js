@@ -4,11 +4,10 @@ import { PROTOCOLS } from "./protocols.js";
 import ready from "./starts/comparisons/ready.txt?raw";
 import usual from "./starts/comparisons/usual.txt?raw";
 
-/** @type {Record<string, string>} */
+/** @type {Record<string, ScenarioFile>} */
 const TEXTS = import.meta.glob("../lessons/three-protocols/*.scenario", {
   eager: true,
   query: "?raw",
-  import: "default",
 });
 /** The protocols that are compared by default, in this order. */
 const DEFAULTS = usual.trim().split(/\s+/);
@@ -20,8 +19,8 @@ export const COMPARISONS = ready
   .trim()
   .split(/\s+/)
   .map((key) => {
-    const text = TEXTS[`../lessons/three-protocols/${key}.scenario`];
-    return { key, title: /^title "(.*)"$/m.exec(text)?.[1] ?? "", text };
+    const { title, default: text } = TEXTS[`../lessons/three-protocols/${key}.scenario`];
+    return { key, title, text };
   });
 
 /**
@@ -41,12 +40,11 @@ export function othersThan(key) {
 }
 
 /**
- * Extends the user's scenario to the time they had watched, and then until each compared protocol has a
- * leader. Without this, the scenario would end at its last action.
- * @param {string} text
+ * Returns the edit that extends the user's scenario to the time they had watched, and then until each compared
+ * protocol has a leader. Without this, the scenario would end at its last action.
  * @param {number} at how far the user had watched, in microseconds
  * @param {boolean} hasLeader false if the protocol's servers only lead when a client asks them
  */
-export function extendToWatchedTime(text, at, hasLeader) {
-  return `${text}\nat ${Math.floor(at)}us\n${hasLeader ? "until leader within 5s\n" : ""}`;
+export function toWatchedTime(at, hasLeader) {
+  return { add: [{ at: Math.floor(at) }, ...(hasLeader ? [{ untilLeader: 5_000_000 }] : [])] };
 }

@@ -5,7 +5,7 @@ const SHORT_LINK = /^rules\/([a-z-]+)(?:\/([a-z-]+)(?:\/(\d+|answer))?)?\W*$/;
 
 /**
  * Returns the scenario that a short link names, and its step if the link has one. Only the Rules page shows an answer,
- * so a link to one gets the last step. Throws if there is no such story.
+ * so a link to one gets an infinite step, which means the last. Throws if there is no such story.
  * @param {string} fragment such as `rules/raft/up-to-date-log/3`
  * @param {Pick<typeof import("./rule-stories.js"), "recordedStory" | "openingRun">} stories the page's or Node's
  * @returns {{ text: string, step?: number }}
@@ -14,8 +14,5 @@ export function resolveRuleLink(fragment, { recordedStory, openingRun }) {
   const [, protocol = "", rule, step] = SHORT_LINK.exec(fragment) ?? [];
   const text = rule ? recordedStory(protocol, rule) : openingRun(protocol);
   if (!text) throw new Error("no rule has a story at this address; copy a story's link from the Rules page");
-  if (!step) return { text };
-
-  const last = text.match(/^caption /gm)?.length ?? 1;
-  return { text, step: step === "answer" ? last : Number(step) };
+  return step ? { text, step: step === "answer" ? Infinity : Number(step) } : { text };
 }

@@ -1,12 +1,12 @@
 // The recorded story of each rule, and the run that each protocol's sheet opens with. They are bundled together and
 // loaded with the Rules page, so that switching off a rule needs no request.
 
-/** @type {Record<string, string>} */
-const FILES = import.meta.glob("./rules/*/*.scenario", { query: "?raw", import: "default", eager: true });
+/** @type {Record<string, ScenarioFile>} */
+const FILES = import.meta.glob("./rules/*/*.scenario", { query: "?raw", eager: true });
 const OPENING = "opening";
 
-/** @type {(protocol: string, name: string) => string} */
-const read = (protocol, name) => FILES[`./rules/${protocol}/${name}.scenario`] ?? "";
+/** @type {(protocol: string, name: string) => ScenarioFile | undefined} */
+const read = (protocol, name) => FILES[`./rules/${protocol}/${name}.scenario`];
 
 /**
  * Returns the scenario of a rule's recorded story, or an empty string if it has none.
@@ -14,7 +14,7 @@ const read = (protocol, name) => FILES[`./rules/${protocol}/${name}.scenario`] ?
  * @param {string} rule
  */
 export function recordedStory(protocol, rule) {
-  return rule === OPENING ? "" : read(protocol, rule);
+  return rule === OPENING ? "" : (read(protocol, rule)?.default ?? "");
 }
 
 /**
@@ -23,7 +23,7 @@ export function recordedStory(protocol, rule) {
  * @param {string} rule
  */
 export function questionOf(protocol, rule) {
-  return /^title "(.*)"$/m.exec(recordedStory(protocol, rule))?.[1];
+  return rule === OPENING ? undefined : read(protocol, rule)?.title;
 }
 
 /**
@@ -31,5 +31,5 @@ export function questionOf(protocol, rule) {
  * @param {string} protocol
  */
 export function openingRun(protocol) {
-  return read(protocol, OPENING);
+  return read(protocol, OPENING)?.default ?? "";
 }

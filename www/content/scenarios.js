@@ -2,7 +2,7 @@
 // presents them.
 
 import { chapters, essentials, keyOf, moved, unlisted } from "virtual:course";
-import { opening } from "virtual:opening";
+import { opening, title as openingTitle } from "virtual:opening";
 import { track } from "../ui/pending.js";
 import { courseProgress, moveProgress } from "./progress.js";
 import { FIRST } from "./protocols.js";
@@ -26,7 +26,7 @@ export async function firstStory(protocol) {
 }
 
 /** The title of the first scenario. */
-export const START_TITLE = /^title "(.*)"$/m.exec(openingScenario())?.[1] ?? "";
+export const START_TITLE = openingTitle;
 
 /**
  * Returns true for the question that ends a chapter, whose title makes no claim.

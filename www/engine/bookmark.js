@@ -4,6 +4,9 @@
 /** @import { Frame } from "./types" */
 /** @import { Call } from "./worker-host.js" */
 
+/** The engine treats a line that the script doesn't have as its last one. */
+export const PAST_THE_END = 2 ** 31;
+
 /**
  * `line` is the story's current line, and `pause` is the line at which it's waiting. A bookmark without either is at
  * the first pause of its moment. History entries store bookmarks, so the fields mustn't be renamed.

@@ -1,6 +1,6 @@
 // Types for calling a method by its name, so that a misspelt name or a wrong argument fails the type checker.
 
-import type { Comparison, Mangling, NamedBranch, Remark, Run } from "./types";
+import type { Comparison, NamedBranch, Run, RunConstructor } from "./types";
 
 /** The methods that `RemoteRun.do` accepts. A host with further methods adds them to this interface. */
 export interface Calls extends Run {
@@ -9,14 +9,11 @@ export interface Calls extends Run {
 }
 
 /** The methods that a host handles itself, without an open run. */
-interface HostMethods {
+interface HostMethods extends Omit<RunConstructor, "fromText" | "fromLink"> {
   fromText(text: string, beside?: string[]): null;
   fromLink(link: string): null;
   fromFiles(files: File[]): null;
   fromBranches(branches: NamedBranch[], seen: { time: number; steps: number }): null;
-  repairLink(link: string): string;
-  failedLines(text: string): Remark[];
-  mangling(text: string): Mangling;
 }
 
 /** A method's arguments. `Parameters` would only see the last of `submit`'s three overloads. */

@@ -25,11 +25,9 @@ export class DirectEngine {
    * @returns {Promise<unknown[]>}
    */
   async all(calls) {
-    const { run } = this;
-    if (!run) throw new Error("No run is open.");
-
     return calls.map(([method, args = []]) => {
-      const owner = method === "failedLines" ? this.maker : run;
+      const owner = method in this.maker ? this.maker : this.run;
+      if (!owner) throw new Error("No run is open.");
       return Reflect.get(owner, method).apply(owner, args);
     });
   }

@@ -4,7 +4,8 @@ import { Connection } from "./connection.js";
 import { RemoteRun } from "./remote-run.js";
 
 export class Engine extends Connection {
-  #run = new RemoteRun();
+  /** @type {RemoteRun | null} */
+  #run = null;
 
   /**
    * Opens a scenario. If it is invalid, this throws and the previous run stays open.
@@ -12,13 +13,12 @@ export class Engine extends Connection {
    */
   async open(source) {
     const run = await new RemoteRun().open(this, source);
-    this.#run.close();
+    this.#run?.close();
     this.#run = run;
   }
 
-  /** @type {RemoteRun["do"]} */
-  do = (method, ...args) => this.#run.do(method, ...args);
+  do = RemoteRun.prototype.do;
 
-  /** @type {RemoteRun["all"]} */
-  all = (calls) => this.#run.all(calls);
+  /** @type {RemoteRun["all"]} some calls, such as edits to a scenario, need no run */
+  all = (calls) => this.#run?.all(calls) ?? this.request((host) => host.call(0, calls));
 }

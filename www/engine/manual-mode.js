@@ -6,14 +6,6 @@
 const HOLDS = ["messages *", "timers"];
 
 /**
- * True if a script uses manual mode, even if it lets time pass at some point.
- * @param {string} text
- */
-export function isManualText(text) {
-  return /^hold timers$/m.test(text);
-}
-
-/**
  * True in manual mode.
  * @param {Frame} frame
  */

@@ -12,8 +12,6 @@
 
 /** The direction of each client's corner, as a fraction of a clockwise turn from the top. */
 const CORNERS = [0.84, 0.16, 0.62, 0.38];
-/** Matches a partition in a scenario that the engine has printed, unless it names a role such as `leader`. */
-const PARTITION = /^(?:at \S+ |invite ".*" )?(?:try )?partition ((?:[nc]\d+|[ |])+)$/gm;
 
 /**
  * Returns the servers in their usual clockwise order. Four servers are in reading order instead, so that the two
@@ -39,18 +37,12 @@ export function usualSeats({ nodes, clients }) {
  * Returns the seats that keep the sides of a story's partitions together. The user's own partitions don't count,
  * so that a link to their run opens with the seats that they saw.
  * @param {Cluster} cluster
- * @param {Pick<Info, "story">} info
- * @param {string} text the run's scenario
+ * @param {Pick<Info, "story" | "partitions">} info
  * @returns {Seats}
  */
-export function seatsFor(cluster, { story }, text) {
+export function seatsFor(cluster, { story, partitions }) {
   const usual = usualSeats(cluster);
   if (story.length === 0) return usual;
-
-  const [script] = text.split(/^leave$/m);
-  const partitions = [...script.matchAll(PARTITION)].map(([, sides]) =>
-    sides.split("|").map((side) => side.trim().split(" ")),
-  );
 
   const [first, ...others] = usual.servers;
   const servers = [

@@ -1,11 +1,15 @@
 import { expect, test } from "vitest";
+import { Run } from "../../tests/javascript/engines.js";
 import { seatsFor, usualOrder } from "./seats.js";
 
 const named = (letter, count) => Array.from({ length: count }, (_, n) => ({ name: `${letter}${n + 1}` }));
 
 /** Returns the seats for a script as one line: the servers clockwise, and then the clients. */
-function seated(servers, lines, story = [{ kind: "caption" }]) {
-  const seats = seatsFor({ nodes: named("n", servers), clients: named("c", 2) }, { story }, lines.join("\n"));
+function seated(servers, lines, story = ['caption "A story."']) {
+  const run = Run.fromText(
+    ["consensus 1\nprotocol raft", `servers ${servers}\nclients 2`, ...story, ...lines].join("\n"),
+  );
+  const seats = seatsFor(run.frame(), run.info());
   return [...seats.servers, ...seats.clients.map((name) => name || "-")].join(" ");
 }
 

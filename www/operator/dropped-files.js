@@ -1,5 +1,6 @@
 // Opens a cluster's logs or a client history that is dropped on the main page.
 
+import { isScenario } from "../content/is-scenario.js";
 import { loadFiles } from "../engine/load-wasm.js";
 import { readBytes } from "../engine/read-bytes.js";
 import { listed } from "../ui/format.js";
@@ -54,15 +55,6 @@ export async function kindOf(file) {
   const text = new TextDecoder(encodingOf(beginning)).decode(beginning);
   if (/\.scenario$/i.test(file.name) || isScenario(text)) return "scenario";
   return (await loadFiles()).kindOf(file.name, beginning);
-}
-
-/**
- * Returns true if the first line that isn't a comment is a scenario's header.
- * @param {string} text
- */
-function isScenario(text) {
-  const first = text.split("\n").find((line) => /^\s*[^\s#]/.test(line)) ?? "";
-  return /^\s*consensus \d/.test(first); // \s also matches a byte order mark
 }
 
 /**

@@ -4,7 +4,6 @@ import { openingScenario } from "../../../www/content/scenarios.js";
 import { FirstScreen } from "../../../www/playground/app/first-screen.js";
 import { partsOf } from "../../../www/playground/embed/attributes.js";
 import { Figure } from "../../../www/playground/embed/figure.js";
-import { withHeader } from "../../../www/playground/embed/header.js";
 import { LiveFigure } from "../../../www/playground/embed/live.js";
 import { FigureSteps } from "../../../www/playground/embed/steps.js";
 import { isMinoritysTurn, sidesToWriteTo } from "../../../www/playground/sandbox/partitions.js";
@@ -87,7 +86,7 @@ export class HeadlessFigure extends Host {
   /** @param {string} settings what an author writes inside the element */
   static async open(settings) {
     const figure = new HeadlessFigure();
-    await figure.open(withHeader(settings).text);
+    await figure.open(Run.completed(settings).text);
     await figure.steps.onRunOpened();
 
     // The toolbar waits for the first leader by itself, but a menu is opened on what the visitor sees.

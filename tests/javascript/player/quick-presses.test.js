@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { freshCluster } from "../../../www/playground/sandbox/fresh-cluster.js";
 import { move, toStep } from "../../../www/views/player/controls.js";
 import { RunElement } from "../../../www/views/run/run-element.js";
+import { freshText } from "../sources.js";
 import { openPlayer } from "./open-player.js";
 import { Screen } from "./screen.js";
 
-const CLUSTER = freshCluster("raft", 3);
+const CLUSTER = freshText("raft", 3);
 
 afterEach(() => vi.useRealTimers());
 
@@ -68,7 +68,7 @@ test("a press that is still waiting doesn't reach the next run", async () => {
 test("presses wait for an expected run, and are dropped if it doesn't open", async () => {
   const screen = await open();
   const { player, connection } = screen;
-  player.deferPressesUntil(openPlayer(connection, freshCluster("zab"), player).then(() => true));
+  player.deferPressesUntil(openPlayer(connection, freshText("zab"), player).then(() => true));
   await screen.wait(Promise.all([move(player, "step"), move(player, "step"), screen.act(["crash", ["n5"]])]));
   expect([player.info.protocol.key, player.frame.position, player.frame.nodes[4].up]).toEqual([
     "zab",

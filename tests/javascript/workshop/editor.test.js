@@ -18,7 +18,7 @@ const CHATTY = `console.log("boot");\n${EXAMPLES[0].source}`.replaceAll(
 );
 
 const open = (source, stage = "retries") =>
-  engine.open({ program: { source, stage }, text: freshProgramCluster(stage) });
+  engine.open({ program: { source, stage }, ...freshProgramCluster(stage) });
 
 /** Reads the output up to a position into a console, and returns the position at which reading started. */
 async function read(lines, until) {

@@ -70,7 +70,9 @@ async function freeze() {
   const frozen = frozenLinks();
   for (const [name, { script, ...program }] of Object.entries(RUNS)) {
     if (frozen.some((entry) => entry.name === name)) continue;
-    const text = freshProgramCluster(program.stage) + script;
+    const { edits } = freshProgramCluster(program.stage);
+    const [fresh] = await call([["withProgram", [program, ["edited", ["", edits]]]]]);
+    const text = fresh.text + script;
     const [, run] = await call([
       ["withProgram", [program, ["fromText", [text]]]],
       ["toLink", [false]],

@@ -33,7 +33,9 @@ test("a copy's message to itself doesn't reach the other copy", async () => {
 
 test("the frame marks both copies, even in a run that came from a link", async () => {
   await load(REPORTS, "byzantine");
-  const run = Run.fromLink(Run.fromText(freshProgramCluster("byzantine", 3)).toLink(false));
+  const run = Run.fromLink(
+    Run.fromText(Run.edited("", freshProgramCluster("byzantine", 3).edits).text).toLink(false),
+  );
   expect(run.toText()).toContain("twin n4 of n1\n");
   expect(run.frame().nodes.map(({ name, isLiar, twinOf }) => [name, isLiar, twinOf])).toEqual([
     ["n1", true, undefined],

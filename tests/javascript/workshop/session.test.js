@@ -7,12 +7,12 @@ import { loadPrograms } from "../../../www/package/cli/engines.js";
 import { THREADS } from "../../../www/workshop/cli/threads.js";
 import { attackWith } from "../../../www/workshop/program/coordinator.js";
 import { ProgramError } from "../../../www/workshop/program/mistake.js";
-import { freshProgramCluster, STAGES } from "../../../www/workshop/program/stages.js";
+import { STAGES } from "../../../www/workshop/program/stages.js";
 import { WatchedWorker } from "../../../www/workshop/program/watchdog.js";
 
 const source = readFileSync(new URL("../../../www/workshop/examples/raft.js", import.meta.url), "utf8");
 const RAFT = { source, stage: "retries" };
-const FRESH = freshProgramCluster("retries");
+const FRESH = "consensus 1\nprotocol program\nclients 2\nclient-retries 255\n";
 /** n1 and n2 both lead term 1, which is only a hint at this stage. A request then causes an exception. */
 const RIVALS = {
   stage: "replicate",

@@ -47,8 +47,7 @@ const VALIDATORS = {
   Amount: isAmount,
   Whole: (value) => Number.isInteger(value) && isAmount(value),
   number: isTime,
-  "Instant[]": (value) => isListOf(value, isTime),
-  "number[]": (value) => isListOf(value, isAmount),
+  "Edit[]": Array.isArray, // the engine checks each one
   "string[]": (value) => isListOf(value, isString),
   "string[][]": (value) => isListOf(value, isGroup) && /** @type {[]} */ (value).length > 0,
   '"time" | "steps"': (value) => value === "time" || value === "steps",

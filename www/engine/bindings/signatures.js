@@ -1,12 +1,15 @@
 // Written by `UPDATE_GOLDEN=1 npx vitest run arguments` from ../types.d.ts.
 /** The kinds of arguments: type and description. @type {Record<string, string[]>} */
-export const KINDS = {"Place":["string","a server or client such as \"n1\""],"Server":["string","a server such as \"n1\""],"Client":["string","a client such as \"c1\""],"Scenario":["string","a scenario as text, such as \"consensus 1\\nprotocol raft\""],"Link":["string","a link"],"ActionLine":["string","a line of a scenario, such as \"crash n1\""],"Command":["string","a command such as \"set x=1\""],"Rule":["string","the key of a rule"],"Rules":["string[]","a list of rules such as [\"up-to-date-log\"]"],"Protocol":["string","a protocol such as \"raft\""],"Protocols":["string[]","a list of protocols such as [\"zab\"]"],"Groups":["string[][]","groups of servers or clients, such as [[\"n1\"], [\"n2\", \"n3\"]]"],"Target":["string","what to act on, such as \"n1\""],"Subject":["string","what to explain, such as \"n2.term\""],"PlanText":["string","a plan such as “etcd/virginia=3”"],"Amount":["Amount","a number"],"Whole":["Whole","a whole number"],"Numbers":["number[]","a list of numbers"],"Position":["Amount","a number of events"],"Instant":["number","a time in microseconds, such as 2000000"],"Instants":["Instant[]","a list of times in microseconds"],"Scale":["\"time\" | \"steps\"","\"time\" or \"steps\""],"string":["string","a string"],"boolean":["boolean","true or false"],"Uint8Array":["Uint8Array","bytes"]};
+export const KINDS = {"Place":["string","a server or client such as \"n1\""],"Server":["string","a server such as \"n1\""],"Client":["string","a client such as \"c1\""],"Scenario":["string","a scenario as text, such as \"consensus 1\\nprotocol raft\""],"Link":["string","a link"],"ActionLine":["string","a line of a scenario, such as \"crash n1\""],"Command":["string","a command such as \"set x=1\""],"Rule":["string","the key of a rule"],"Rules":["string[]","a list of rules such as [\"up-to-date-log\"]"],"Protocol":["string","a protocol such as \"raft\""],"Protocols":["string[]","a list of protocols such as [\"zab\"]"],"Groups":["string[][]","groups of servers or clients, such as [[\"n1\"], [\"n2\", \"n3\"]]"],"Target":["string","what to act on, such as \"n1\""],"Subject":["string","what to explain, such as \"n2.term\""],"PlanText":["string","a plan such as “etcd/virginia=3”"],"Amount":["Amount","a number"],"Whole":["Whole","a whole number"],"Position":["Amount","a number of events"],"Instant":["number","a time in microseconds, such as 2000000"],"Edits":["Edit[]","a list of edits"],"Scale":["\"time\" | \"steps\"","\"time\" or \"steps\""],"string":["string","a string"],"boolean":["boolean","true or false"],"Uint8Array":["Uint8Array","bytes"]};
 /** The parameters of each method. @type {Record<string, Record<string, Record<string, string>>>} */
 export const SIGNATURES = {"Run":{"fromText":{"text":"Scenario"},
 "fromLink":{"fragment":"Link"},
 "repairLink":{"link":"Link"},
 "failedLines":{"text":"Scenario"},
 "mangling":{"text":"Scenario"},
+"outline":{"text":"Scenario"},
+"completed":{"written":"Scenario"},
+"edited":{"text":"Scenario","edits":"Edits"},
 "frame":{},
 "step":{},
 "run":{"until":"Instant"},
@@ -81,12 +84,14 @@ export const SIGNATURES = {"Run":{"fromText":{"text":"Scenario"},
 "restoreBranches":{"saved":"string"},
 "scenarioForAnswer":{"line":"Whole","answer":"Whole"},
 "shared":{"title":"string","sentence":"string"},
-"cutAt":{"times":"Instants","positions":"Numbers"},
+"resized":{"fresh":"Scenario"},
+"checkCommand":{"command":"Command"},
 "toText":{},
 "toLink":{"atCursor":"boolean"},
 "toOpeningLink":{},
 "fingerprint":{}},
 "Author":{"check":{"text":"Scenario"},
+"outline":{"text":"Scenario"},
 "offers":{"text":"string"},
 "verify":{"text":"Scenario"},
 "lastChance":{"text":"Scenario","until":"Position?"},

@@ -20,9 +20,19 @@ export const comparison = {
   terms: "",
   sides: ["One", "Other"].map((name) => ({ key: name, name, gaps: [gap], without: 400_000, lacks: [] })),
   faults: [
-    { at: 500_000, text: "hold messages *", info: { effect: "control" } },
-    { at: 500_000, text: "crash leader", info: { effect: "fault" } },
-    { at: 1_500_000, text: "restart last-crashed", info: { effect: "maintenance" } },
+    { at: 500_000, text: "hold messages *", words: "hold messages *", info: { effect: "control" } },
+    {
+      at: 500_000,
+      text: "crash leader",
+      words: "crash the leader",
+      info: { kind: "crash", effect: "fault" },
+    },
+    {
+      at: 1_500_000,
+      text: "restart last-crashed",
+      words: "restart last-crashed",
+      info: { effect: "maintenance" },
+    },
   ],
   difference: { at: 1_000_000, text: "" },
   counters: [],

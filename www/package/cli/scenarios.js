@@ -9,6 +9,7 @@ import { annotate, plain, print, printError } from "./output.js";
  * @callback Takeover
  * @param {string} file
  * @param {string} text
+ * @param {import("../../engine/types").Outline} outline
  * @returns {{ verify(): Promise<any>, link(): Promise<string> } | null}
  */
 
@@ -47,7 +48,7 @@ export async function verify(files, takeOver) {
  */
 async function verifyOne(file, takeOver) {
   const text = read(file);
-  const other = takeOver(file, text);
+  const other = takeOver(file, text, (await loadEngine()).Run.outline(text));
   const { remarks, stuck, alsoViolated, answers } = other
     ? await other.verify()
     : (await loadEngine()).Author.verify(text);
@@ -78,7 +79,7 @@ async function verifyOne(file, takeOver) {
  */
 export async function link(file, takeOver, page = "") {
   const text = read(file);
-  const other = takeOver(file, text);
+  const other = takeOver(file, text, (await loadEngine()).Run.outline(text));
   const fragment = other ? await other.link() : (await open(file, text)).toOpeningLink();
   console.log(`${page.split("#")[0]}#${fragment}`);
   return 0;

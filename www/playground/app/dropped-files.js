@@ -25,7 +25,7 @@ export async function openDropped(page, files, to) {
   else if (!page.run.frame || page.run.isFixed)
     await (router.returnTo
       ? to.restore(router.returnTo, { enter })
-      : to.open({ text: freshCluster(FIRST) }, { enter }));
+      : to.open(freshCluster(FIRST), { enter }));
   else if (page.screen().name !== "sandbox") await to.keepRun(enter);
 
   to.signal.throwIfAborted();

@@ -8,7 +8,7 @@ import {
   parseLessonAddress,
   puzzleKeys,
 } from "../../content/scenarios.js";
-import { taskOf } from "../../engine/goals.js";
+import { outlineOf } from "../../engine/scenario.js";
 import { pageOfLink } from "../../side-products/links.js";
 import { RULE_OFF } from "./shown-lesson.js";
 
@@ -76,8 +76,8 @@ async function openRun(to, link) {
 
   // A teacher may have changed a puzzle and kept its title.
   if (run.cameWithAttempt && puzzleKeys().includes(key)) {
-    const original = await to.load({ text: await lessonText(key) });
-    if (taskOf(original.text) === taskOf(run.text)) run.source = { link, lesson: key };
+    const [original, own] = [await outlineOf(run, await lessonText(key)), await outlineOf(run, run.text)];
+    if (original.task === own.task) run.source = { link, lesson: key };
   }
   await to.show(run);
 }

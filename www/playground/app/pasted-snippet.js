@@ -1,5 +1,6 @@
 // Finds a figure's embed code in pasted text, so that its author can edit the figure again.
 
+import { isScenario } from "../../content/is-scenario.js";
 import { linksToRun } from "../../content/run-links.js";
 import { fragmentOf } from "../../content/story-address.js";
 
@@ -10,8 +11,6 @@ const TAG = /^(?:"[^"]*"|'[^']*'|[“”][^“”]*[“”]|[^>])*/;
 const ATTRIBUTE = /\s([\w-]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|[“”]([^“”]*)[“”]|(\S+)))?/g;
 const ANCHOR = /<a\s.*/is;
 const INLINE = /<script\s+type=["']?text\/plain["']?>(.*?)<\/script>|<pre\b[^>]*>(.*?)<\/pre>/is;
-/** Matches the start of a scenario, whose comments and captions may quote embed code. */
-const SCENARIO = /^(?:\s*#.*\r?\n)*\s*consensus\s+\d/;
 
 /**
  * Returns the run and the attributes of the first figure in some text, or null if there is none.
@@ -19,7 +18,7 @@ const SCENARIO = /^(?:\s*#.*\r?\n)*\s*consensus\s+\d/;
  * @returns {{ run: { link: string } | { text: string }, attributes: Record<string, string> } | null}
  */
 export function figureIn(pasted) {
-  if (SCENARIO.test(pasted)) return null;
+  if (isScenario(pasted)) return null; // its comments and captions may quote embed code
 
   for (const [figure] of pasted.matchAll(FIGURE)) {
     const { src, link, ...own } = attributesIn(figure);

@@ -8,8 +8,6 @@ import { openFrontPage } from "./open-link.js";
 /** @import { Page } from "../modes/types" */
 /** @import { Navigation } from "./router.js" */
 
-/** The scenario lines that start a run in manual mode. */
-const MANUAL_MODE = "\nhold timers\nhold messages *\n";
 /** Delivering every message by hand is only practical in a small cluster. */
 const MANUAL_SERVERS = 3;
 
@@ -42,7 +40,7 @@ export async function openRoute(page, name, to) {
     const run = await to.load(memory.run?.source ?? { link }).catch(() => null);
     if (run) return to.show(run, { memory, enter: () => sandbox.takeRun() });
   }
-  if (name === "sandbox" || name === "free") return to.open({ text: freshCluster(current) }, { plays: true });
+  if (name === "sandbox" || name === "free") return to.open(freshCluster(current), { plays: true });
   if (name === "hand") return openManual(page, current, to);
 
   const [, protocol, rule] = RULE_ROUTE.exec(name) ?? [];
@@ -58,6 +56,7 @@ export async function openRoute(page, name, to) {
  * @param {Navigation} to
  */
 async function openManual({ player }, protocol, to) {
-  await to.open({ text: freshCluster(protocol, MANUAL_SERVERS) + MANUAL_MODE }, { memory: { tab: "hand" } });
+  const holds = { add: [{ act: "hold timers" }, { act: "hold messages *" }] };
+  await to.open(freshCluster(protocol, MANUAL_SERVERS, [holds]), { memory: { tab: "hand" } });
   await player.move((cursor) => cursor.runTo(0)); // manual mode starts with the scenario's two actions
 }

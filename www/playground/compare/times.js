@@ -14,18 +14,6 @@ export function isToCome(at, frame) {
 }
 
 /**
- * Formats an action for display. It names roles, because the affected server differs between protocols.
- * @param {string} text
- */
-function formatAction(text) {
-  return text
-    .replaceAll("->", " → ")
-    .replaceAll(/\bfollower\.\d+/g, "a follower")
-    .replaceAll(/\bleader(?= [nc]\d)/g, "leader and") // or else “the leader n1” would be one server
-    .replaceAll(/\bleader\b/g, "the leader");
-}
-
-/**
  * Returns one fault per instant: all the actions that cause a failure, or else the first of any kind.
  * @param {Comparison["faults"]} faults
  */
@@ -33,25 +21,22 @@ export function groupedFaults(faults) {
   const instants = [...new Set(faults.map(({ at }) => at))];
   return instants.map((at) => {
     const actions = faults.filter((fault) => fault.at === at);
-    const failures = actions
-      .filter(({ info }) => info.effect === "fault")
-      .map(({ text }) => formatAction(text));
+    const failures = actions.filter(({ info }) => info.effect === "fault");
     return {
       at,
       isFailure: failures.length > 0,
-      text: failures.length > 0 ? listActions(failures) : formatAction(actions[0].text),
+      text: failures.length > 0 ? listActions(failures) : actions[0].words,
     };
   });
 }
 
 /**
  * Lists actions without repeating their verb: "crash a follower and the leader".
- * @param {string[]} actions
+ * @param {Comparison["faults"]} actions
  */
 function listActions(actions) {
-  const verbOf = (/** @type {string} */ action) => action.split(" ")[0];
-  const parts = actions.map((action, n) =>
-    n > 0 && verbOf(action) === verbOf(actions[n - 1]) ? action.slice(verbOf(action).length + 1) : action,
+  const parts = actions.map(({ words, info: { kind } }, n) =>
+    kind === actions[n - 1]?.info.kind ? words.slice(kind.length + 1) : words,
   );
   return listed(parts);
 }

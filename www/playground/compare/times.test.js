@@ -10,19 +10,11 @@ test("summarises simultaneous actions with one label, preferring a failure", () 
 });
 
 test("a label names every failure at its instant", () => {
-  const faults = ["crash follower.4", "crash leader"].map((text) => ({
-    at: 1,
-    text,
-    info: { effect: "fault" },
-  }));
+  const info = { kind: "crash", effect: "fault" };
+  const faults = ["crash a follower", "crash the leader"].map((words) => ({ at: 1, words, info }));
   expect(groupedFaults(faults)).toEqual([
     { at: 1, isFailure: true, text: "crash a follower and the leader" },
   ]);
-});
-
-test("a label doesn't run the leader into the next server of its group", () => {
-  const faults = [{ at: 1, text: "partition leader n1 | n2 n3", info: { effect: "fault" } }];
-  expect(groupedFaults(faults)[0].text).toBe("partition the leader and n1 | n2 n3");
 });
 
 test("a fault at the time of a story's pause is still to come if the run is about to act", () => {

@@ -2,6 +2,7 @@
 // altered the text on its way to the page. For example, a blank line ends an HTML block in Markdown, and what
 // follows becomes a paragraph or a code block.
 
+import { isScenario } from "../../content/is-scenario.js";
 import { linksToRun } from "../../content/run-links.js";
 import { fragmentOf } from "../../content/story-address.js";
 
@@ -16,8 +17,6 @@ const HOLDERS = "script, template, textarea, pre";
 const ASIDE = ["BUTTON", "NOSCRIPT", "STYLE"];
 /** Elements that start a new line. */
 const LINES = ["DIV", "LI", "P", "PRE", "TR"];
-/** Matches the start of a scenario, after any comments. */
-const BEGINNING = /^(?:\s*(?:#|\/\/).*\n)*\s*consensus\s+\d/;
 
 /**
  * Tags that Markdown and highlighters insert inside a <script>, where the browser treats them as plain text.
@@ -41,10 +40,10 @@ const TYPOGRAPHIC = { "“": "”", "„": "“", "«": "»" };
  * @returns {Source | null}
  */
 export function inlineSource(element) {
-  const held = [...element.querySelectorAll(HOLDERS)].find((one) => BEGINNING.test(textOf(one)));
+  const held = [...element.querySelectorAll(HOLDERS)].find((one) => isScenario(textOf(one)));
   const hidden = element.querySelector("script[type='text/plain'], pre[hidden]");
   const text = plainText(linesIn(held ?? hidden ?? element));
-  const link = BEGINNING.test(text) ? undefined : linkIn(element, text, hidden);
+  const link = isScenario(text) ? undefined : linkIn(element, text, hidden);
   if (link) return { link: fragmentOf(link) };
   return text ? { text } : null;
 }

@@ -11,7 +11,7 @@ import { CURSOR_MOVES, QUERIES } from "../../engine/remote-run.js";
 /**
  * The methods that may change the run. The type checker reports any method that is missing from both this
  * table and the lists in engine.js.
- * @type {Record<Exclude<keyof Run, "free" | "frameDelta" | "cutAt" | "seekBookmark" | "toOpeningLink" | "diagramEvents" | "skipRepeats" |
+ * @type {Record<Exclude<keyof Run, "free" | "frameDelta" | "resized" | "checkCommand" | "seekBookmark" | "toOpeningLink" | "diagramEvents" | "skipRepeats" |
  *   "skipBroadcast" | "broadcastCard" | "checkOption" | "saveBranches" | "restoreBranches" |
  *   "lines" | (typeof QUERIES)[number] | (typeof CURSOR_MOVES)[number]>, "jump" | "act">}
  */

@@ -3,7 +3,7 @@
 
 import type { Caption, Info, Pause, Run, Violation } from "../../engine/types.js";
 
-type Internal = "free" | "frameDelta" | "cutAt" | "seekBookmark" | "toOpeningLink" | "checkOption" | "saveBranches" | "restoreBranches" | "diagramEvents" | "skipRepeats" | "skipBroadcast" | "broadcastCard";
+type Internal = "free" | "frameDelta" | "resized" | "checkCommand" | "seekBookmark" | "toOpeningLink" | "checkOption" | "saveBranches" | "restoreBranches" | "diagramEvents" | "skipRepeats" | "skipBroadcast" | "broadcastCard";
 
 export type Asked = {
   /** Sends a command from c1 to the server that it believes is the leader. */

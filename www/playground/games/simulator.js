@@ -56,9 +56,9 @@ export class Simulator {
   }
 
   /** @type {import("./trial.js").Ask} */
-  ask = (text, calls) =>
+  ask = (source, calls) =>
     this.enqueue(async () => {
-      await this.engine.open({ text });
+      await this.engine.open(source);
       return this.engine.all(calls);
     });
 
@@ -86,9 +86,10 @@ export class Simulator {
     });
   }
 
-  /** Returns the protocol's rules. A run must have been played first. */
-  rules() {
-    return this.enqueue(() => this.engine.do("rules"));
+  /** Returns the protocol's rules. Those that the player has to find are off. */
+  async rules() {
+    const [rules] = await this.ask({ text: this.subject.rounds[0].text, edits: [] }, [["rules"]]);
+    return /** @type {import("../../engine/types").RuleView[]} */ (rules);
   }
 
   /**

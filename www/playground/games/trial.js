@@ -2,14 +2,15 @@
 // decides whether the card prevents the failure. If it does, an everyday test checks that the servers still
 // answer their clients.
 
-/** @import { Frame, Info, MessageFrame } from "../../engine/types" */
+/** @import { Edit, Frame, Info, MessageFrame, NewLine, Outline } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Card, Round } from "./rounds.js" */
 
 /**
  * Opens a scenario and makes some calls on it.
- * @typedef {(text: string, calls: Call[]) => Promise<unknown[]>} Ask
+ * @typedef {(source: Settings, calls: Call[]) => Promise<unknown[]>} Ask
  */
+/** @typedef {{ text: string, edits: Edit[] }} Settings a round's scenario, and the changes to its rules */
 /**
  * A `strict` card prevents the failure but stops the servers from doing their job.
  * @typedef {"broken" | "prevented" | "strict"} Outcome
@@ -25,8 +26,6 @@
  * @typedef {{ outcome: Outcome, attack: Played, everyday: Played | null }} Trial
  */
 
-/** Matches the line that names the round's invariant. */
-const INVARIANT = /^expect violation (\S+)$/m;
 /** How long clients may have to wait for an answer, in seconds. */
 export const MAX_WAIT_SECONDS = 4;
 
@@ -39,9 +38,10 @@ export const MAX_WAIT_SECONDS = 4;
  * @returns {Promise<Trial>}
  */
 export async function play(ask, { text, everyday, after, later }, card, own) {
-  const [header, script] = text.split("\n\n");
-  const settings = card ? settingsWith(header, card) : header;
-  const { moves, invariant } = own ?? { moves: script.split("\n"), invariant: INVARIANT.exec(text)?.[1] };
+  /** @type {(keys: string[] | undefined, on: boolean) => Edit[]} */
+  const switched = (keys = [], on) => keys.map((key) => ({ rule: [key, on] }));
+  const settings = { text, edits: [...switched(card?.rules, true), ...switched(card?.off, false)] };
+  const { moves, invariant } = own ?? (await writtenAttack(ask, text));
   const isBroken = (/** @type {Frame} */ { checks }) => checks.broken.some(({ key }) => key === invariant);
 
   const attack = await playMoves(ask, settings, moves, later ? MAX_WAIT_SECONDS : 0);
@@ -57,6 +57,18 @@ export async function play(ask, { text, everyday, after, later }, card, own) {
 }
 
 /**
+ * Returns the moves in a round's scenario, and the invariant that they violate.
+ * @param {Ask} ask
+ * @param {string} text
+ */
+export async function writtenAttack(ask, text) {
+  const [{ actions, violations }] = /** @type {Outline[]} */ (
+    await ask({ text, edits: [] }, [["outline", [text]]])
+  );
+  return { moves: actions, invariant: violations[0] };
+}
+
+/**
  * Returns the clients whose requests have no result. A rejection counts as a result if another client
  * succeeded.
  * @param {Played} played
@@ -69,27 +81,13 @@ export function unservedIn({ frames }) {
   return has("pending", "unknown", ...(served ? [] : ["failed"])).map(({ name }) => name);
 }
 
-/**
- * Returns a scenario header with a card's rules applied. A rule with no `without` line isn't part of the
- * protocol, so it's added with a `with` line.
- * @param {string} header
- * @param {Card} card
- */
-function settingsWith(header, { rules, off = [] }) {
-  const lines = header.split("\n");
-  const has = (/** @type {string} */ rule) => !lines.includes(`without ${rule}`);
-  const others = lines.filter((line) => !rules.some((rule) => line === `without ${rule}`));
-  const extra = rules.filter(has).map((rule) => `with ${rule}`);
-  return [...others, ...extra, ...off.map((rule) => `without ${rule}`)].join("\n");
-}
-
 /** The maximum number of automatic moves after one message. */
 const MAX_AUTOMATIC_MOVES = 40;
 
 /**
  * Plays some moves, followed by any automatic ones.
  * @param {Ask} ask
- * @param {string} settings
+ * @param {Settings} settings
  * @param {string[]} moves
  * @param {(frame: Frame) => MessageFrame | string | undefined} next returns the next message to deliver or
  *   move to make, or undefined to stop
@@ -122,24 +120,34 @@ export function arrivalOf({ messages }, { id, kind, from, to }) {
  * Plays some moves, one event each, skipping any that are no longer possible. Time is paused during the
  * moves, and then runs for `seconds`.
  * @param {Ask} ask
- * @param {string} settings
+ * @param {Settings} settings
  * @param {string[]} moves
  * @param {number} [seconds]
  * @returns {Promise<Played>}
  */
 async function playMoves(ask, settings, moves, seconds = 0) {
-  const script = moves.map((move) => `try ${move}\n`).join("");
-  const text = `${settings}\n\n${script}${seconds ? `run ${seconds}s\n` : ""}`;
+  /** @type {NewLine[]} */
+  const script = [
+    ...moves.map((move) => ({ try: move })),
+    ...(seconds ? [{ run: seconds * 1_000_000 }] : []),
+  ];
+  /** @type {Edit[]} */
+  const edits = [...settings.edits, "withoutScript", { add: script }];
 
   // The calls come in pairs, a seek and then a frame, so every second result is a frame.
   /** @type {Call[]} */
   const eachMove = [...moves, ""].flatMap((_, n) => [["seek", [n + 1]], ["frame"]]);
   /** @type {Call[]} */
   const end = seconds ? [["seekTime", [seconds * 1_000_000]], ["frame"]] : [];
-  const [info, ...answers] = await ask(text, [["info"], ...eachMove, ...end]);
+  const [info, text, ...answers] = await ask({ ...settings, edits }, [
+    ["info"],
+    ["toText"],
+    ...eachMove,
+    ...end,
+  ]);
 
   return {
-    text,
+    text: String(text),
     info: /** @type {Info} */ (info),
     moves,
     frames: answers.filter((_, n) => n % 2 === 1).map((frame) => /** @type {Frame} */ (frame)),

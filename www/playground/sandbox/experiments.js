@@ -5,14 +5,11 @@ import { experimentName } from "./experiment-story.js";
 
 /** @typedef {{ name: string, text: string }} Experiment */
 
-/** @type {Record<string, string>} */
+/** @type {Record<string, ScenarioFile>} */
 const FILES = import.meta.glob("./experiments/*/*.scenario", {
   query: "?raw",
-  import: "default",
   eager: true,
 });
-
-const TITLE_LINE = /^title "(.*)"$/m;
 
 /**
  * Returns a protocol's experiments, in the order of their file names.
@@ -23,7 +20,7 @@ export function experimentsOf(protocol) {
   return Object.keys(FILES)
     .filter((path) => path.startsWith(`./experiments/${protocol}/`))
     .sort()
-    .map((path) => ({ name: experimentName(TITLE_LINE.exec(FILES[path])?.[1] ?? path), text: FILES[path] }));
+    .map((path) => ({ name: experimentName(FILES[path].title), text: FILES[path].default }));
 }
 
 /**

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../tests/javascript/engines.js";
+import { freshText } from "../../../tests/javascript/sources.js";
 import { leadersOf } from "../../engine/leaders.js";
-import { freshCluster, settingsOf } from "./fresh-cluster.js";
 import { leaderMinority, partitionCall } from "./partitions.js";
 
 const TRIALS = 200;
@@ -25,7 +25,7 @@ function winsAtOnce(run, at) {
 test.each(["raft", "multi-paxos", "zab"])(
   "after a partition, %s's majority elects a leader at the first attempt nine times out of ten",
   (protocol) => {
-    const run = Run.fromText(freshCluster(protocol));
+    const run = Run.fromText(freshText(protocol));
     // Going backwards, each partition replaces the one before.
     const times = Array.from({ length: TRIALS }, (_, n) => FIRST_TRIAL + n * SPACING).reverse();
     expect(times.filter((at) => winsAtOnce(run, at)).length / TRIALS).toBeGreaterThanOrEqual(0.9);
@@ -33,7 +33,7 @@ test.each(["raft", "multi-paxos", "zab"])(
 );
 
 test("a client that times out offers a retry, in the frame and in its menu", () => {
-  const run = Run.fromText(`${freshCluster("raft")}at 1s partition n5 c1\nsubmit c1 -> n5 set x=1\nrun 2s\n`);
+  const run = Run.fromText(`${freshText("raft")}at 1s partition n5 c1\nsubmit c1 -> n5 set x=1\nrun 2s\n`);
   run.seekTime(3_000_000);
   const [client, idle] = run.frame().clients;
   expect(client).toMatchObject({ retry: "retry c1", retriesManually: true, ops: [{ outcome: "unknown" }] });
@@ -52,7 +52,7 @@ test.each([
   ["multi-paxos", "majority", "window", "1"],
   ["zab", "no-quorum-no-leader", "election", "oracle"],
 ])("a %s cluster of another size has the same rules, options and network", (protocol, rule, ...option) => {
-  const run = Run.fromText(freshCluster(protocol));
+  const run = Run.fromText(freshText(protocol));
   run.switchRule(rule, false);
   const extra = run.rules().find(({ kind }) => kind === "extra");
   if (extra) run.switchRule(extra.key, true);
@@ -60,10 +60,31 @@ test.each([
   for (const line of ["all latency 1ms..2500us loss 0.5%", "n1<->c2 jitter 7ms", "n1<->n5 latency 1s"])
     run.act(`network ${line}`);
 
-  const settings = settingsOf(run.frame(), run.options(), run.links(), 4);
-  const smaller = Run.fromText(freshCluster(protocol, 4, settings));
+  const { text, notes } = run.resized(freshText(protocol, 4));
+  const smaller = Run.fromText(text);
+  expect(notes).toEqual([expect.stringContaining("links")]);
   const rulesOf = (one) => [one.frame().off, one.frame().extra].map((rules) => rules.map(({ key }) => key));
   expect([rulesOf(smaller), smaller.options()]).toEqual([rulesOf(run), run.options()]);
   expect(smaller.links()).toEqual(run.links().filter(({ ends }) => !ends.includes("n5")));
   expect(smaller.links()).toHaveLength(3);
+});
+
+test.each([
+  [5, [4, 2], 3, ["majority", "majority"]],
+  [7, [6, 2], 5, ["majority", "majority"]],
+  [5, [4, 2], 7, ["majority", "majority"]],
+  [5, [4, 2], 4, ["4", "2"]],
+  [5, [2, 2], 7, ["2", "2"]],
+])("%i servers with quorums of %j become %i with %j", (before, [lead, commit], after, expected) => {
+  const quorums = `option phase-1-quorum ${lead}\noption phase-2-quorum ${commit}`;
+  const run = Run.fromText(`consensus 1\nprotocol multi-paxos\nservers ${before}\n${quorums}`);
+  const { text, notes } = run.resized(freshText("multi-paxos", after));
+
+  const options = Run.fromText(text)
+    .options()
+    .filter(({ key }) => key.endsWith("-quorum"));
+  expect(options.map(({ value }) => value)).toEqual(expected);
+  expect(notes).toEqual(
+    expected[0] === "majority" ? [expect.stringContaining(`phase-1-quorum ${lead}`)] : [],
+  );
 });

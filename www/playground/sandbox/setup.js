@@ -2,14 +2,15 @@
 // puts them in its header, and a figure above the sandbox.
 
 import { PROTOCOLS } from "../../content/protocols.js";
+import { edited } from "../../engine/scenario.js";
 import { css, html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
 import { menuItem, radioItem, section, submenu } from "../../ui/menu-item.js";
 import { experimentItems } from "./experiment-controls.js";
-import { freshCluster, MAX_SERVERS, settingsOf } from "./fresh-cluster.js";
+import { freshCluster, MAX_SERVERS } from "./fresh-cluster.js";
 import { icon } from "./icons.js";
 
-/** @import { Frame, Info, LinkView, OptionView } from "../../engine/types" */
+/** @import { Info } from "../../engine/types" */
 /** @import { Item } from "../../views/run/action-menus.js" */
 /** @import { Sandbox } from "./sandbox.js" */
 
@@ -143,8 +144,17 @@ function clusterItems(sandbox, info, isRoomy) {
  * @param {number} servers
  */
 function startFresh(sandbox, protocol, servers) {
-  const text = sandbox.host.fresh?.(servers) ?? freshCluster(protocol, servers);
-  sandbox.start(text, () => sandbox.autoplay());
+  sandbox.start(freshText(sandbox, protocol, servers), () => sandbox.autoplay());
+}
+
+/**
+ * @param {Sandbox} sandbox
+ * @param {string} protocol
+ * @param {number} servers
+ */
+async function freshText({ host, owner }, protocol, servers) {
+  const { text, edits } = host.fresh?.(servers) ?? freshCluster(protocol, servers);
+  return (await edited(owner.run, text, edits)).text;
 }
 
 /**
@@ -154,10 +164,9 @@ function startFresh(sandbox, protocol, servers) {
  * @param {number} servers
  */
 function resize(sandbox, protocol, servers) {
-  const text = sandbox.owner.run.all([["frame"], ["options"], ["links"]]).then((answers) => {
-    const settings = settingsOf(.../** @type {[Frame, OptionView[], LinkView[]]} */ (answers), servers);
-    const program = sandbox.host.fresh?.(servers);
-    return program ? program + settings : freshCluster(protocol, servers, settings);
-  });
+  const resizing = freshText(sandbox, protocol, servers).then((fresh) =>
+    sandbox.owner.run.do("resized", fresh),
+  );
+  const text = resizing.then(({ text }) => text);
   sandbox.start(text, () => sandbox.autoplay());
 }

@@ -17,7 +17,6 @@ import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
 import { clientFor, isMinoritysTurn, leaderMinority, reachableServer, sidesToWriteTo } from "./partitions.js";
 import { toolbarStyles } from "./toolbar-styles.js";
-import { submitCall } from "./typed-command.js";
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { RunElement } from "../../views/run/run-element.js" */
@@ -103,13 +102,14 @@ export class Toolbar extends BaseElement {
       this.typed = command.replace(NUMERIC_WRITE, (_, key, value) => key + (Number(value) + 1));
     const offered = this.typed;
 
-    /** @param {Frame} frame */
-    const decide = (frame) => {
+    /** @type {(frame: Frame) => Promise<import("../../engine/worker-host.js").Call[]>} */
+    const decide = async (frame) => {
+      if (command !== undefined) await this.owner?.player.run.do("checkCommand", command);
       const chosen = typeof server === "function" ? server(frame) : server;
       const target = chosen ?? this.leaderIn(frame) ?? reachableServer(frame);
       const client = clientFor(frame, target);
       const text = command ?? frame.nextRequests.write;
-      return client ? [submitCall(this.owner?.player.info, frame.nextRequests, client, target, text)] : [];
+      return client ? [["submit", [client, target, text]]] : [];
     };
     const isDone = await this.owner?.actOn(
       decide,

@@ -1,17 +1,14 @@
 // Prepares a shared run's scenario to be saved as a file. `verify` rejects a violation that the text doesn't expect.
 
 import { Engine } from "../../engine/engine.js";
+import { outlineOf } from "../../engine/scenario.js";
 import { shareHost } from "../../engine/shared-host.js";
 import { track } from "../../ui/pending.js";
 import { toScriptEnd } from "./story/script.js";
-import { checkSize } from "./story/size.js";
+import { editedWithinLimits } from "./story/size.js";
 
 /** @import { Frame } from "../../engine/types" */
 
-/** Matches a printed line that expects a violation. One is enough, however many invariants are violated. */
-const EXPECTATION = /^(expect violation |(expect|until) violated\()/m;
-/** Matches the end of a script. A line below its last stop would add a press to the story. */
-const SCRIPT_END = /(?<=\n)(stop\n)?$/;
 const SECOND = 1_000_000;
 
 /**
@@ -20,19 +17,20 @@ const SECOND = 1_000_000;
  * @param {string} text
  */
 export async function expectingViolation(engine, text) {
-  if (EXPECTATION.test(text)) return text;
+  // One expectation is enough, however many invariants are violated.
+  if ((await outlineOf(engine, text)).violations.length > 0) return text;
 
   await engine.open({ text });
   const [opening] = /** @type {Frame[]} */ (await engine.all([["frame"]]));
   const end = await toScriptEnd(engine);
 
   const [inScript] = end.checks.broken;
-  if (inScript) return text.replace(SCRIPT_END, `expect violation ${inScript.key}\n$&`);
+  if (inScript) return editedWithinLimits(engine, text, [{ add: [{ expectViolation: inScript.key }] }]);
 
   // A scenario may open after its script has ended.
   const [later] = opening.checks.broken;
-  const seconds = Math.ceil((opening.at - end.at) / SECOND);
-  return later ? `${text}until violated(${later.key}) within ${seconds}s\n` : text;
+  const within = Math.ceil((opening.at - end.at) / SECOND) * SECOND;
+  return later ? editedWithinLimits(engine, text, [{ add: [{ untilViolated: [later.key, within] }] }]) : text;
 }
 
 /**
@@ -42,8 +40,6 @@ export async function expectingViolation(engine, text) {
  */
 export function scenarioText(text) {
   const engine = new Engine((alone) => shareHost(alone));
-  const expecting = expectingViolation(engine, text)
-    .then(checkSize)
-    .catch(() => text);
+  const expecting = expectingViolation(engine, text).catch(() => text);
   return track(expecting.finally(() => engine.close()));
 }

@@ -6,7 +6,6 @@ import { html, nothing } from "../../ui/element.js";
 import { submenu } from "../../ui/menu-item.js";
 import { openAnswers } from "../player/story/picture-answers.js";
 import { messageText } from "../stage/message-text.js";
-import { withGoalRequests } from "./goal-requests.js";
 
 /** @import { ActionView, Inside } from "../../engine/types" */
 /** @import { MenuItem, MenuView } from "../../ui/menu.js" */
@@ -106,7 +105,7 @@ export class ActionMenus {
     if (this.showsState(target)) calls.push(["inside", [target]]);
     const [actions, inside] = /** @type {[ActionView[], Inside?]} */ (await this.owner.run.all(calls));
 
-    const items = arranged(withGoalRequests(actions, this.owner.run), own);
+    const items = arranged(withRecipientMenus(actions), own);
     return { items, state: inside?.facts.filter(({ isMain }) => isMain) };
   }
 
@@ -143,7 +142,9 @@ export class ActionMenus {
 
     this.close();
     if ("open" in item) item.open();
-    else if ("line" in item) this.owner.act(callOf(item.line));
+    // A `partition` call lets the owner put clients on its sides.
+    else if ("line" in item)
+      this.owner.act(item.isolates ? ["partition", [[[item.isolates]]]] : ["act", [item.line]]);
   }
 
   render() {
@@ -177,12 +178,21 @@ function arranged(actions, own) {
 }
 
 /**
- * Returns the call that performs a scenario line. Isolating a server becomes a `partition` call, so that the
- * owner can put clients on its sides.
- * @param {string} line
- * @returns {Call}
+ * Folds a puzzle's requests to particular servers into a submenu, which takes the place of the first.
+ * @param {ActionView[]} actions
  */
-function callOf(line) {
-  const [, server] = /^partition (n\d+)$/.exec(line) ?? [];
-  return server ? ["partition", [[[server]]]] : ["act", [line]];
+function withRecipientMenus(actions) {
+  const headings = new Set(actions.flatMap(({ recipient }) => recipient ?? []));
+  const menus = [...headings].map((heading) =>
+    submenu(
+      heading,
+      actions.filter(({ recipient }) => recipient === heading),
+    ),
+  );
+  const first = actions.find(({ recipient }) => recipient);
+
+  const kept = actions.filter((action) => action === first || !action.recipient);
+  return kept.map((action) =>
+    action === first ? { ...submenu("Send to a particular server", menus), rank: first.rank } : action,
+  );
 }

@@ -54,18 +54,15 @@ export class MistakeReporter {
     const describe = (/** @type {Remark} */ { line, text: message }) => {
       const written = lines[line - 1].trim();
       const mistake = `\`${written}\`: ${withNames(message, run.info).replace(/[^.?]$/, "$&.")}`;
-      if ("text" in source) return `Line ${source.lineNumbers?.[line - 1] ?? line}, ${mistake}`;
-
-      // A link's text is printed afresh, so its line numbers differ. It also lacks any option that was set to its
-      // default, which is how an author confirms that two options are meant to conflict.
-      return written.startsWith("option ") ? [] : mistake;
+      // A link's text is printed afresh, so its line numbers differ.
+      return "text" in source ? `Line ${source.lineNumbers?.[line - 1] ?? line}, ${mistake}` : mistake;
     };
 
     // Links and files have been stored with such errors, and nobody may be able to correct them any more.
     const isError = (/** @type {Remark} */ { kind }) => kind === "error" && source.written !== undefined;
     this.#inScenario = {
-      errors: remarks.filter(isError).flatMap(describe),
-      warnings: remarks.filter((remark) => !isError(remark)).flatMap(describe),
+      errors: remarks.filter(isError).map(describe),
+      warnings: remarks.filter((remark) => !isError(remark)).map(describe),
     };
     this.#report();
   }

@@ -15,8 +15,8 @@ import { THREADS } from "./threads.js";
 export const STAGE_KEYS = STAGES.map(({ key }) => key);
 
 /** @type {import("../../package/cli/scenarios.js").Takeover} */
-export function programScenario(file, text) {
-  const named = programOf(file, text);
+export function programScenario(file, text, outline) {
+  const named = programOf(file, outline);
   if (!named) return null;
 
   return {
@@ -29,19 +29,17 @@ export function programScenario(file, text) {
  * Returns the program that a scenario names in its `# program PATH STAGE` line, or null if the scenario uses
  * a built-in protocol.
  * @param {string} file the scenario's path
- * @param {string} text
+ * @param {import("../../engine/types").Outline} outline
  * @returns {NamedProgram | null}
  */
-function programOf(file, text) {
-  const lines = text.split(/\r\n?|\n/).map((line) => line.trim());
-  const header = lines.findIndex((line) => /^protocol\s+program\s*($|#|\/\/)/.test(line));
-  if (header < 0) return null;
+function programOf(file, { protocol, comments }) {
+  if (protocol?.[0] !== "program") return null;
 
-  const comment = new RegExp(`^#\\s*program\\s+(\\S|\\S.*\\S)\\s+(${STAGE_KEYS.join("|")})$`);
-  const [, relative, stage] = lines.map((line) => comment.exec(line)).find(Boolean) ?? [];
+  const naming = new RegExp(`^program\\s+(\\S|\\S.*\\S)\\s+(${STAGE_KEYS.join("|")})$`);
+  const [, relative, stage] = comments.map((comment) => naming.exec(comment)).find(Boolean) ?? [];
   if (!relative) {
     const message = `name the program in a line \`# program PATH STAGE\`, where STAGE is one of ${STAGE_KEYS.join(", ")}`;
-    throw new FileError(file, { line: header + 1, column: 1, message });
+    throw new FileError(file, { line: protocol[1], column: 1, message });
   }
 
   const named = path.isAbsolute(relative) ? relative : path.join(path.dirname(file), relative);

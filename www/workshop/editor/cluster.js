@@ -16,7 +16,7 @@ import { ProgramError } from "../program/mistake.js";
 import { freshProgramCluster } from "../program/stages.js";
 import { EditorSandbox } from "./editor-sandbox.js";
 import { placeholderStyles, renderPlaceholder } from "./placeholder.js";
-import { flagsOf, reviewRun, withoutExpectations } from "./review.js";
+import { flagsOf, reviewRun } from "./review.js";
 import { describeEvent, withEventShown } from "./shown-event.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
@@ -111,7 +111,7 @@ export class ProgramCluster extends RunElement {
    */
   async open(program, start, isFailure) {
     const { player, sandbox } = this;
-    const source = { program, ...(start ?? { text: freshProgramCluster(program.stage) }) };
+    const source = { program, ...(start ?? freshProgramCluster(program.stage)) };
 
     const review = await this.withNewRun(source, async (run) => {
       const [info, frame] = /** @type {[Info, Frame]} */ (await run.all([["info"], ["frame"]]));
@@ -160,8 +160,9 @@ export class ProgramCluster extends RunElement {
     const wasPlaying = player.state === "started" || position === this.interruptedAt;
 
     try {
-      const text = withoutExpectations(await this.run.do("toText"));
-      const review = await this.withNewRun({ program, text }, async (run) => {
+      // The expectations were written for another version of the program.
+      const text = await this.run.do("toText");
+      const review = await this.withNewRun({ program, text, edits: ["withoutExpectations"] }, async (run) => {
         const review = await reviewRun(run, isWhole ? undefined : moment);
 
         await this.show(run, isWhole ? review : null, async (cursor) => {

@@ -16,9 +16,6 @@ import { freshProgramCluster } from "../program/stages.js";
 /** @import { Program, ProgramLink } from "../program/types" */
 /** @import { Figure } from "../../playground/embed/figure.js" */
 
-/** Matches a scenario that runs the current program instead of a built-in protocol. */
-const FOR_PROGRAM = /^\s*protocol\s+program\s*(#.*)?$/m;
-
 const ISOLATION =
   "This code comes from a link. It runs on simulated servers, and can't reach this page, your files or the network.";
 
@@ -141,11 +138,11 @@ export class FigureProgram {
    */
   get source() {
     const { program, contents } = this;
-    return contents.run ? { program, link: contents.run } : { program, text: this.freshCluster() };
+    return contents.run ? { program, link: contents.run } : { program, ...this.freshCluster() };
   }
 
   /**
-   * Returns the scenario of a cluster in which nothing has happened yet.
+   * Returns the source of a cluster in which nothing has happened yet.
    * @param {number} [servers]
    */
   freshCluster(servers) {
@@ -155,11 +152,18 @@ export class FigureProgram {
   /**
    * Returns a scenario as a run of this program, or null if it's for a built-in protocol.
    * @param {Source} source
-   * @returns {Source | null}
+   * @returns {Promise<Source | null>}
    */
-  adopt(source) {
-    const isOurs = this.state === "running" && "text" in source && FOR_PROGRAM.test(source.text);
-    return isOurs ? { ...source, program: this.program } : null;
+  async adopt(source) {
+    if (this.state !== "running" || !("text" in source)) return null;
+
+    // The run on screen can't be asked, because its program may have hung.
+    const { program, figure } = this;
+    const asking = figure.connection.request((host) =>
+      host.call(0, [["withProgram", [program, ["outline", [source.text]]]]]),
+    );
+    const [{ protocol }] = /** @type {import("../../engine/types").Outline[]} */ (await asking);
+    return protocol?.[0] === "program" ? { ...source, program } : null;
   }
 
   /**

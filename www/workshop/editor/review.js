@@ -89,14 +89,6 @@ async function frameAfter(run, call) {
 }
 
 /**
- * Removes a scenario's expectations, which were written for another version of the program.
- * @param {string} text
- */
-export function withoutExpectations(text) {
-  return text.replace(/^expect .*\n?/gm, "");
-}
-
-/**
  * Returns the moments to mark on a run's timeline.
  * @param {Review} review
  * @returns {import("../../views/timeline/track-model.js").Flag[]}

@@ -1,13 +1,15 @@
 // Detects a program that does next to nothing. Such a program keeps every safety invariant, so it would pass the
 // stages that don't check progress.
 
-import { playToViolation } from "./failure.js";
 import { STAGES } from "./stages.js";
 
+/** @import { Frame } from "../../engine/types" */
 /** @import { Mistake, ProgramEngine, Stage, StageKey } from "./types" */
 
 /** The longest time that any stage allows for progress. */
 const PATIENCE_SECONDS = 25;
+/** How far the run advances between two looks at it, in microseconds. */
+const STRIDE = 100_000;
 
 const NEVER_ANSWERS =
   `The program didn't answer a single write in ${PATIENCE_SECONDS} s without faults, so passing this stage ` +
@@ -38,36 +40,30 @@ export function checkActivity({ Run }, stage, servers) {
   if (keys.includes("progress")) return null;
 
   const size = servers || sizes[0];
-  const timesOut = (/** @type {string[]} */ writtenKeys, /** @type {string} */ goal) => {
-    const run = Run.fromText(scenarioOf(size, writtenKeys, goal));
+  const cluster = { protocol: "program", servers: size, clients: 1, seed: 1, retries: 255, hasLiar: false };
+  /** @type {(writtenKeys: string[], isDone: (frame: Frame) => boolean) => boolean} */
+  const timesOut = (writtenKeys, isDone) => {
+    const add = writtenKeys.map((key) => ({ act: `submit c1 set ${key}=a` }));
+    const run = Run.fromText(Run.edited("", [{ cluster }, { add }]).text);
     try {
-      return !playToViolation(run, keys) && run.frame().failures.length > 0;
+      for (let at = 0; at <= PATIENCE_SECONDS * 1_000_000; at += STRIDE) {
+        run.run(at);
+        const frame = run.frame();
+        if (isDone(frame) || frame.checks.broken.some(({ key }) => keys.includes(key))) return false;
+      }
+      return true;
     } finally {
       run.free();
     }
   };
-  if (timesOut(["x"], "c1.last == ok")) return { line: 0, column: 0, message: NEVER_ANSWERS };
+
+  if (timesOut(["x"], ({ clients }) => clients[0].ops[0]?.outcome === "ok"))
+    return { line: 0, column: 0, message: NEVER_ANSWERS };
   if (!hasLiar) return null;
 
   // The last write isn't required, because a server may only learn of a commit from the next command.
-  const names = Array.from({ length: size }, (_, n) => `n${n + 1}`);
-  const applied = names.flatMap((name) => REQUIRED_KEYS.map((key) => `${name}.kv[${key}] == a`));
-  const isIdle = timesOut([...REQUIRED_KEYS, "w"], applied.join(" and "));
+  const isIdle = timesOut([...REQUIRED_KEYS, "w"], ({ nodes }) =>
+    nodes.every(({ store }) => REQUIRED_KEYS.every((key) => store[key] === "a")),
+  );
   return isIdle ? { line: 0, column: 0, message: DOESNT_REPLICATE } : null;
-}
-
-/**
- * @param {number} servers
- * @param {string[]} writtenKeys
- * @param {string} goal the condition to wait for
- */
-function scenarioOf(servers, writtenKeys, goal) {
-  return [
-    "consensus 1",
-    "protocol program",
-    `servers ${servers}`,
-    "client-retries 255",
-    ...writtenKeys.map((key) => `submit c1 set ${key}=a`),
-    `until ${goal} within ${PATIENCE_SECONDS}s\n`,
-  ].join("\n");
 }

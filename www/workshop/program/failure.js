@@ -1,6 +1,8 @@
 // Replays a failing scenario with the program that the engine holds, either to check whether it still fails
 // after an edit or to find the moment at which its link should open, and the warnings on the way.
 
+import { PAST_THE_END } from "../../engine/bookmark.js";
+
 /** @import { Violation } from "../../engine/answers" */
 /** @import { Failure, Mistake, ProgramEngine, ProgramRun, StageKey, StepNotes } from "./types" */
 
@@ -11,10 +13,6 @@ const STRIDE = 500_000;
 const MAX_REVIEWED_EVENTS = 100;
 const MAX_WARNINGS = 5;
 
-/** Matches a script line that the simulator may refuse. */
-const ACTION =
-  /^(submit|crash|restart|pause|resume|cut|mend|restore|partition|heal|fire|hold|release|deliver(?! all)|drop|duplicate|delay)\b/;
-
 /**
  * Replays an earlier failure's scenario. Returns null if it no longer parses or violates an invariant.
  * @param {ProgramEngine} engine
@@ -24,26 +22,20 @@ const ACTION =
  * @returns {Failure | null}
  */
 export function replayFailure({ Program, Run }, stage, earlier, notesOf) {
-  const lines = earlier
-    .trim()
-    .split("\n")
-    .map((line) => line.trim());
-  const script = lines.filter((line) => !/^expect\b/.test(line));
+  const { servers, steps } = Run.outline(earlier);
+  if (servers === 0) return null; // it no longer parses
 
-  const invariants = Program.stages().find(({ key }) => key === stage)?.invariants ?? [];
-  // Expect every invariant to be violated, and see which of those expectations come true.
-  const expectations = invariants.map(({ key }) => `expect violation ${key}`);
-  const { remarks } = Program.verify([...script, ...expectations].join("\n"));
-  if (remarks.some(({ kind }) => kind === "error")) return null;
-
-  const failed = new Set(remarks.filter(({ kind }) => kind === "failure").map(({ line }) => line - 1));
-  const violated = invariants.filter((_, n) => !failed.has(script.length + n)).map(({ key }) => key);
-  if (violated.length === 0) return null;
-
-  const tolerant = script.map((line, n) => (failed.has(n) && ACTION.test(line) ? `try ${line}` : line));
-  const run = Run.fromText(tolerant.join("\n"));
+  const { text } = Run.edited(earlier, ["withoutExpectations", "allowingRefusals"]);
+  const run = Run.fromText(text);
   try {
-    const violation = playToViolation(run, violated);
+    // Only what goes wrong before the script ends counts.
+    run.seekLine(PAST_THE_END);
+    const invariants = Program.stages().find(({ key }) => key === stage)?.invariants ?? [];
+    const violated = run.frame().checks.broken.map(({ key }) => key);
+    const violation = playToViolation(
+      run,
+      invariants.map(({ key }) => key).filter((key) => violated.includes(key)),
+    );
     if (!violation) return null;
 
     return {
@@ -51,8 +43,8 @@ export function replayFailure({ Program, Run }, stage, earlier, notesOf) {
       name: violation.name,
       words: violation.text.replace(/\.$/, ""),
       line: notesOf(run).find(({ error }) => error)?.error?.line ?? 0,
-      text: [...tolerant, `expect violation ${violation.key}`, ""].join("\n"),
-      steps: script.filter((line) => ACTION.test(line.replace(/^try /, "")) || /^run\b/.test(line)).length,
+      text: Run.edited(text, [{ add: [{ expectViolation: violation.key }] }]).text,
+      steps,
     };
   } finally {
     run.free();

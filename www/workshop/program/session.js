@@ -76,9 +76,9 @@ export class ProgramSession extends RunTable {
     if (method === "withProgram") {
       const [program, opening] = /** @type {[Program, Call]} */ (args);
       await this.use(program);
-      await super.loadAndDo(number, opening);
+      const result = await super.loadAndDo(number, opening);
       this.programs.set(number, /** @type {LoadedProgram} */ (this.current));
-      return null;
+      return result;
     }
 
     if (method === "free") {

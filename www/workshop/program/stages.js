@@ -72,7 +72,7 @@ export const STAGES = [
 export const WORKSHOP_STAGES = ["elect", "replicate", "crashes", "partitions", "retries"];
 
 /**
- * Returns the scenario of a cluster in which nothing has happened yet. Its clients, if the stage has any,
+ * Returns the source of a cluster in which nothing has happened yet. Its clients, if the stage has any,
  * keep retrying so that a stall becomes visible. If the stage has a liar, it is n1, unless that is the only server.
  * @param {StageKey} stage
  * @param {number} [servers] defaults to the stage's smallest cluster
@@ -84,7 +84,6 @@ export function freshProgramCluster(stage, servers) {
     hasLiar,
   } = /** @type {Stage} */ (STAGES.find(({ key }) => key === stage));
   const size = servers ?? sizes[0];
-  const twin = hasLiar && size > 1 ? `twin n${size + 1} of n1\n` : "";
-  const settings = `servers ${size}\n${twin}clients ${hasClients ? 2 : 0}\nseed 1\nclient-retries 255`;
-  return `consensus 1\nprotocol program\n${settings}\n`;
+  const cluster = { protocol: "program", servers: size, clients: hasClients ? 2 : 0, seed: 1, retries: 255 };
+  return { text: "", edits: [{ cluster: { ...cluster, hasLiar: Boolean(hasLiar) && size > 1 } }] };
 }

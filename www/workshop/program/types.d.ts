@@ -175,7 +175,7 @@ export interface ProgramEngine {
     /** The number of events since the program was loaded, and how many of those weren't found in the cache. */
     statistics(): { events: number; interpreted: number };
   };
-  Run: {
+  Run: Pick<import("../../engine/types").RunConstructor, "outline" | "edited"> & {
     fromText(text: string): ProgramRun;
     fromLink(fragment: string): ProgramRun;
   };

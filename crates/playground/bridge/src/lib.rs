@@ -31,3 +31,8 @@ pub fn to_js<T: Serialize>(value: &T) -> Fallible<JsValue> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     value.serialize(&serializer).map_err(|error| js_error(error.to_string()))
 }
+
+/// Converts a plain JavaScript object to a value.
+pub fn from_js<T: serde::de::DeserializeOwned>(value: JsValue) -> Fallible<T> {
+    serde_wasm_bindgen::from_value(value).map_err(|error| js_error(error.to_string()))
+}

@@ -21,6 +21,24 @@ pub struct ActionView {
     pub why: String,
     /// Where the item goes in a menu, lowest first, or `None` if it's rarely needed.
     pub rank: Option<u8>,
+    /// For a request that a puzzle lets the user send to any server, that server's heading, such as `To n2 (down)`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub recipient: Option<String>,
+    /// The server that the action cuts off from the others, if it does that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub isolates: Option<String>,
+}
+
+/// A fresh cluster with the settings of a run.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Resized {
+    /// The scenario.
+    pub text: String,
+    /// A sentence for each kind of setting that didn't fit.
+    pub notes: Vec<String>,
 }
 
 /// A run in shareable form: two links and the scenario text.

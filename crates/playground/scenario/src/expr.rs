@@ -294,6 +294,20 @@ impl Expr {
         wanted
     }
 
+    /// Returns the keys and values of the writes that the condition looks for in a log, such as `set x=1`.
+    pub fn wanted_entries(&self) -> Vec<(String, String)> {
+        let mut wanted = Vec::new();
+        self.each(&mut |part| {
+            if let Expr::Compare { left, by: Comparison::Equal, right } = part
+                && let (Expr::Entry { .. }, Expr::Literal(Literal::Text(text))) = (&**left, &**right)
+                && let Some((key, value)) = text.strip_prefix("set ").and_then(|pair| pair.split_once('='))
+            {
+                wanted.push((key.to_owned(), value.to_owned()));
+            }
+        });
+        wanted
+    }
+
     /// Returns true if the condition names a protocol, so that it can only be checked in a comparison.
     pub fn names_a_protocol(&self) -> bool {
         match self {

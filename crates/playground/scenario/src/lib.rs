@@ -61,9 +61,10 @@ pub use scenario::{
     Answer, Endings, Invitation, Line, LookAt, Moment, Opening, OptionValue, Panel, Scenario,
 };
 pub use text::{
-    Mangling, Offer, ProtocolSpecs, Reading, ScriptSize, Source, TextError, TextPlace, did_you_mean,
+    Mangling, Offer, ProtocolSpecs, Reading, ScriptSize, Skimmed, Source, TextError, TextPlace, did_you_mean,
     is_in_word, is_refused, mangling, offers, parse, parse_action, parse_caption, parse_condition,
-    parse_endpoint, parse_source, parse_without_comments, print, print_action, print_condition,
-    print_operation, print_unpinned, read, with_line_feeds,
+    parse_endpoint, parse_look, parse_operation, parse_printed, parse_source, parse_without_comments, print,
+    print_action, print_condition, print_look, print_operation, print_unpinned, read, skim, with_header,
+    with_line_feeds,
 };
 pub use value::{NO_MEMBER, Value};

@@ -120,10 +120,23 @@ impl Line {
         matches!(self, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. } | Line::Invite { .. })
     }
 
+    /// Returns the action that a line performs, by itself or when its button is pressed.
+    pub fn action(&self) -> Option<&Action> {
+        match self {
+            Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. } => Some(action),
+            _ => None,
+        }
+    }
+
+    /// Returns true for an `expect` line.
+    pub fn is_expectation(&self) -> bool {
+        matches!(self, Line::Expect(_) | Line::ExpectViolation(_))
+    }
+
     /// Returns true for a line that acts or lets time pass.
     pub fn advances_run(&self) -> bool {
-        let acts = matches!(self, Line::Act { .. } | Line::Invite { what: Invitation::Act(_), .. });
-        acts || matches!(self, Line::Run(_) | Line::At(_) | Line::Until { .. } | Line::DeliverAll)
+        self.action().is_some()
+            || matches!(self, Line::Run(_) | Line::At(_) | Line::Until { .. } | Line::DeliverAll)
     }
 
     /// Returns true for a question or expectation that names a protocol, and so needs a comparison to check.

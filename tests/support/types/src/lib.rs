@@ -49,6 +49,13 @@ fn the_typescript_declarations_are_up_to_date() {
     visit!(playground::SheetView, playground::AppliedRule);
     visit!(Frame, Info, Inside, RuleView, OptionView, Declined, LinkView, ActionView, BranchView);
     visit!(MomentView, NamedBranchView, Explanation, WhyView, LastMessageView, Shared, PastActionView);
+    visit!(
+        playground::Edit,
+        playground::Edited,
+        playground::Outline,
+        playground::Completed,
+        playground::Resized
+    );
     visit!(playground::FeedView, playground::CausesView);
     visit!(SearchView, Comparison, Checked, OfferView, ObservedView, HistoryView, HistoryPicture);
     let texts: String = types.texts.into_values().collect();

@@ -1,9 +1,10 @@
 // The side-by-side mode, which compares several protocols under the same failure, or two branches of one run.
 // The player treats all sides as a single run that temporarily replaces the user's own.
 
+import { edited } from "../../../engine/scenario.js";
 import "../../compare/lanes.js";
 import "../../compare/tables.js";
-import { COMPARISONS, defaultComparison, extendToWatchedTime } from "../../../content/comparisons.js";
+import { COMPARISONS, defaultComparison, toWatchedTime } from "../../../content/comparisons.js";
 import { endOfEssentials, lesson, START_TITLE } from "../../../content/scenarios.js";
 import { decidesOneValue } from "../../../engine/terms.js";
 import { html } from "../../../ui/element.js";
@@ -75,7 +76,7 @@ export class ComparisonMode {
     const text = await run.do("toText");
     const isPlain = run.frame?.scriptDone && story.length === 0 && !hasRival;
     const hasLeader = protocol !== undefined && !decidesOneValue({ protocol });
-    const watched = isPlain ? extendToWatchedTime(text, run.at, hasLeader) : text;
+    const watched = isPlain ? (await edited(run, text, [toWatchedTime(run.at, hasLeader)])).text : text;
     const source = { text: watched, beside: defaultComparison(protocol?.key ?? "") };
     await this.show(to, source, { own: { title: title || "Your current run", source } }, modes.usersRun);
   }

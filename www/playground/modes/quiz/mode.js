@@ -11,7 +11,6 @@ import { ALONE } from "../../../views/player/story/content.js";
 import { freshCluster } from "../../sandbox/fresh-cluster.js";
 import { hideAnswer } from "../../search/hide-answer.js";
 import { shuffled } from "../../search/shuffle.js";
-import { withoutStory } from "../../share/story/script.js";
 
 /** @import { Frame, Harm, RuleView, SheetView } from "../../../engine/types" */
 /** @import { Navigation } from "../../app/router.js" */
@@ -35,9 +34,10 @@ const AFTER_ANY_STORY = 3_600_000_000;
 /**
  * Returns a story's run without anything that would reveal its rule. It waits where the story failed.
  * @param {string} text
+ * @returns {import("../../../engine/remote-run.js").Source}
  */
 export function disguised(text) {
-  return `${withoutStory(text).replace(/^title .*$/m, 'title "Spot the rule"')}stop\n`;
+  return { text, edits: ["withoutStory", { title: "Spot the rule" }, { add: ["stop"] }] };
 }
 
 /**
@@ -88,7 +88,7 @@ export class RuleQuiz {
    */
   async enter(to, protocol = this.page.run.info?.protocol.key ?? FIRST) {
     const { question = await this.chooseQuestion(to, protocol), picked = null } = to.memory;
-    const run = await to.load({ text: disguised(recordedStory(question.protocol, question.off.key)) });
+    const run = await to.load(disguised(recordedStory(question.protocol, question.off.key)));
     const [, end] = await run.all([["run", [AFTER_ANY_STORY]], ["frame"], ["seek", [0]]]);
     const { position, harm } = /** @type {Frame} */ (end);
     run.hideAnswer = hideAnswer;
@@ -108,7 +108,7 @@ export class RuleQuiz {
    * @param {string} protocol
    */
   async chooseQuestion(to, protocol) {
-    const cluster = await to.load({ text: freshCluster(protocol) });
+    const cluster = await to.load(freshCluster(protocol));
     const rules = quizRules(await cluster.do("rules"), await cluster.do("sheet"));
     const fresh = rules.filter(({ key }) => !this.asked.has(key));
     if (fresh.length === 0) this.asked.clear();

@@ -157,9 +157,11 @@ export class RulesMode {
     const { keys, protocol } = this;
     const { run, navigate } = this.page;
     return navigate(async (to) => {
-      const options = (await run.do("toText")).match(/^option .*\n/gm) ?? [];
-      const lines = [...options, ...keys.map((key) => `without ${key}\n`)];
-      await this.sheetPage.openSandbox(to, freshCluster(protocol) + lines.join(""), keys[0]);
+      const changed = (await run.do("options")).filter((option) => option.value !== option.default);
+      /** @type {import("../../../engine/types").Edit[]} */
+      const edits = changed.map(({ key, value }) => ({ option: [key, value] }));
+      for (const key of keys) edits.push({ rule: [key, false] });
+      await this.sheetPage.openSandbox(to, freshCluster(protocol, undefined, edits), keys[0]);
     });
   }
 

@@ -10,13 +10,14 @@ import { freshCluster } from "../../sandbox/fresh-cluster.js";
 /** @import { RulesMode } from "./mode.js" */
 
 /**
- * Returns the scenario of a fresh cluster with a rule switched, and with the option that the rule needs.
+ * Returns the source of a fresh cluster with a rule switched, and with the option that the rule needs.
  * @param {string} protocol
  * @param {RuleView} rule as a run with the default options has it
  */
 export function clusterWithRuleSwitched(protocol, { key, kind, inactiveWithout: setting }) {
-  const option = setting ? `option ${setting.option} ${setting.value}\n` : "";
-  return `${freshCluster(protocol)}${option}${kind === "extra" ? "with" : "without"} ${key}\n`;
+  /** @type {import("../../../engine/types").Edit[]} */
+  const option = setting ? [{ option: [setting.option, setting.value] }] : [];
+  return freshCluster(protocol, undefined, [...option, { rule: [key, kind === "extra"] }]);
 }
 
 export class SheetPage {
@@ -70,11 +71,11 @@ export class SheetPage {
 
   /**
    * @param {import("../../app/router.js").Navigation} to
-   * @param {string} text
+   * @param {import("../../../engine/remote-run.js").Source} source
    * @param {string} rule the line to show in the Rules tab
    */
-  async openSandbox(to, text, rule) {
-    await to.open({ text }, { plays: true, memory: { tab: "rules" } });
+  async openSandbox(to, source, rule) {
+    await to.open(source, { plays: true, memory: { tab: "rules" } });
     await this.mode.page.sandbox.reveal("rules", { rule });
   }
 

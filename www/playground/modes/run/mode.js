@@ -3,6 +3,7 @@
 
 import { courseProgress } from "../../../content/progress.js";
 import { lessonAfter, puzzleKeys, START_TITLE } from "../../../content/scenarios.js";
+import { outlineOf } from "../../../engine/scenario.js";
 import { changedRules } from "../../../views/player/captions.js";
 import { move, toStep } from "../../../views/player/controls.js";
 import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js";
@@ -16,6 +17,8 @@ import { challengeFriend, copySolution } from "./copy-links.js";
 const TRIES_BEFORE_CHALLENGE = 3;
 /** The number of failed attempts after which a puzzle shows its hint. */
 const FAILURES_BEFORE_HINT = 2;
+/** How the comment with a puzzle's hint starts. */
+const HINT = "hint: ";
 
 export class RunMode {
   /** @param {Page} page */
@@ -113,11 +116,12 @@ export class RunMode {
   }
 
   /** Shows the puzzle's hint, which its author writes in a comment below the goal. */
-  showHint() {
+  async showHint() {
     const { presenter, run, redraw } = this.page;
     if (presenter.restarts < FAILURES_BEFORE_HINT || !("text" in run.source)) return;
-    const [, hint = ""] = /^# hint: (.*)$/m.exec(run.source.text) ?? [];
-    presenter.hint = hint && `Hint: ${hint}`;
+    const { comments } = await outlineOf(run, run.source.text);
+    const hint = comments.find((comment) => comment.startsWith(HINT));
+    presenter.hint = hint ? `Hint: ${hint.slice(HINT.length)}` : "";
     redraw();
   }
 
@@ -197,7 +201,7 @@ export class RunMode {
     else if (kind === "return") await (router.returnTo ? this.page.returnToRun() : this.returnToStory());
     else await presenter.performOffer(kind);
 
-    if (kind === "return") this.showHint();
+    if (kind === "return") this.page.reportErrors(this.showHint());
   }
 
   /**

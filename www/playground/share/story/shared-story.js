@@ -10,8 +10,8 @@ import { pictureFile } from "../../../views/pictures/markup.js";
 import { storyMoments } from "../../../views/pictures/story-moments.js";
 import { stripOf } from "../../../views/pictures/strip.js";
 import { FORMS, transcript } from "../transcript/transcript.js";
-import { keepingRun, toScriptEnd, withNamesLine } from "./script.js";
-import { checkSize } from "./size.js";
+import { keepingRun, toScriptEnd } from "./script.js";
+import { editedWithinLimits } from "./size.js";
 
 /** @import { Appearance } from "../../../views/pictures/story.js" */
 /** @import { Draft } from "./draft.js" */
@@ -91,7 +91,7 @@ export class SharedStory {
       const { source, engine, scratch } = this;
       if ("draft" in source) this.draft ??= await source.draft(scratch);
       const story = "text" in source ? source.text : ((await this.draft?.text(scratch)) ?? "");
-      const text = checkSize(withNamesLine(story, this.names));
+      const text = await editedWithinLimits(engine, story, [{ names: this.names }]);
       await engine.open({ text });
       return use(text);
     });

@@ -1,22 +1,12 @@
 // Keeps what Share adds to a run within the limits of a scenario. The engine would refuse the result too, but with
 // a line and a column in a scenario that the author has never seen.
 
-const MAX_BYTES = 256 * 1024;
-/** The maximum number of lines after the header. */
-const MAX_LINES = 20_000;
+import { edited } from "../../../engine/scenario.js";
+
 /** The maximum length of a title or a caption, in characters. */
 const MAX_CHARACTERS = 500;
 
 export class TooLarge extends Error {}
-
-/**
- * True if a printed scenario is small enough to be opened as text.
- * @param {string} text
- */
-export function fits(text) {
-  const script = text.split("\n\n").slice(1).join("\n");
-  return new Blob([text]).size <= MAX_BYTES && (script.match(/^./gm)?.length ?? 0) <= MAX_LINES;
-}
 
 /**
  * Returns why a scenario can't hold a title or a caption, or an empty string if it can.
@@ -33,11 +23,14 @@ export function lengthProblem(kind, text) {
 }
 
 /**
- * Returns a printed scenario, or throws if it's too large.
+ * Returns an edited scenario, or throws if it's too large.
+ * @param {import("../../../engine/scenario.js").AnyEngine} engine
  * @param {string} text
+ * @param {import("../../../engine/types").Edit[]} edits
  * @param {string} [added] what Share adds to the run
  */
-export function checkSize(text, added = "captions") {
-  if (!fits(text)) throw new TooLarge(`with ${added}, this run would exceed the maximum size of a scenario`);
-  return text;
+export async function editedWithinLimits(engine, text, edits, added = "captions") {
+  const result = await edited(engine, text, edits);
+  if (!result.fits) throw new TooLarge(`with ${added}, this run would exceed the maximum size of a scenario`);
+  return result.text;
 }

@@ -1,6 +1,5 @@
 // Collects a run's events and messages up to the current position.
 
-import { isManualText } from "../../../engine/manual-mode.js";
 import { CLIENT_KINDS, MESSAGE, WIDTHS } from "../../../engine/window-format.js";
 import { counted, formatTime } from "../../../ui/format.js";
 import { stalledIn } from "../../../views/diagram/labels.js";
@@ -16,7 +15,7 @@ import { latenessNote } from "./late.js";
  */
 /**
  * An event. `line` is its trace line, and `text` describes it if it's worth mentioning.
- * @typedef {RunEvent & { line: string, text: string, grade: Moment["grade"] }} Event
+ * @typedef {RunEvent & { line: string, text: string, grade: Moment["grade"], actionKind?: string }} Event
  */
 /**
  * A message. `endedIn` is the event in which it arrived or was lost, or null while it's in flight. `term` is
@@ -75,7 +74,7 @@ const COLUMNS = /^ *(\S+ +){3}/;
 export async function record(ask, maxEvents) {
   const answers = await ask([["info"], ["frame"], ["toText"], ["links"]]);
   const [info, frame, text, links] = /** @type {[Info, Frame, string, LinkView[]]} */ (answers);
-  const byHand = info.byHand || isManualText(text);
+  const byHand = info.byHand || info.holdsTimers;
   const first = Math.max(0, frame.position - maxEvents);
   // Every request for lines replays the run from a checkpoint, so they are all requested at once.
   const [captions, lines] = /** @type {[Moment[], string[]]} */ (
@@ -100,7 +99,12 @@ export async function record(ask, maxEvents) {
     );
 
     const described = new Map(moments.map((moment) => [moment.position, moment]));
-    events.push(...happened.map((event, n) => eventOf(event, lines[from - first + n], described)));
+    const kinds = new Map(window.actions.map(({ position, info }) => [position, info.kind]));
+    for (const [n, event] of happened.entries())
+      events.push({
+        ...eventOf(event, lines[from - first + n], described),
+        actionKind: kinds.get(event.position),
+      });
     for (const message of messagesOf(window, info, frame.position)) messages.set(message.id, message);
   }
 

@@ -16,7 +16,7 @@ import { codeView, mark, markHere, replace } from "./code-view.js";
 import * as drafts from "./drafts.js";
 import { rangeOf } from "./positions.js";
 import { readScenario } from "./read-file.js";
-import { renderSetAside, titleIn } from "./set-aside.js";
+import { renderSetAside } from "./set-aside.js";
 
 /** @import { Remark } from "../../../engine/types" */
 /** @import { EditorView } from "@codemirror/view" */
@@ -214,9 +214,11 @@ class TextEditor extends BaseElement {
     this.statusMessage = "";
     /**
      * The author's scenarios that aren't in the editor.
-     * @type {drafts.Draft[]}
+     * @type {import("./set-aside.js").Draft[]}
      */
     this.setAside = [];
+    /** @type {Map<string, string>} the titles of the drafts that have been listed, by their text */
+    this.titles = new Map();
   }
 
   connectedCallback() {
@@ -327,9 +329,24 @@ class TextEditor extends BaseElement {
     this.view?.focus();
   }
 
-  listSetAside() {
-    const shown = [this.text, this.ownPartOf(this.text)];
-    this.setAside = drafts.savedDrafts().filter(({ text }) => !shown.includes(text));
+  async listSetAside() {
+    const others = () => {
+      const shown = [this.text, this.ownPartOf(this.text)];
+      return drafts.savedDrafts().filter(({ text }) => !shown.includes(text));
+    };
+
+    for (const { text } of others())
+      if (!this.titles.has(text)) this.titles.set(text, await this.titleOf(text));
+    this.setAside = others().map((draft) => ({ ...draft, title: this.titles.get(draft.text) ?? "" }));
+  }
+
+  /**
+   * A draft can be listed and saved without its title, so this doesn't fail if the engine does.
+   * @param {string} text
+   */
+  async titleOf(text) {
+    const outline = await this.author.do("outline", text).catch(() => null);
+    return outline?.title ?? "";
   }
 
   /**
@@ -431,8 +448,8 @@ class TextEditor extends BaseElement {
 
   /** @param {string} text */
   async verify(text) {
-    const { remarks, stuck } = await this.author.do("verify", text);
-    const meetsExpectations = remarks.every(({ kind }) => kind === "hint") && /^\s*expect /m.test(text);
+    const { remarks, stuck, hasExpectations } = await this.author.do("verify", text);
+    const meetsExpectations = remarks.every(({ kind }) => kind === "hint") && hasExpectations;
     const statusMessage = meetsExpectations ? "All expectations are met." : "";
     if (text === this.text) this.show(remarks, stuck ?? statusMessage);
   }
@@ -467,9 +484,9 @@ class TextEditor extends BaseElement {
   }
 
   /** Saves the text in the editor as it is, even if it has errors. */
-  save() {
+  async save() {
     const { text } = this;
-    this.bubble("savetext", { text, title: titleIn(text) });
+    this.bubble("savetext", { text, title: await this.titleOf(text) });
   }
 
   /** @param {KeyboardEvent} event */

@@ -3,18 +3,12 @@
 import { html } from "../../../ui/element.js";
 import { counted } from "../../../ui/format.js";
 
-/** @import { Draft } from "./drafts.js" */
+/** @typedef {import("./drafts.js").Draft & { title: string }} Draft */
 
 const DATE = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
 
-/**
- * Returns a scenario's title, or an empty string. The text may have errors, so the engine can't be asked.
- * @param {string} text
- */
-export const titleIn = (text) => /^[ \t]*title[ \t]+"((?:[^"\\\n]|\\.)*)"/m.exec(text)?.[1] ?? "";
-
-/** @param {string} text */
-const nameOf = (text) => (titleIn(text) ? `“${titleIn(text)}”` : "Untitled");
+/** @param {string} title */
+const nameOf = (title) => (title ? `“${title}”` : "Untitled");
 
 /**
  * The list is folded, because drafts last until they are discarded.
@@ -27,9 +21,9 @@ export function renderSetAside(drafts, { bringBack, discard }) {
   const discardOnce = (text) => (event) => event.detail < 2 && discard(text);
 
   /** @param {Draft} draft */
-  const item = ({ text, savedAt }) => html`
+  const item = ({ text, title, savedAt }) => html`
     <li>
-      ${nameOf(text)} (${counted(text.trimEnd().split("\n").length, "line")}, ${DATE.format(savedAt)})
+      ${nameOf(title)} (${counted(text.trimEnd().split("\n").length, "line")}, ${DATE.format(savedAt)})
       <span>
         <button @click=${() => bringBack(text)}>Bring it back</button>
         <button @click=${discardOnce(text)}>Discard it</button>
@@ -39,7 +33,7 @@ export function renderSetAside(drafts, { bringBack, discard }) {
   const others = drafts.length > 1 ? ` and ${drafts.length - 1} more` : "";
   return html`
     <details class="behind aside">
-      <summary>Set aside: ${nameOf(drafts[0].text)}${others}</summary>
+      <summary>Set aside: ${nameOf(drafts[0].title)}${others}</summary>
       <ul aria-label="Set aside">${drafts.map(item)}</ul>
     </details>`;
 }

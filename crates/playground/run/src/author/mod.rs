@@ -3,12 +3,17 @@
 //! They report errors with their locations, suggest completions, verify a scenario's expectations, and rewrite a
 //! recorded run as the script that a person would have written.
 
+mod edit;
 mod hints;
+mod new_line;
 mod opening;
+mod outline;
 mod refusals;
 mod verify;
 mod written;
 
+pub use edit::{Edit, Edited};
+pub use outline::{Completed, Outline};
 pub use verify::{RightAnswer, Verified};
 
 use crate::open::Protocols;

@@ -79,7 +79,7 @@ impl Protocols {
     }
 
     /// Plays a script with its restored ending, and returns the lines that fail.
-    fn script_failures(&self, whole: &Scenario) -> Vec<Mistake> {
+    pub(super) fn script_failures(&self, whole: &Scenario) -> Vec<Mistake> {
         let Some(mut run) = self.story_run(whole) else { return Vec::new() };
 
         let mut failed = Vec::new();

@@ -2,7 +2,7 @@
 
 use crate::play::refused::RefusedOperation;
 use protocol::ProtocolSpec;
-use scenario::{ClientField, Expr, Invitation, Line, Piece, Scenario, parse_caption};
+use scenario::{ClientField, Expr, Line, Piece, Scenario, parse_caption};
 use sim::Action;
 
 /// Returns a hint for each refused operation whose result the scenario never looks at, with the index of the first
@@ -42,10 +42,7 @@ pub(super) fn hints(
 }
 
 fn submits(line: &Line, RefusedOperation { command, .. }: &RefusedOperation) -> bool {
-    let (Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. }) = line else {
-        return false;
-    };
-    matches!(action, Action::Submit { client, op, .. } if *client == command.client() && op == command.op())
+    matches!(line.action(), Some(Action::Submit { client, op, .. }) if *client == command.client() && op == command.op())
 }
 
 /// Returns the clients' replies and the store's keys that a line reads.

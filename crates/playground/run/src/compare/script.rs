@@ -169,7 +169,7 @@ impl Writer {
     /// Returns what the first of these lines aims at. A protocol without a standing leader has none to hit or to miss.
     fn aim(&self, lines: &[Line]) -> Option<Aim> {
         let cluster = self.play.cluster();
-        let action = action_of(lines.first()?).filter(|_| cluster.spec().has_leader)?;
+        let action = lines.first()?.action().filter(|_| cluster.spec().has_leader)?;
         let servers = roles::singled_out(action, cluster);
 
         let changes = &self.play.tally.leader_changes;
@@ -233,13 +233,6 @@ impl Writer {
     }
 }
 
-fn action_of(line: &Line) -> Option<&Action> {
-    match line {
-        Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. } => Some(action),
-        _ => None,
-    }
-}
-
 /// Returns the story's conditions for one protocol. The run has to monitor them from the start.
 fn conditions(scenario: &Scenario, vocabulary: Vocabulary) -> Vec<Expr> {
     if !story::is_shown(scenario) {
@@ -258,7 +251,7 @@ fn conditions(scenario: &Scenario, vocabulary: Vocabulary) -> Vec<Expr> {
 fn print_line(line: &Line, spec: &ProtocolSpec) -> String {
     match line {
         Line::Until { condition, .. } => format!("until {}", scenario::print_condition(condition, spec)),
-        _ => action_of(line).map_or_default(|action| scenario::print_action(action, spec)),
+        _ => line.action().map_or_default(|action| scenario::print_action(action, spec)),
     }
 }
 
@@ -347,7 +340,7 @@ impl Experiment {
             }
             waited &= matches!(line, Line::Stop | Line::Ask { .. } | Line::Look(_) | Line::Expect(_));
 
-            match (line, action_of(&scenario.lines[i])) {
+            match (line, scenario.lines[i].action()) {
                 (_, Some(action)) => perform(&mut writers, cue, action),
                 (Line::Until { .. }, _) => wait(&mut writers, line),
                 (Line::At(moment), _) => go_to(&mut writers, *moment, *before),

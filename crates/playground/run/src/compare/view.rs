@@ -60,6 +60,8 @@ pub struct SideView {
 pub struct FaultView {
     /// The time of the fault, in microseconds.
     pub at: u64,
+    /// The action for display. It names roles, because the affected server differs between protocols.
+    pub words: String,
     /// The action as its author wrote it.
     pub text: String,
     /// What kind of action it is.
@@ -152,7 +154,12 @@ pub(super) fn comparison(
             if !done.refused.is_empty() {
                 lacks.push(format!("{} ({})", done.text, done.refused));
             } else if index == 0 && done.info.kind != "submit" {
-                faults.push(FaultView { at: done.at, text: done.text, info: done.info });
+                faults.push(FaultView {
+                    at: done.at,
+                    words: in_words(&done.text),
+                    text: done.text,
+                    info: done.info,
+                });
             }
         }
 
@@ -273,4 +280,30 @@ fn words(specs: &[&'static ProtocolSpec]) -> Vec<WordView> {
         row("acknowledges a command", &|spec| kinds(spec, Family::Acknowledge)),
         row("commit notice or heartbeat", &|spec| kinds(spec, Family::Commit)),
     ]
+}
+
+/// Rewords an action's line for display.
+fn in_words(line: &str) -> String {
+    let spaced = line.replace("<->", "↔").replace("->", "→").replace('↔', " ↔ ").replace('→', " → ");
+    let words: Vec<&str> = spaced.split(' ').collect();
+    let is_endpoint =
+        |word: &&str| word.strip_prefix(['n', 'c']).is_some_and(|rest| rest.starts_with(char::is_numeric));
+
+    let reworded = words.iter().enumerate().map(|(n, word)| match *word {
+        "leader" if words.get(n + 1).is_some_and(is_endpoint) => "the leader and", // or else it would be one server
+        "leader" => "the leader",
+        follower if follower.starts_with("follower.") => "a follower",
+        other => other,
+    });
+    reworded.collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_fault_names_roles_and_keeps_the_leader_apart_from_the_next_server() {
+        let reworded =
+            ["crash follower.4", "partition leader n1 | n2", "cut leader<->n2"].map(super::in_words);
+        assert_eq!(reworded, ["crash a follower", "partition the leader and n1 | n2", "cut the leader ↔ n2"]);
+    }
 }

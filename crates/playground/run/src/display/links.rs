@@ -15,20 +15,26 @@ pub struct LinkView {
     pub network: NetworkView,
 }
 
-/// Returns the most common settings first, followed by each link that differs from them.
-pub(crate) fn links(cluster: &dyn Cluster) -> Vec<LinkView> {
+/// A one-way link's ends and its settings.
+type OwnLink = ((Addr, Addr), Link);
+
+/// Returns the most common settings, and each link that differs from them.
+pub(crate) fn settings(cluster: &dyn Cluster) -> (Link, Vec<OwnLink>) {
     let client = |place: &Addr| matches!(place, Addr::Client(_));
     let pairs = cluster.places().iter().flat_map(|from| cluster.places().iter().map(move |to| (*from, *to)));
     let pairs = pairs.filter(|(from, to)| from != to && !(client(from) && client(to)));
-    let all: Vec<((Addr, Addr), Link)> =
-        pairs.map(|(from, to)| ((from, to), cluster.link(from, to))).collect();
+    let all: Vec<OwnLink> = pairs.map(|(from, to)| ((from, to), cluster.link(from, to))).collect();
 
     let count = |link: &Link| all.iter().filter(|(_, other)| other == link).count();
     // `max_by_key` returns the last maximum, so reverse to break ties in favour of the first.
     let usual = all.iter().rev().map(|(_, link)| *link).max_by_key(count).unwrap_or(cluster.config().network);
+    (usual, all.into_iter().filter(|(_, link)| *link != usual).collect())
+}
 
-    let own = all.into_iter().filter(|(_, link)| *link != usual);
-    let own = own.map(|((from, to), link)| LinkView {
+/// Returns the most common settings first, followed by each link that differs from them.
+pub(crate) fn links(cluster: &dyn Cluster) -> Vec<LinkView> {
+    let (usual, own) = settings(cluster);
+    let own = own.into_iter().map(|((from, to), link)| LinkView {
         ends: vec![from.to_string(), to.to_string()],
         network: view(&link),
     });

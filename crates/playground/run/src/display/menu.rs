@@ -3,16 +3,18 @@
 //! Each item carries the scenario line that performs it, so the page needs no knowledge of actions. A
 //! disabled item also carries the reason.
 
+use crate::display::attempt::attempted_goal;
 use crate::display::draw::{ServerFacts, holds};
 use crate::display::members::in_force;
 use crate::play::cluster::{Cluster, Server};
 use crate::play::next_write::NextWrite;
 use crate::play::partition::is_partitioned;
 use crate::play::session::RunSession;
+use crate::run::Playback;
 use crate::views::ActionView;
-use protocol::{NodeId, Op, RoleKind};
-use scenario::{Line, parse_action, print_action};
-use sim::{Action, Addr, Client, Disk, Place, Target};
+use protocol::{Content, NodeId, Op, RoleKind};
+use scenario::{Expr, Line, parse_action, print_action};
+use sim::{Action, Addr, Client, Disk, Target};
 use std::cmp::Reverse;
 
 /// Returns the actions for a target such as `n1`, `leader`, `c1`, `m17` or `n1-n2`. An empty target means the
@@ -114,7 +116,14 @@ impl Menu<'_> {
             enabled: refused.is_none(),
             why: refused.unwrap_or_default(),
             rank,
+            recipient: None,
+            isolates: None,
         }
+    }
+
+    /// Creates an item that cuts a server off from the others.
+    fn isolation(&self, label: String, server: NodeId) -> ActionView {
+        ActionView { isolates: Some(server.to_string()), ..self.entry(label, format!("partition {server}")) }
     }
 
     /// Creates an item only if the action is possible right now.
@@ -173,7 +182,7 @@ impl Menu<'_> {
             ),
         );
         menu.push(self.entry("Erase its disk", format!("wipe {node}")));
-        menu.push(self.entry(format!("Cut {node} off"), format!("partition {node}")));
+        menu.push(self.isolation(format!("Cut {node} off"), server.id()));
         menu
     }
 
@@ -195,13 +204,30 @@ impl Menu<'_> {
 
     fn client(&self, client: &Client) -> Vec<ActionView> {
         let cluster = self.session.cluster();
-        let to = reachable_server(cluster, client).map(Target::Node);
+        let reachable = reachable_server(cluster, client);
         let client = client.id;
 
-        let mut menu = Vec::from_iter(self.if_possible("Retry its last request", format!("retry {client}")));
-        for op in self.requests() {
-            let label = request_label(&op);
-            menu.push(self.entry(label, print_action(&Action::Submit { client, to, op }, cluster.spec())));
+        let ops = self.requests();
+        let requests_to = |server: Option<NodeId>| {
+            ops.iter().map(move |op| {
+                let submit = Action::Submit { client, to: server.map(Target::Node), op: op.clone() };
+                self.entry(request_label(op), print_action(&submit, cluster.spec()))
+            })
+        };
+
+        let retry = self.if_possible("Retry its last request", format!("retry {client}"));
+        let mut menu = Vec::new();
+        if self.goal().is_some() {
+            // A redirect would defeat a move such as duplicating the request, so it goes straight to the leader.
+            menu.extend(requests_to(cluster.leader().or(reachable)));
+            for node in self.session.frame().nodes {
+                let heading = format!("To {} ({})", node.name, node.role.to_lowercase());
+                let headed = |entry| ActionView { recipient: Some(heading.clone()), ..entry };
+                menu.extend(requests_to(Some(NodeId(node.id))).map(headed));
+            }
+            menu.extend(retry);
+        } else {
+            menu.extend(retry.into_iter().chain(requests_to(reachable)));
         }
 
         if let Some(leader) = cluster.leader() {
@@ -234,21 +260,38 @@ impl Menu<'_> {
             ("sync", Op::Sync { key: key() }),
         ];
 
-        let mut ops = self.wanted_writes();
-        for (keyword, op) in examples {
-            if self.session.spec().recommends(keyword) && !ops.contains(&op) {
+        let examples = examples.into_iter().filter(|(keyword, _)| self.session.spec().recommends(keyword));
+        let mut ops = Vec::new();
+        for op in self.wanted_writes().into_iter().chain(examples.map(|(_, op)| op)) {
+            if !ops.contains(&op) {
                 ops.push(op);
             }
         }
         ops
     }
 
+    /// Returns the condition of the goal that the user is at.
+    fn goal(&self) -> Option<&Expr> {
+        let line = attempted_goal(self.session).or_else(|| self.session.waits_at())?;
+        let Line::Goal { condition, .. } = &self.session.scenario.lines[line] else { return None };
+        Some(condition)
+    }
+
+    /// Returns the writes that the goal looks for in a log, unless one has them already, and then in a state machine.
     fn wanted_writes(&self) -> Vec<Op> {
-        let RunSession { cursor, scenario, .. } = self.session;
-        let line = cursor.attempt.as_ref().map_or(cursor.line, |attempt| attempt.line);
-        let Some(Line::Goal { condition, .. }) = scenario.lines.get(line) else { return Vec::new() };
-        let wanted = condition.wanted_values().into_iter();
-        wanted.map(|(key, value)| Op::Set { key: key.into(), value: value.into() }).collect()
+        let Some(goal) = self.goal() else { return Vec::new() };
+        let write = |(key, value): (String, String)| Op::Set { key: key.into(), value: value.into() };
+        let is_logged = |op: &Op| {
+            self.session.cluster().servers().any(|server| {
+                let mut contents =
+                    (1..=server.status().map_or(0, |status| status.last)).map(|at| server.content_at(at));
+                contents
+                    .any(|content| matches!(content, Some(Content::Command(command)) if command.op() == op))
+            })
+        };
+
+        let missing = goal.wanted_entries().into_iter().map(write).filter(|op| !is_logged(op));
+        missing.chain(goal.wanted_values().into_iter().map(write)).collect()
     }
 
     fn message(&self, id: u32) -> Vec<ActionView> {
@@ -315,7 +358,7 @@ impl Menu<'_> {
 
         if let Some(leader) = cluster.leader() {
             let label = format!("Cut off {}, which {}", Addr::Server(leader), self.session.spec().leads);
-            menu.push(self.entry(label, format!("partition {}", Place::Server(Target::Node(leader)))));
+            menu.push(self.isolation(label, leader));
         }
 
         let heal = if is_partitioned(cluster) { "Heal the partition" } else { "Restore all links" };

@@ -1,8 +1,9 @@
 //! Classifies actions, so that a front end never has to match on a scenario's keywords.
 
 use super::content::op_chip;
+use protocol::ProtocolSpec;
 use serde::Serialize;
-use sim::{Action, Change, Disk, Filter, Target};
+use sim::{Action, Change, Disk, Filter, Kind, Place, Target};
 
 /// The rate of a clock that keeps accurate time, in parts per million.
 const ACCURATE: u32 = 1_000_000;
@@ -23,6 +24,10 @@ pub struct ActionInfo {
     pub topic: &'static str,
     /// If the rest of the run depends on the action, the kinds of action that undo it, which may be none.
     pub lasts_until: Option<&'static [&'static str]>,
+    /// The kind, the sender and the recipient of the messages that the action singles out, if it does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub message: Option<(&'static str, String, String)>,
 }
 
 /// What an action does to a run.
@@ -43,6 +48,22 @@ pub enum ActionEffect {
 }
 
 impl ActionInfo {
+    /// Adds the messages that an action singles out.
+    pub(crate) fn with_message(self, action: &Action, spec: &ProtocolSpec) -> ActionInfo {
+        let Filter { kind, from, to } = match *action {
+            Action::Drop(one) | Action::Duplicate(one) | Action::Delay(one, _) => {
+                Filter { kind: Some(one.kind), from: Some(one.from), to: Some(one.to) }
+            }
+            Action::HoldMessages(filter)
+            | Action::HoldMessagesFor(filter, _)
+            | Action::ReleaseMessages(filter) => filter,
+            _ => return self,
+        };
+        let named =
+            |((kind, from), to): ((Kind, Place), Place)| (kind.name(spec), from.to_string(), to.to_string());
+        ActionInfo { message: kind.zip(from).zip(to).map(named), ..self }
+    }
+
     pub(crate) fn of(action: &Action) -> ActionInfo {
         use ActionEffect::{Control, Fault, Maintenance, Request};
         let new = ActionInfo::new;
@@ -109,7 +130,7 @@ impl ActionInfo {
     }
 
     fn new(kind: &'static str, label: &str, effect: ActionEffect) -> ActionInfo {
-        ActionInfo { kind, label: label.to_owned(), effect, topic: "", lasts_until: None }
+        ActionInfo { kind, label: label.to_owned(), effect, ..ActionInfo::default() }
     }
 
     /// Adds a server's name to the label, unless the action refers to it by its role.

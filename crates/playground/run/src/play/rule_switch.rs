@@ -22,7 +22,7 @@ impl RunSession {
             return Ok(());
         }
 
-        let mut variant = self.schedule_with(switched(&self.cursor, &self.scenario.config, rule, on));
+        let mut variant = self.schedule_with(switched(self.spec(), &self.scenario.config, rule, on));
         if !on && ends_with_users_actions(self.unswitched()) {
             pause_where_broken(&self.cursor, &mut variant, rule);
         } else if !on {
@@ -35,7 +35,7 @@ impl RunSession {
 
     /// Replays the schedule with another value for an option, keeping the current run as a branch.
     pub(crate) fn set_option(&mut self, key: &str, value: &str) -> Result<(), Error> {
-        let (config, _) = self.config_with(key, value)?;
+        let (config, _) = with_option(self.spec(), &self.scenario.config, key, value)?;
         if config.options != self.scenario.config.options {
             self.replay(self.schedule_with(config));
         }
@@ -45,26 +45,8 @@ impl RunSession {
     /// Checks that a value also makes sense beside the other options. A program may pass through values that don't,
     /// on its way to raising both ends of a range.
     pub(crate) fn check_option(&self, key: &str, value: &str) -> Result<(), Error> {
-        let (config, changed) = self.config_with(key, value)?;
+        let (config, changed) = with_option(self.spec(), &self.scenario.config, key, value)?;
         check_election_timeouts(self.spec(), &config, changed)
-    }
-
-    /// Returns the settings with another value for an option, and that option's index.
-    fn config_with(&self, key: &str, value: &str) -> Result<(Config, usize), Error> {
-        let spec = self.spec();
-        let Some(index) = spec.option_named(key) else {
-            return Err(format!("{} has no option “{key}”", spec.name));
-        };
-
-        // The scenario parser knows each option's syntax and limits, and checks a quorum against the cluster's size.
-        let mut config = self.scenario.config.clone();
-        let value = value.split_whitespace().collect::<Vec<_>>().join(" ");
-        let header =
-            format!("consensus 1\nprotocol {}\nservers {}\noption {key} {value}\n", spec.key, config.servers);
-        let parsed = scenario::parse_without_comments(&header, &|_: &str| Some(spec))
-            .map_err(|error| format!("{key}: {}", error.said()))?;
-        config.options[index] = parsed.scenario.config.options[index];
-        Ok((config, index))
     }
 
     fn unswitched(&self) -> &Scenario {
@@ -107,6 +89,28 @@ impl RunSession {
         other.keep(self.to_branch());
         *self = other;
     }
+}
+
+/// Returns the settings with another value for an option, and that option's index.
+pub(crate) fn with_option(
+    spec: &'static ProtocolSpec,
+    config: &Config,
+    key: &str,
+    value: &str,
+) -> Result<(Config, usize), Error> {
+    let Some(index) = spec.option_named(key) else {
+        return Err(format!("{} has no option “{key}”", spec.name));
+    };
+
+    // The scenario parser knows each option's syntax and limits, and checks a quorum against the cluster's size.
+    let mut config = config.clone();
+    let value = value.split_whitespace().collect::<Vec<_>>().join(" ");
+    let header =
+        format!("consensus 1\nprotocol {}\nservers {}\noption {key} {value}\n", spec.key, config.servers);
+    let parsed = scenario::parse_without_comments(&header, &|_: &str| Some(spec))
+        .map_err(|error| format!("{key}: {}", error.said()))?;
+    config.options[index] = parsed.scenario.config.options[index];
+    Ok((config, index))
 }
 
 /// Refuses a change to the option at `changed` that puts the minimum election timeout above the maximum. Every server

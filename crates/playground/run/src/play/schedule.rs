@@ -86,7 +86,7 @@ fn next_instants(lines: &[Line]) -> Vec<Time> {
 /// Returns a scenario's schedule up to line `to`, with a rule switched off. A violation gets a caption. If
 /// clients read afterwards, the scenario continues and invites the user to look at the replies.
 pub(crate) fn without_rule(like: &ScriptRunner, scenario: &Scenario, to: usize, rule: RuleId) -> Scenario {
-    let mut changed = with_config(like, scenario, to, switched(like, &scenario.config, rule, false));
+    let mut changed = with_config(like, scenario, to, switched(like.spec(), &scenario.config, rule, false));
     let Some(mut rest) = end_where_broken(like, &mut changed, rule) else { return changed };
 
     let asks = |line: &Line| matches!(line, Line::Act { action: Action::Submit { .. }, .. });
@@ -130,9 +130,9 @@ pub(super) fn describe_violation(broken: &Violation, invariant: &str) -> String 
 }
 
 /// Returns the settings with a rule switched on or off. `like` is any runner for the same protocol.
-pub(super) fn switched(like: &ScriptRunner, config: &Config, rule: RuleId, on: bool) -> Config {
+pub(crate) fn switched(spec: &protocol::ProtocolSpec, config: &Config, rule: RuleId, on: bool) -> Config {
     let mut config = config.clone();
-    if like.spec().rule(rule).is_extra() {
+    if spec.rule(rule).is_extra() {
         config.extra = if on { config.extra.with(rule) } else { config.extra.without(rule) };
     } else {
         config.off = if on { config.off.without(rule) } else { config.off.with(rule) };

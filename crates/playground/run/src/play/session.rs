@@ -19,7 +19,7 @@ use crate::play::repeats::Stops;
 use crate::play::script::{Progress, ScriptRunner, waits};
 use crate::play::trace_line::TraceLineWriter;
 use protocol::{ProtocolSpec, Time};
-use scenario::{Invitation, Line, Moment, Scenario, ScriptSize, limits, print_action};
+use scenario::{Line, Moment, Scenario, ScriptSize, limits, print_action};
 use sim::{Action, Refusal, Trace, What};
 use std::cell::OnceCell;
 
@@ -195,9 +195,7 @@ impl RunSession {
     /// Adds the action that the head has just performed or refused to `past_actions`.
     fn note_action(&mut self, position: u32) {
         let line = self.head.line.checked_sub(1).map(|line| &self.scenario.lines[line]);
-        let Some(Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. }) = line else {
-            return;
-        };
+        let Some(action) = line.and_then(Line::action) else { return };
         // During a `deliver all`, the previous line isn't the action that has just happened.
         if !self.head.progress.delivered.is_empty() {
             return;

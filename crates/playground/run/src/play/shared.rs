@@ -5,10 +5,7 @@ use crate::play::ending::without_ending;
 use crate::play::session::RunSession;
 use crate::views::Error;
 use protocol::{Span, Time};
-use scenario::{Line, Scenario, ScriptSize, as_caption, is_refused, limits, print};
-
-/// The caption that marks a cut while the scenario is printed.
-const MARKER: &str = "step";
+use scenario::{Line, Scenario, ScriptSize, as_caption, is_refused, limits};
 
 /// Returns the scenario with a new title, and with a caption at the cursor unless `sentence` is empty. The
 /// events don't change.
@@ -25,10 +22,10 @@ pub(crate) fn for_sharing(session: &RunSession, title: &str, sentence: &str) -> 
     Ok(scenario)
 }
 
-/// Cuts the printed scenario at some moments, each given as a time and a position, in order. Returns the text that
-/// leads up to each one, and leaves the cursor at the last. The scenario mustn't have a story.
-pub(crate) fn cut_at(session: &mut RunSession, moments: &[(Time, u32)]) -> Vec<String> {
-    let mut lines = Vec::new();
+/// Cuts the script at some moments, each given as a time and a position, in order. Returns the lines that lead from
+/// each moment to the next. The scenario mustn't have a story.
+pub(crate) fn lines_up_to(session: &mut RunSession, moments: &[(Time, u32)]) -> Vec<Vec<Line>> {
+    let mut pieces = Vec::new();
     // The line at which the previous cut was made, its deliveries before the cut, and what remains of it.
     let (mut line, mut deliveries, mut remainder) = (0, 0, session.scenario.lines.first().cloned());
 
@@ -40,18 +37,15 @@ pub(crate) fn cut_at(session: &mut RunSession, moments: &[(Time, u32)]) -> Vec<S
         }
 
         let is_later_line = session.cursor.line > line;
-        lines.extend(remainder.filter(|_| is_later_line));
         let copied = line + if is_later_line { 1 } else { deliveries };
-        lines.extend(session.lines_to_here(0).into_iter().skip(copied));
-        lines.push(Line::Caption(as_caption(MARKER)));
+        let later = session.lines_to_here(0).into_iter().skip(copied);
+        pieces.push(remainder.filter(|_| is_later_line).into_iter().chain(later).collect());
 
         line = session.cursor.line;
         deliveries = session.cursor.progress.delivered.len();
         remainder = lines_from_here(session).into_iter().next();
     }
-
-    let text = print(&Scenario { title: String::new(), lines, ..session.saved() }, session.spec());
-    text.split(&format!("caption \"{MARKER}\"\n")).take(moments.len()).map(str::to_owned).collect()
+    pieces
 }
 
 /// Adds a caption at the cursor.

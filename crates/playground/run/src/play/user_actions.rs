@@ -14,6 +14,13 @@ impl RunSession {
         self.forks_at.unwrap_or_else(story_end)
     }
 
+    /// Returns the line of the goal at which the user left the story, if they left it at one.
+    pub(crate) fn goal_at_fork(&self) -> Option<usize> {
+        let fork = self.forks_at?;
+        (fork.saturating_sub(1)..=fork)
+            .find(|line| matches!(self.scenario.lines.get(*line), Some(Line::Goal { .. })))
+    }
+
     /// Returns the user's actions up to the cursor, oldest first.
     pub(crate) fn user_actions(&self) -> impl DoubleEndedIterator<Item = &PastAction> {
         let (first_line, position) = (self.users_first_line(), self.position());

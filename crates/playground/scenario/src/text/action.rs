@@ -197,7 +197,7 @@ impl Parser<'_> {
         Ok(op)
     }
 
-    fn op(&mut self) -> ParseResult<Op> {
+    pub(super) fn op(&mut self) -> ParseResult<Op> {
         let spec = self.scope.spec;
         let at = self.cursor.here();
         self.cursor.offer(OPERATIONS.into_iter().filter(|(word, _)| spec.recommends(word)));

@@ -57,10 +57,13 @@ fn joining(line: &str, specs: &dyn ProtocolSpecs) -> Option<Mangling> {
         return Some(Mangling::Joined);
     }
 
-    // A comment may suggest another value for the setting before it.
+    // A comment may suggest another value for the setting before it, which couldn't have been a second line.
+    let own = &line[code[0]..*code.last()?];
     let keyword_of = |text| Cursor::new(text, 1).word();
+    let is_suggestion =
+        |other| keyword_of(other) == keyword_of(line) && !is_statement(&format!("{own}\n{other}"), specs);
     let hidden = comments.iter().flat_map(|comment| later_statements(line, comment, specs));
-    match hidden.filter(|statement| keyword_of(statement) != keyword_of(line)).count() {
+    match hidden.filter(|statement| !is_suggestion(statement)).count() {
         0 => None,
         1 if !Cursor::new(line, 1).is_blank() => Some(Mangling::MaybeJoined),
         _ => Some(Mangling::Joined),

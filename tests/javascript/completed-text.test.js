@@ -1,6 +1,7 @@
+// Settings that an author has written in a page without a scenario's first two lines.
+
 import { expect, test } from "vitest";
-import { Run } from "../../../tests/javascript/engines.js";
-import { withAuthorsLines, withHeader } from "./header.js";
+import { Run } from "./engines.js";
 
 test.each([
   ["", "raft", 3],
@@ -12,7 +13,7 @@ test.each([
   ["consensus 1\nprotocol zab", "zab", 3],
   ["consensus\u00a01\nprotocol zab", "zab", 3],
 ])("%j is a cluster of %s with %i servers", (settings, protocol, servers) => {
-  const info = Run.fromText(withHeader(settings).text).info();
+  const info = Run.fromText(Run.completed(settings).text).info();
   expect([info.protocol.key, info.servers]).toEqual([protocol, servers]);
 });
 
@@ -22,13 +23,5 @@ test.each([
   ["servers 5\nseed 2\nprotocol rafft", "line 3, column 10:"],
   ["servers 5\nprotocol zab\nsevers 3", "line 3, column 1:"],
 ])("the error in %j is at the author's %s", (settings, position) => {
-  const { text, lineNumbers } = withHeader(settings);
-  const open = () => {
-    try {
-      Run.fromText(text);
-    } catch (error) {
-      throw withAuthorsLines(error, lineNumbers);
-    }
-  };
-  expect(open).toThrow(position);
+  expect(() => Run.completed(settings)).toThrow(position);
 });
