@@ -5,6 +5,7 @@
 //! these two.
 
 use crate::durable::Delta;
+use crate::extra_rules;
 use crate::message::Message;
 use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, DECREE, Proposal, Value};
@@ -12,7 +13,6 @@ use crate::rules::{
     AcceptingIsPromising, NackTellsHigherBallot, PromiseHigherOnly, RefuseBelowPromise, ReportWhatCanBeRead,
     WriteBeforeAnswer,
 };
-use crate::with;
 use protocol::{Fact, NodeId, NodeSet};
 
 impl Paxos {
@@ -25,7 +25,7 @@ impl Paxos {
         if fx.refuses(ballot < promised, PromiseHigherOnly { ballot, promised, proposer: from }) {
             return self.refuse(from, ballot, fx);
         }
-        if fx.is_any_switched(with::PROMISING_RULES) && with::refuses_promise(self, from, ballot, fx) {
+        if extra_rules::forbid_promise(self, from, ballot, fx) {
             return self.refuse(from, ballot, fx);
         }
 
@@ -53,7 +53,7 @@ impl Paxos {
         }
 
         let proposal = Proposal { ballot, value: value.clone() };
-        if fx.is_any_switched(with::ACCEPTING_RULES) && with::refuses_proposal(self, from, &proposal, fx) {
+        if extra_rules::forbid_accepting(self, from, &proposal, fx) {
             return self.refuse(from, ballot, fx);
         }
 

@@ -1,9 +1,9 @@
 //! The acceptor's state, which is all that survives a crash (Paxos Made Simple §2.5).
 
+use crate::extra_rules::ServerHistory;
 use crate::node::Fx;
 use crate::proposal::{Ballot, DECREE, Proposal};
 use crate::rules::DropTornProposals;
-use crate::with::ServerHistory;
 use crate::without;
 use protocol::{Digest, Index, Requirement};
 

@@ -7,12 +7,12 @@
 use crate::count::{self, Count};
 use crate::display::spec::RETRY;
 use crate::message::Message;
+use crate::narrate;
 use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, DECREE, Proposal, Value};
 use crate::proposer::Role;
 use crate::quorum::{Quorum, bits};
 use crate::rules::{self, AllMustAccept, DecideOnMajority};
-use crate::{narrate, with};
 use protocol::{Answer, Command, Fact, NodeId};
 
 /// How a server found out about a decision. The checker needs to know, because a server that counted the
@@ -60,7 +60,7 @@ impl Paxos {
 
         let Count { proposal, acceptors } = count;
         let (have, needed) = (acceptors.len(), quorum.needed);
-        if fx.is_on::<AllMustAccept>() && with::all_must_accept(have, servers, proposal.ballot, fx) {
+        if fx.extra_forbids(have < servers, AllMustAccept { have, servers, ballot: proposal.ballot }) {
             return;
         }
         let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);

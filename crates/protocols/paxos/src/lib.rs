@@ -73,15 +73,15 @@
 //! | `rules` | the named rules, with their sources and explanations |
 //! | `narrate.rs` | reports that no rule's condition provides, such as counts |
 //! | `without.rs` | what a server does when a rule is switched off |
-//! | `with.rs` | what it does under extra rules that aren't part of Paxos |
+//! | `extra_rules.rs` | what it does under extra rules that aren't part of Paxos |
 //! | `options.rs` | the options that a run can set |
 //! | `display` | terminology and server state for the user interface |
 //! | `multi` | Multi-Paxos, which has a similar layout |
 //!
 //! The code checks each rule by name at the point where it matters, so that the rule can be explained, counted
 //! and switched off. With every rule on, `fx.allows(condition, …)` and `fx.refuses(condition, …)` return their
-//! condition, and `fx.obeys(…)` returns true. Nothing in `without` or `with` is called, and `narrate` only
-//! reports to the page and the checker.
+//! condition, and `fx.obeys(…)` returns true. Nothing in `without` is called, extra rules have no effect,
+//! and `narrate` only reports to the page and the checker.
 //!
 //! The decree is stored at index 1 of a log that never grows. A server becomes a proposer when it receives a
 //! client's command. Once the decree is decided, the client whose command was chosen gets the state machine's
@@ -118,6 +118,7 @@ mod acceptor;
 mod count;
 mod display;
 mod durable;
+mod extra_rules;
 mod learner;
 mod message;
 pub mod multi;
@@ -131,11 +132,10 @@ mod quorum;
 mod rules;
 #[cfg(test)]
 mod tests;
-mod with;
 mod without;
 
 pub use durable::{Delta, Durable};
+pub use extra_rules::ServerHistory;
 pub use message::Message;
 pub use node::Paxos;
 pub use proposal::{Ballot, Proposal, Value};
-pub use with::ServerHistory;

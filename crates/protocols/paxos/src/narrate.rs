@@ -79,7 +79,7 @@ pub(crate) fn reports(
 
     // A proposer that may pick another report gives its own reasons.
     if let Some(highest) = highest
-        && !fx.is_any_switched(without::REPORT_RULES)
+        && fx.are_unchanged(without::REPORT_RULES)
     {
         rival_reports(highest, reports.iter().copied(), fx);
         if let Some(rule) = minority_report(highest, reports, own, servers) {

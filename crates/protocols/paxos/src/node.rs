@@ -12,8 +12,8 @@ use crate::options::Options;
 use crate::outbox::Outbox;
 use crate::proposal::{self, Ballot, Proposal};
 use crate::proposer::Role;
-use crate::rules::{self, AcceptedSurvivesCrash, NeverReturn, PromiseSurvivesCrash};
-use crate::{with, without};
+use crate::rules::{self, AcceptedSurvivesCrash, PromiseSurvivesCrash};
+use crate::{extra_rules, without};
 use protocol::{
     Cell, Command, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Protocol,
     ProtocolSpec, Setup, StateMachine, Status, Time,
@@ -82,14 +82,12 @@ impl Protocol for Paxos {
             executed: false,
             outbox: Outbox::of(id),
         };
-        if fx.is_on::<NeverReturn>() {
-            with::boot(&mut paxos, fx);
-        }
+        extra_rules::remember_boot(&mut paxos, fx);
         paxos
     }
 
     fn step(&mut self, _: Time, input: Input<Message>, fx: &mut Fx) {
-        if fx.is_on::<NeverReturn>() && with::never_return(self, fx) {
+        if extra_rules::forbid_running(self, fx) {
             return;
         }
 

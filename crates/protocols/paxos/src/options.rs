@@ -12,7 +12,7 @@ pub(crate) struct Options {
     pub(crate) retry_timeout: Span,
     /// True if acceptors report acceptances to every learner, and false if they only tell the proposer.
     pub(crate) accepted_to_all: bool,
-    /// True if a proposer needs promises from every server (see `with.rs`).
+    /// True if a proposer needs promises from every server, which is an extra rule.
     pub(crate) all_must_promise: bool,
     /// True if a value must be accepted by every server.
     pub(crate) all_must_accept: bool,

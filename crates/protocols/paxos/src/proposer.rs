@@ -10,10 +10,10 @@ use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, DECREE, Proposal, Value, next_ballot};
 use crate::quorum::{Quorum, bits};
 use crate::rules::{
-    AdoptReportedValue, AllMustPromise, AnswerAfterDecision, BackOff, CountAcceptorsOnce, OneAttempt,
-    OneProposalPerBallot, PromiseForThisBallot, PromisesBeforeAccept, ProposeOnce,
+    AdoptReportedValue, AllMustPromise, AnswerAfterDecision, BackOff, CountAcceptorsOnce,
+    OneProposalPerBallot, PromiseForThisBallot, PromisesBeforeAccept,
 };
-use crate::{narrate, with, without};
+use crate::{extra_rules, narrate, without};
 use protocol::{Awaited, Command, Fact, NodeId, Span};
 
 /// The phase that the proposer is in.
@@ -79,7 +79,7 @@ impl Paxos {
     fn start_ballot(&mut self, fx: &mut Fx) {
         let Some(command) = self.waiting.first() else { return };
         let own = Value::Command(command.clone());
-        if fx.is_on::<OneAttempt>() && with::one_attempt(self, fx) {
+        if extra_rules::forbid_ballot(self, fx) {
             return;
         }
 
@@ -124,7 +124,7 @@ impl Paxos {
         let have = promises.len();
         let quorum = Quorum::phase_1(self.options.quorums, servers, fx);
         narrate::promises(ballot, promises, quorum, fx);
-        if fx.is_on::<AllMustPromise>() && with::all_must_promise(have, servers, ballot, fx) {
+        if fx.extra_forbids(have < servers, AllMustPromise { have, servers, ballot }) {
             return;
         }
         if !fx.allows(have >= quorum.needed, PromisesBeforeAccept::of(have, quorum, ballot, fx)) {
@@ -132,7 +132,7 @@ impl Paxos {
         }
 
         let reports: Vec<&Proposal> = promises.iter().filter_map(|(_, report)| report.as_ref()).collect();
-        if fx.is_any_switched(with::GIVE_UP_RULES) && with::give_up(ballot, &reports, fx) {
+        if extra_rules::forbid_continuing(ballot, &reports, fx) {
             self.role = Role::Acceptor;
             return;
         }
@@ -145,7 +145,7 @@ impl Paxos {
 
     /// Phase 2a: sends the proposal to every acceptor, not just those that promised.
     fn propose(&mut self, ballot: Ballot, value: Value, fx: &mut Fx) {
-        if fx.is_on::<ProposeOnce>() && with::propose_once(self, ballot, fx) {
+        if extra_rules::forbid_proposal(self, ballot, fx) {
             return;
         }
 
@@ -206,7 +206,7 @@ impl Paxos {
 fn safe_value(ballot: Ballot, own: &Value, reports: &[&Proposal], servers: usize, fx: &mut Fx) -> Value {
     let mut highest = reports.iter().copied().max_by_key(|report| report.ballot);
     narrate::reports(highest, reports, own, servers, fx);
-    if fx.is_any_switched(without::REPORT_RULES) {
+    if !fx.are_unchanged(without::REPORT_RULES) {
         highest = without::pick_report(highest, reports, own, servers, fx);
     }
 

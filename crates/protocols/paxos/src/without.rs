@@ -10,7 +10,7 @@ use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, DECREE, Proposal, Value};
 use crate::quorum::Quorum;
 use crate::rules::{self, HighestBallotWins, Shared};
-use crate::{narrate, with};
+use crate::{extra_rules, narrate};
 use protocol::{Command, Durable as _, Effects, Fact, NodeId, RuleSet, Span};
 
 // Quorums.
@@ -50,7 +50,7 @@ pub(crate) fn pick_report<'a>(
     servers: usize,
     fx: &mut Fx,
 ) -> Option<&'a Proposal> {
-    if with::own_on_conflict(reports, fx) {
+    if extra_rules::forbid_adopting(reports, fx) {
         return None;
     }
 
@@ -76,7 +76,7 @@ pub(crate) fn highest_ballot_wins<'a, P: Shared>(
 
 /// A proposer proposes the next client's command in the same ballot.
 pub(crate) fn one_proposal_a_ballot(paxos: &mut Paxos, ballot: Ballot, command: Command, fx: &mut Fx) {
-    if !with::propose_once(paxos, ballot, fx) {
+    if !extra_rules::forbid_proposal(paxos, ballot, fx) {
         paxos.send_accepts(ballot, &Value::Command(command), fx);
     }
 }

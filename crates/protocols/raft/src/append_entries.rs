@@ -7,13 +7,12 @@
 
 use crate::message::{AppendEntries, AppendEntriesReply, Message, Outcome};
 use crate::node::Fx;
-use crate::options::with;
 use crate::rules::{
-    DeleteAllThatFollows, KeepHigherCommit, KeepWhatMatches, MatchInsideSnapshot, NeverDelete,
-    PrevEntryExists, PrevTermMatches, RefuseStaleLeaders,
+    DeleteAllThatFollows, KeepHigherCommit, KeepWhatMatches, MatchInsideSnapshot, PrevEntryExists,
+    PrevTermMatches, RefuseStaleLeaders,
 };
 use crate::state::Raft;
-use crate::{narrate, without};
+use crate::{extra_rules, narrate, without};
 use protocol::{Fact, Index, NodeId, Term, Time};
 
 impl Raft {
@@ -38,7 +37,7 @@ impl Raft {
             return self.reply_to(request, self.mismatch(request), fx);
         }
 
-        if fx.is_on::<NeverDelete>() && with::never_delete(self, request, fx) {
+        if extra_rules::forbid_overwriting(self, request, fx) {
             return self.reply_to(request, Outcome::Stale, fx);
         }
 
@@ -113,7 +112,7 @@ impl Raft {
 
         // The request only proves that our log matches up to its last entry. Anything after that may be left
         // over from a deposed leader, so we can't commit it yet.
-        let index = if !fx.is_any_switched(without::COMMIT_LIMIT_RULES) {
+        let index = if fx.are_unchanged(without::COMMIT_LIMIT_RULES) {
             leader_commit.min(last_new)
         } else {
             without::commit_limit(self, leader_commit, last_new, fx)

@@ -6,14 +6,12 @@
 
 use crate::node::Fx;
 use crate::options::client_sessions::is_expired;
-use crate::options::with;
 use crate::reads::Reads;
 use crate::rules::{
-    AlreadyInTheLog, OnceByContent, RedirectWithHint, RespondAfterApplying, RunEachCommandOnce,
-    UnknownIsNotFailed,
+    AlreadyInTheLog, RedirectWithHint, RespondAfterApplying, RunEachCommandOnce, UnknownIsNotFailed,
 };
 use crate::state::{Raft, Role};
-use crate::{narrate, without};
+use crate::{extra_rules, narrate, without};
 use protocol::{Answer, Awaited, ClientId, Command, Content, Entry, Fact, Index, Op, Time};
 use std::collections::VecDeque;
 
@@ -113,11 +111,10 @@ impl Raft {
     pub(crate) fn apply(&mut self, index: Index, fx: &mut Fx) {
         let Some(entry) = self.log.entry(index) else { return };
         let is_expired = is_expired(&mut self.state_machine, index, entry, fx);
-        let is_skipped =
-            is_expired || fx.is_on::<OnceByContent>() && with::once_by_content(self, index, entry, fx);
+        let is_skipped = is_expired || extra_rules::forbid_executing(self, index, entry, fx);
         fx.fact(|| Fact::Applied { index, content: entry.content.hash() });
 
-        // The state machine skips a command that it has already executed (§8).
+        // The state machine skips a command that it has already executed (§8). We only ask in order to report it.
         let is_repeated = |command| self.state_machine.repeated(command).is_some();
         let is_duplicate = fx.is_observed() && entry.content.command().is_some_and(is_repeated);
         let answer = match &entry.content {

@@ -6,14 +6,13 @@
 
 use crate::message::{Campaign, Message, RequestVote, RequestVoteReply};
 use crate::node::{ELECTION, Fx};
-use crate::options::with;
 use crate::rules::{
-    HeartbeatsRestartTimer, KeepVoteOnStepDown, NewTermPerElection, OneLeaderEver, PreVoteBeforeElection,
-    RandomTimeout, RefuseStaleLeaders, TimeoutStartsElection, VotesAreASet, VotesOfThisTermOnly,
-    VotingRestartsTimer, YieldToLeader,
+    HeartbeatsRestartTimer, KeepVoteOnStepDown, NewTermPerElection, PreVoteBeforeElection, RandomTimeout,
+    RefuseStaleLeaders, TimeoutStartsElection, VotesAreASet, VotesOfThisTermOnly, VotingRestartsTimer,
+    YieldToLeader,
 };
 use crate::state::{Raft, Role};
-use crate::{narrate, without};
+use crate::{extra_rules, narrate, without};
 use protocol::{NodeId, NodeSet, Term, Time, WriteId};
 
 /// *Followers*.
@@ -31,7 +30,7 @@ impl Raft {
             return;
         }
 
-        if fx.is_any_switched(with::CAMPAIGN_RULES) && with::may_not_campaign(self, fx) {
+        if extra_rules::forbid_election(self, fx) {
             return;
         }
 
@@ -61,9 +60,7 @@ impl Raft {
         }
 
         self.leader = Some(leader);
-        if fx.is_on::<OneLeaderEver>() {
-            with::remember_leader(self, fx);
-        }
+        extra_rules::remember_leader(self, fx);
 
         self.last_heartbeat_at = now;
         self.promise_lease(now);
@@ -168,7 +165,7 @@ impl Raft {
         *votes_granted = votes_granted.with(voter);
 
         let voters = *votes_granted;
-        let has_won = if !fx.is_any_switched(without::VOTE_COUNTING_RULES) {
+        let has_won = if fx.are_unchanged(without::VOTE_COUNTING_RULES) {
             narrate::votes(self, voters, voter, fx);
             self.members.is_majority(voters)
         } else {

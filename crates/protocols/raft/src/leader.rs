@@ -297,7 +297,7 @@ impl Raft {
     fn count_replicas(&self, fx: &mut Fx) -> Replicas {
         // Our own copy is a replica like any other, so it only counts once it is on disk (dissertation §10.2.1).
         let own = self.flushing.durable_index;
-        if !fx.is_any_switched(without::COMMIT_RULES) {
+        if fx.are_unchanged(without::COMMIT_RULES) {
             let index = self.stored_by_majority(own);
             let replicas = Replicas { index, counted: self.members.counted(), own };
             narrate::replicas(self, replicas, fx);

@@ -170,7 +170,7 @@
 //! | `rules` | the named rules, with their sources and sentences |
 //! | `narrate.rs` | reports that no rule's condition provides, such as counts |
 //! | `without.rs`, `miscounts.rs` | what a server does when a rule is switched off |
-//! | `options/with.rs` | what it does under extra rules that aren't part of Raft |
+//! | `extra_rules.rs` | what it does under extra rules that aren't part of Raft |
 //! | `display` | terminology and server state for the user interface |
 //! | `simulation` | support for simulators and searches: presets, server renaming and faster restarts |
 //!
@@ -180,8 +180,7 @@
 //! A server is a pure state machine ([`protocol::Protocol`]): it takes one input and produces effects. The
 //! code checks each rule by name at the point where it matters, so that the rule can be explained, counted and
 //! switched off. Switching a rule off causes the failure it was meant to prevent, as `tests/raft/removals.rs`
-//! shows. With every rule on, `fx.allows(condition, …)` and `fx.refuses(condition, …)` return their condition,
-//! `fx.obeys(…)` returns true, and nothing in `without` or `with` is called.
+//! shows. *Reading a handler* in the README says how to read these checks as plain Raft.
 //!
 //! # Choices that the paper leaves open
 //!
@@ -224,6 +223,7 @@ mod client;
 mod configuration;
 mod display;
 mod election;
+mod extra_rules;
 mod install_snapshot;
 mod leader;
 mod lost_entries;
@@ -244,11 +244,11 @@ mod state;
 mod transfer;
 mod without;
 
+pub use extra_rules::ServerHistory;
 pub use message::{
     AppendEntries, AppendEntriesReply, Campaign, InstallSnapshot, InstallSnapshotReply, Message, Outcome,
     PreVote, PreVoteReply, RequestVote, RequestVoteReply, SnapshotOutcome, TimeoutNow,
 };
-pub use options::with::ServerHistory;
 pub use persistent_state::{Delta, Durable};
 pub use protocol::{Answer, ClientId, Command, Content, Entry, Index, NodeId, Op, Reply, Term};
 pub use server::{Input, Output, Role, Server, Timer};

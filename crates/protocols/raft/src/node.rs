@@ -9,14 +9,14 @@ use crate::configuration::Configurations;
 use crate::display::sheet::SHEET;
 use crate::display::spec::RAFT;
 use crate::message::Message;
-use crate::narrate;
+use crate::options::Options;
 use crate::options::slow_disk::Writes;
-use crate::options::{Options, with};
 use crate::persistent_state::{Delta, Durable, Flushing};
 use crate::reads::Reads;
-use crate::rules::{self, NeverReturn};
+use crate::rules;
 use crate::simulation::renaming::RENAMING;
 use crate::state::{Raft, Role};
+use crate::{extra_rules, narrate};
 use protocol::{
     Cell, Content, Effects, FactView, Firing, Index, Input, Members, NodeId, NodeSet, NodeView, Protocol,
     ProtocolSpec, Renaming, Setup, StateMachine, Status, Time, TimerId,
@@ -71,10 +71,7 @@ impl Protocol for Raft {
             history: durable.history,
         };
 
-        if fx.is_on::<NeverReturn>() {
-            with::boot(&mut raft, fx);
-        }
-
+        extra_rules::remember_boot(&mut raft, fx);
         raft.restore_snapshot(fx);
         raft.use_latest_configuration(fx);
         raft.drop_damaged_entries(&durable.damaged, fx);
@@ -94,7 +91,7 @@ impl Protocol for Raft {
     /// Handles one input.
     #[inline(never)] // lets the input be read in place instead of copied
     fn step(&mut self, now: Time, mut input: Input<Message>, fx: &mut Fx) {
-        if fx.is_on::<NeverReturn>() && with::never_return(self, fx) {
+        if extra_rules::forbid_running(self, fx) {
             return;
         }
 

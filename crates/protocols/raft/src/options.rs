@@ -12,7 +12,6 @@ pub(crate) mod lease;
 mod pipelining;
 mod pre_vote;
 pub(crate) mod slow_disk;
-pub(crate) mod with;
 
 use crate::reads::Reads;
 use backtracking::Backtracking;
@@ -49,6 +48,7 @@ pub(crate) struct Options {
     pub(crate) step_down_on_slow_disk: bool,
     /// True if messages from the leader don't restart the election timer.
     pub(crate) timer_runs_on: bool,
+    /// Flags that replay links from older versions. They are all false in a new run.
     pub(crate) earlier: Earlier,
 }
 

@@ -6,10 +6,9 @@
 
 use crate::message::{Message, RequestVote, RequestVoteReply};
 use crate::node::Fx;
-use crate::options::with;
 use crate::rules::{CompareTermFirst, OneVotePerTerm, RefuseStaleCandidates, UpToDateLog};
 use crate::state::Raft;
-use crate::without;
+use crate::{extra_rules, without};
 use protocol::{Index, NodeId, Term, Time};
 
 impl Raft {
@@ -23,7 +22,7 @@ impl Raft {
             return false;
         }
 
-        if fx.is_any_switched(with::VOTING_RULES) && with::may_not_vote(self, request, fx) {
+        if extra_rules::forbid_vote(self, request, fx) {
             return false;
         }
 

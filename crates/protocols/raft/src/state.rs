@@ -5,11 +5,11 @@
 
 use crate::client::Pending;
 use crate::configuration::Configurations;
+use crate::extra_rules::ServerHistory;
 use crate::install_snapshot::{Incoming, Outgoing};
 use crate::membership::Changes;
 use crate::options::Options;
 use crate::options::slow_disk::Writes;
-use crate::options::with::ServerHistory;
 use crate::persistent_state::Flushing;
 use crate::reads::LeaderReads;
 use crate::snapshot::Snapshot;
@@ -64,7 +64,7 @@ pub struct Raft {
     pub(crate) booted_term: Term,
     /// The number of duplicate votes that this candidate has counted.
     pub(crate) repeated_votes: usize,
-    /// State for the extra rules that aren't part of Raft (see `options/with.rs`).
+    /// State for the extra rules that aren't part of Raft (see `extra_rules.rs`).
     pub(crate) history: ServerHistory,
 }
 

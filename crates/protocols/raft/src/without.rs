@@ -10,15 +10,14 @@
 use crate::leader::Replicas;
 use crate::message::AppendEntries;
 use crate::node::Fx;
-use crate::options::with;
 use crate::persistent_state::{Delta, Durable};
 use crate::request_vote::LogEnd;
 use crate::rules::{
-    self, AllMustConfirm, CommitOnlyWhatWasChecked, CommitOwnTermOnly, LookPastOldTerms, NeverDelete,
-    PrevEntryExists, RespondAfterApplying, RunEachCommandOnce,
+    self, CommitOnlyWhatWasChecked, CommitOwnTermOnly, LookPastOldTerms, NeverDelete, PrevEntryExists,
+    RespondAfterApplying, RunEachCommandOnce,
 };
 use crate::state::{Peer, Raft};
-use crate::{miscounts, narrate};
+use crate::{extra_rules, miscounts, narrate};
 use protocol::{
     Answer, Command, Content, Durable as _, Entries, Entry, Fact, Index, Members, NodeId, NodeSet, RuleSet,
     Span, StateMachine, Term,
@@ -105,10 +104,8 @@ pub(crate) const COMMIT_RULES: RuleSet = RuleSet::of(&[
 /// Returns what a leader that miscounts its replicas thinks it may commit.
 pub(crate) fn count_replicas(server: &Raft, fx: &mut Fx) -> Replicas {
     let Some(own) = miscounts::own_match_index(server, fx) else { return Replicas::default() };
-    let (mut index, counted) = miscounts::replicas(server, server.stored_by_majority(own), own, fx);
-    if fx.is_on::<AllMustConfirm>() {
-        index = with::all_must_confirm(server, index, own, fx);
-    }
+    let (index, counted) = miscounts::replicas(server, server.stored_by_majority(own), own, fx);
+    let index = extra_rules::limit_commit(server, index, own, fx);
     let replicas = Replicas { index, counted, own };
     narrate::copies(server, replicas, fx);
 
@@ -140,7 +137,9 @@ pub(crate) fn refuse_stale_leaders(server: &Raft) -> bool {
 
 /// [`rules::KEEP_WHAT_MATCHES`]: the log is truncated after the last entry in the request.
 pub(crate) fn keep_what_matches(server: &mut Raft, last_new: Index, fx: &mut Fx) {
-    if !fx.refuses(true, NeverDelete { index: last_new + 1, leader: server.leader.unwrap_or(server.id) }) {
+    if !fx
+        .extra_forbids(true, NeverDelete { index: last_new + 1, leader: server.leader.unwrap_or(server.id) })
+    {
         server.delete_from(last_new + 1, fx);
     }
 }

@@ -102,14 +102,14 @@ impl Zab {
 
     /// Returns the highest index that a quorum has logged.
     fn count_acks(&self, leading: &Leading, fx: &mut Fx) -> Index {
-        if fx.is_any_switched(without::COMMIT_RULES) {
-            return without::count_acks(self, leading, fx);
+        if fx.are_unchanged(without::COMMIT_RULES) {
+            // The leader's own copy only counts once it is on disk.
+            let index = self.acked_by(self.majority(), leading, self.flushing.durable_index);
+            narrate::acks(self, leading, index, fx);
+            index
+        } else {
+            without::count_acks(self, leading, fx)
         }
-
-        // The leader's own copy only counts once it is on disk.
-        let index = self.acked_by(self.majority(), leading, self.flushing.durable_index);
-        narrate::acks(self, leading, index, fx);
-        index
     }
 
     /// Commits everything up to `index` and notifies the followers.

@@ -1,5 +1,5 @@
 //! Extra rules that aren't part of Paxos. Each one prevents some failure, but most also stop the cluster from
-//! making progress. They are implemented in `with.rs`.
+//! making progress. They are implemented in `extra_rules.rs`.
 
 use crate::proposal::Ballot;
 use protocol::{NodeId, RuleInfo, Wording, rule};

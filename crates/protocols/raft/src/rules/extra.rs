@@ -1,5 +1,5 @@
 //! Extra rules that aren't part of Raft. Each one prevents some failure, but also stops the cluster from
-//! making progress. They are implemented in `options/with.rs`.
+//! making progress. They are implemented in `extra_rules.rs`.
 
 use protocol::{Index, NodeId, RuleInfo, Wording, rule};
 
