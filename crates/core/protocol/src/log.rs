@@ -180,15 +180,15 @@ impl Log {
         indices.filter_map(|index| self.entry(index).map(|entry| (index, entry)))
     }
 
-    /// Whether the log has a cached state machine for [`Log::led_to`]. This has nothing to do with leadership.
+    /// Whether the log has a cached state machine for [`Log::cached_state`].
     #[inline]
-    pub fn has_led(&self) -> bool {
+    pub fn has_cached_state(&self) -> bool {
         self.cached.get().is_some()
     }
 
     /// Returns the cached state machine that applying this log led to, along with its last applied index. It
     /// picks the most advanced one that still matches the log and doesn't go beyond index `max`.
-    pub fn led_to(&self, max: Index) -> Option<(Index, &StateMachine)> {
+    pub fn cached_state(&self, max: Index) -> Option<(Index, &StateMachine)> {
         let last = self.cached.get();
         let both = last.into_iter().chain(last.and_then(|last| last.before.get()));
         let fits = both.filter(|state| state.index <= max && self.hash_at(state.index) == Some(state.hash));
@@ -303,20 +303,20 @@ mod tests {
         let mut log = log_of(&[1; 100]);
         let state = |engine: u16| StateMachine::of(engine);
         disk.remember(&log, 10, &state(2));
-        assert!(!disk.has_led(), "short logs aren't cached");
+        assert!(!disk.has_cached_state(), "short logs aren't cached");
         disk.remember(&log, 80, &state(2));
         disk.remember(&log, 100, &state(1));
         assert_eq!(
-            (disk.led_to(79), disk.led_to(100)),
+            (disk.cached_state(79), disk.cached_state(100)),
             (None, Some((80, &state(2)))),
             "the rest is not on disk"
         );
         disk.push(Entry { term: Term::new(1), content: Content::Noop });
         log.truncate_from(91);
         disk.remember(&log, 90, &state(1));
-        assert_eq!(disk.led_to(100), Some((90, &state(1))));
+        assert_eq!(disk.cached_state(100), Some((90, &state(1))));
         disk.truncate_from(70);
-        assert_eq!(disk.led_to(100), None);
+        assert_eq!(disk.cached_state(100), None);
         assert_eq!(disk, log_of(&[1; 69]), "the cache doesn't affect equality");
     }
 

@@ -79,7 +79,10 @@ impl Raft {
 
     /// Acts on a new commit index: applies the entries, and takes a snapshot if enough have built up.
     pub(crate) fn apply_committed(&mut self, fx: &mut Fx) {
+        narrate::unapplied(self, fx);
+        self.skip_replay_if_cached(fx); // only speeds up simulated restarts
         self.apply_up_to_commit_index(fx);
+
         if fx.is_off::<UseLatestConfiguration>() {
             without::use_configuration_once_committed(self, fx);
         }
@@ -88,9 +91,6 @@ impl Raft {
 
     /// Applies committed entries in order, until `last_applied` has caught up with `commit_index` (§5.3).
     pub(crate) fn apply_up_to_commit_index(&mut self, fx: &mut Fx) {
-        narrate::unapplied(self, fx);
-        self.replay_from_cache(fx);
-
         while self.commit_index > self.last_applied {
             let next = self.last_applied + 1;
             let rule = ApplyInOrder { index: next, commit_index: self.commit_index };

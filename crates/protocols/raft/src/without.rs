@@ -253,6 +253,7 @@ pub(crate) fn snapshot_only_applied(server: &mut Raft, fx: &mut Fx) {
     let index = server.log.last_index();
     server.commit_index = index;
     fx.fact(|| Fact::Committed { index, leading: false });
+    narrate::unapplied(server, fx);
     server.apply_up_to_commit_index(fx);
 }
 

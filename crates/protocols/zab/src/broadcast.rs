@@ -173,9 +173,7 @@ impl Zab {
 
     /// Delivers committed transactions to the state machine in zxid order.
     pub(crate) fn deliver(&mut self, fx: &mut Fx) {
-        if self.last_delivered == 0 && self.waiting.is_empty() {
-            self.replay_from_cache(fx);
-        }
+        self.skip_replay_if_cached(fx); // only speeds up simulated restarts
 
         while self.last_delivered < self.last_committed {
             let mut index = self.last_delivered + 1;
@@ -208,9 +206,12 @@ impl Zab {
 
     /// Skips the replay after a restart by reusing the state cached at the crash. The rules still fire as if
     /// each transaction were delivered.
-    fn replay_from_cache(&mut self, fx: &mut Fx) {
-        let Some((last, state_machine)) = self.history.cached_state(self.last_committed) else { return };
-        if fx.is_known(last) {
+    fn skip_replay_if_cached(&mut self, fx: &mut Fx) {
+        if self.last_delivered == 0
+            && self.waiting.is_empty()
+            && let Some((last, state_machine)) = self.history.cached_state(self.last_committed)
+            && fx.may_skip_replay(last)
+        {
             for next in 1..=last {
                 self.delivers_in_order(next, fx);
             }

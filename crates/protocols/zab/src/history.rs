@@ -161,9 +161,9 @@ impl History {
         self.log.hash_at(index)
     }
 
-    /// Returns the most advanced cached state machine for this history. See [`Log::led_to`].
+    /// Returns the most advanced cached state machine for this history. See [`Log::cached_state`].
     pub fn cached_state(&self, most: Index) -> Option<(Index, &StateMachine)> {
-        self.log.led_to(most)
+        self.log.cached_state(most)
     }
 
     /// Caches the state machine that results from delivering `other` up to `index`.

@@ -31,9 +31,7 @@ impl MultiPaxos {
 
         self.heard_leader(from, ballot, fx);
         narrate::leader_decided(decided, self.decided_up_to, fx);
-        if self.decided_up_to == 0 {
-            self.replay_from_cache(from, ballot, decided, fx);
-        }
+        self.skip_replay_if_cached(from, ballot, decided, fx); // only speeds up simulated restarts
 
         for slot in self.decided_up_to + 1..=decided {
             let accepted = self.acceptor.accepted().get(slot).cloned();

@@ -58,13 +58,17 @@ impl MultiPaxos {
 
     /// Restores the cached decisions, if they apply, when the first heartbeat after a restart reports what is
     /// decided.
-    pub(crate) fn replay_from_cache(&mut self, from: NodeId, ballot: Ballot, decided: Slot, fx: &mut Fx) {
+    pub(crate) fn skip_replay_if_cached(&mut self, from: NodeId, ballot: Ballot, decided: Slot, fx: &mut Fx) {
+        if self.decided_up_to > 0 {
+            return;
+        }
+
         let memo = self.acceptor.decided.clone();
         let Some(cached) = memo.get().filter(|cached| cached.ballot == ballot && cached.last <= decided)
         else {
             return;
         };
-        if self.decisions.last() > 0 || !fx.is_known(cached.last) {
+        if self.decisions.last() > 0 || !fx.may_skip_replay(cached.last) {
             return;
         }
 

@@ -12,19 +12,19 @@ use protocol::Repeats;
 impl Raft {
     /// Skips ahead to the cached state, if nothing has been applied since the restart and the cache is valid.
     #[inline]
-    pub(crate) fn replay_from_cache(&mut self, fx: &mut Fx) {
-        if self.last_applied == 0 && self.log.has_led() {
+    pub(crate) fn skip_replay_if_cached(&mut self, fx: &mut Fx) {
+        if self.last_applied == 0 && self.log.has_cached_state() {
             self.restore_cached_state(fx);
         }
     }
 
     fn restore_cached_state(&mut self, fx: &mut Fx) {
         let commit_index = self.commit_index;
-        let Some((last, state_machine)) = self.log.led_to(commit_index) else { return };
+        let Some((last, state_machine)) = self.log.cached_state(commit_index) else { return };
         let is_awaited = |leader: &Leader| leader.pending.front().is_some_and(|first| first.index <= last);
         if matches!(&self.role, Role::Leader(leader) if is_awaited(leader))
             || state_machine.registered().next().is_some()
-            || !fx.is_known(last)
+            || !fx.may_skip_replay(last)
         {
             return;
         }
