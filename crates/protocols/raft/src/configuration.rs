@@ -87,7 +87,7 @@ impl Raft {
 
     /// Returns false for a removed server. Acting on its reply would send it the entry that removes it and
     /// everything after (dissertation §4.2.3).
-    pub(crate) fn replicates_to(&self, follower: NodeId, fx: &mut Fx) -> bool {
+    pub(crate) fn is_still_member(&self, follower: NodeId, fx: &mut Fx) -> bool {
         let is_served = self.members.all().has(follower) || self.options.earlier.serves_removed;
         fx.allows(is_served, SendToMembersOnly { follower })
     }

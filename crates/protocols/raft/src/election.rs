@@ -3,6 +3,9 @@
 //! A follower that hears nothing from a leader for an election timeout assumes there is none. It moves to the
 //! next term, votes for itself and asks the others for their votes. If a majority agrees, it becomes the
 //! leader. Timeouts are random, which makes split votes rare and quick to resolve.
+//!
+//! `fx` collects a step's outputs and checks each rule by name, so that the playground can switch it off. Normally
+//! every rule is obeyed, and you can skip `without`, `extra_rules` and `narrate`.
 
 use crate::message::{Campaign, Message, RequestVote, RequestVoteReply};
 use crate::node::{ELECTION, Fx};
@@ -25,33 +28,32 @@ impl Raft {
             return self.on_quorum_timeout(fx);
         }
 
-        // The server may have learned of its own removal since the timer was set.
-        if !self.is_electable() {
+        // We may have been removed from the cluster since the timer was set (§6).
+        if !self.is_electable() || extra_rules::forbid_election(self, fx) {
             return;
         }
 
-        if extra_rules::forbid_election(self, fx) {
-            return;
-        }
-
+        // Figure 2 never waits here. Only a lease, a faulty disk or the `election-timer runs-on` option makes us wait.
         narrate::election_timeout(self, fx);
-        if self.postpones_election(now, fx) || !fx.obeys(TimeoutStartsElection { term: self.current_term }) {
-            return self.restart_election_timer(fx);
+        let must_wait = self.postpones_election(now, fx);
+        if must_wait || !fx.obeys(TimeoutStartsElection { term: self.current_term }) {
+            self.restart_election_timer(fx);
+        } else if self.options.pre_vote && fx.obeys(PreVoteBeforeElection) {
+            self.start_pre_vote(fx);
+        } else {
+            self.start_election(Campaign::Timeout, fx);
         }
-        if self.options.pre_vote && fx.obeys(PreVoteBeforeElection) {
-            return self.start_pre_vote(fx);
-        }
-        self.start_election(Campaign::Timeout, fx);
     }
 
-    /// Accepts the sender of a request as the leader, and restarts the election timer. Returns false if the
-    /// request must be ignored, which only happens when a rule is off.
+    /// Accepts the sender of an AppendEntries or InstallSnapshot as the leader, and restarts the election timer.
+    /// Returns false if the request must be ignored, which only happens when a rule is off.
     #[inline(always)] // measured: runs for most messages
     pub(crate) fn follow(&mut self, now: Time, leader: NodeId, term: Term, fx: &mut Fx) -> bool {
         let follows = match self.role {
             Role::Follower => true,
             Role::PreCandidate { .. } | Role::Candidate { .. } => self.concede(leader, term, fx),
-            // Election Safety rules out a second leader in our term, and earlier terms have been rejected.
+            // A leader can't get here in correct Raft. A newer term would have made it a follower, an older one
+            // would have been rejected, and its own term has no second leader.
             Role::Leader(_) if fx.is_on::<RefuseStaleLeaders>() => false,
             Role::Leader(_) => return without::refuse_stale_leaders(self),
         };
@@ -61,9 +63,10 @@ impl Raft {
 
         self.leader = Some(leader);
         extra_rules::remember_leader(self, fx);
-
         self.last_heartbeat_at = now;
-        self.promise_lease(now);
+        self.honour_any_lease(now);
+
+        // With `election-timer runs-on`, we leave the timer alone and check `last_heartbeat_at` when it fires.
         if !self.options.timer_runs_on && fx.obeys(HeartbeatsRestartTimer { leader }) {
             self.restart_election_timer(fx);
         }
@@ -73,7 +76,7 @@ impl Raft {
     /// Gives the candidate that we have just voted for an election timeout in which to win.
     pub(crate) fn wait_for_candidate(&mut self, now: Time, candidate: NodeId, fx: &mut Fx) {
         if self.options.timer_runs_on {
-            self.last_heartbeat_at = now;
+            self.last_heartbeat_at = now; // under this option, a vote counts as a heartbeat
         } else if !self.is_leader() && fx.obeys(VotingRestartsTimer { candidate }) {
             self.restart_election_timer(fx);
         }
@@ -87,7 +90,7 @@ impl Raft {
             return fx.cancel_timer(ELECTION);
         }
 
-        // We only give the range. The simulator picks the random timeout.
+        // We only give the range. The driver picks the random timeout.
         let (min, max) = self.election_timeout();
         let max = if fx.is_on::<RandomTimeout>() { max } else { without::random_timeout(min) };
         fx.set_timer(ELECTION, min, max);
@@ -96,25 +99,25 @@ impl Raft {
 
 /// *Candidates*.
 impl Raft {
-    /// Becomes a candidate and asks for votes.
+    /// Becomes a candidate and asks for votes. `campaign` says whether a timeout or a leadership transfer caused it.
     pub(crate) fn start_election(&mut self, campaign: Campaign, fx: &mut Fx) {
-        // Each election has a new term.
+        // Increment currentTerm and forget the old leader. `predecessor` is only for the rule's explanation.
         let old_term = self.current_term;
         let predecessor = self.leader.take().filter(|_| campaign == Campaign::Transfer);
         if fx.obeys(NewTermPerElection { term: old_term.next(), old_term, predecessor }) {
             self.enter_term(old_term.next(), fx);
         }
 
-        // We vote for ourselves. Like anyone else's vote, ours only counts once it is on disk.
-        let own_vote = self.vote_for_self(fx);
-        self.role = Role::Candidate { votes_granted: NodeSet::default(), own_vote };
-        self.repeated_votes = 0;
+        // Vote for self. The vote only counts once it is on disk, so `count_own_vote` adds it later.
+        let own_vote_write = self.vote_for_self(fx);
+        self.role = Role::Candidate { votes_granted: NodeSet::default(), own_vote_write };
+        self.repeated_votes = 0; // always 0, unless a rule is off
 
-        // The election gets a timeout of its own, whose random length makes a second split vote unlikely.
+        // Reset the election timer. Its new random length makes a second split vote unlikely.
         narrate::new_timeout(fx);
         self.restart_election_timer(fx);
 
-        // Ask the other voters.
+        // Send RequestVote to the other servers, once our term and vote are on disk.
         let request = RequestVote {
             term: self.current_term,
             candidate_id: self.id,
@@ -122,15 +125,15 @@ impl Raft {
             last_log_term: self.log.last_term(),
             campaign,
         };
-        for to in self.voters() {
+        for to in self.other_voters() {
             self.send_when_durable(to, Message::RequestVote(request), fx);
         }
     }
 
-    /// Counts the candidate's own vote once it is durable. Every write up to `write` has reached the disk.
+    /// Called when every write up to `write` has reached the disk. Counts our own vote if it was among them.
     pub(crate) fn count_own_vote(&mut self, write: WriteId, fx: &mut Fx) {
-        if let Role::Candidate { votes_granted, own_vote } = &self.role
-            && *own_vote <= write
+        if let Role::Candidate { votes_granted, own_vote_write } = &self.role
+            && *own_vote_write <= write
             && !votes_granted.has(self.id)
         {
             self.count_vote(self.id, fx);
@@ -150,8 +153,8 @@ impl Raft {
         }
     }
 
-    /// Counts a vote, and takes over as leader once a majority has voted for us. A pre-candidate that reaches a
-    /// majority starts the real election instead.
+    /// Counts a vote, and takes over as leader once a majority has voted for us. With the `pre-vote` option, a
+    /// trial poll comes first, and winning that starts the real election.
     pub(crate) fn count_vote(&mut self, voter: NodeId, fx: &mut Fx) {
         let (Role::PreCandidate { votes_granted } | Role::Candidate { votes_granted, .. }) = &mut self.role
         else {

@@ -253,14 +253,14 @@ impl Raft {
 
     /// Marks the chunks in flight as older than the heartbeats about to be sent. The replies will show
     /// whether the chunks arrived.
-    pub(crate) fn age_chunks_in_flight(&mut self) {
+    pub(crate) fn age_snapshot_chunks(&mut self) {
         let Role::Leader(leader) = &mut self.role else { return };
         leader.outgoing.iter_mut().for_each(|outgoing| outgoing.is_fresh = false);
     }
 
     /// Stops sending a snapshot once the follower's log has caught up with it. Returns true if one was being
     /// sent.
-    pub(crate) fn end_snapshot(&mut self, to: NodeId, match_index: Index) -> bool {
+    pub(crate) fn end_snapshot_if_caught_up(&mut self, to: NodeId, match_index: Index) -> bool {
         let Role::Leader(leader) = &mut self.role else { return false };
         if leader.outgoing.is_empty() {
             return false;

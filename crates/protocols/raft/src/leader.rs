@@ -4,6 +4,9 @@
 //! `next_index`, its guess at the next entry to send, and `match_index`, the highest entry that the follower
 //! has acknowledged. A rejection moves `next_index` back until the logs match. An acknowledgement moves both
 //! forward, and an entry from the current term is committed once a majority has it.
+//!
+//! `fx` collects a step's outputs and checks each rule by name, so that the playground can switch it off. Normally
+//! every rule is obeyed, and you can skip `without` and `narrate`.
 
 use crate::message::{AppendEntries, AppendEntriesReply, Message, Outcome};
 use crate::node::{Fx, HEARTBEAT};
@@ -13,7 +16,7 @@ use crate::rules::{
 };
 use crate::state::{Leader, Peer, Raft, Role};
 use crate::{narrate, without};
-use protocol::{Content, Entries, Entry, Fact, Index, NodeId, NodeSet, Term, Time, majority, reached_by};
+use protocol::{Content, Entries, Entry, Index, NodeId, NodeSet, Term, Time, majority, reached_by};
 
 /// Heartbeats.
 impl Raft {
@@ -22,21 +25,22 @@ impl Raft {
         let term = self.current_term;
         let last_index = self.log.last_index();
 
+        // Each follower gets a `Peer`, with nextIndex = last log index + 1 and matchIndex = 0.
         self.role = Role::Leader(Box::new(Leader::new(self.id, self.servers, last_index)));
         self.leader = Some(self.id);
         self.stop_election_timer(fx);
-        fx.fact(|| Fact::Led { term });
-        fx.fact(|| Fact::Counted { index: 0, servers: voters.bits() });
+        narrate::elected(term, voters, fx);
 
-        // A leader can only commit entries from earlier terms along with one of its own, so it makes one (§8).
+        // A leader can only commit entries from earlier terms along with one of its own, so it appends a no-op (§8).
         if self.options.no_op && fx.obeys(NoOpAtTermStart { term }) {
             self.propose(Content::Noop, fx);
         }
 
-        // If the no-op has been sent, it takes the place of the first heartbeat.
+        // A no-op that has just been sent takes the place of the first heartbeat.
         if fx.obeys(SendHeartbeats { term }) {
             self.restart_heartbeat_timer(fx);
-            if self.last_to_send() == last_index {
+            let has_sent_no_op = self.last_to_send() != last_index;
+            if !has_sent_no_op {
                 self.send_heartbeats(fx);
             }
         }
@@ -48,15 +52,15 @@ impl Raft {
             return;
         }
 
-        self.give_up_transfer(now, fx);
-        if self.step_down_if_stalled(now, fx) {
+        // Beyond Figure 2, this timer also watches over a leadership transfer and a stalled disk.
+        self.give_up_transfer_if_overdue(now, fx);
+        if self.step_down_if_disk_stalled(now, fx) {
             return;
         }
 
         narrate::heartbeat_due(fx);
         self.restart_heartbeat_timer(fx);
-        self.ask_for_lease(now);
-        self.report_unconfirmed_read(fx);
+        self.use_heartbeats_for_reads(now, fx);
         self.send_heartbeats(fx);
     }
 
@@ -65,9 +69,10 @@ impl Raft {
         fx.set_timer(HEARTBEAT, interval, interval);
     }
 
-    /// There is no timer for retries. Instead, the reply to a heartbeat shows whether earlier entries arrived.
+    /// Sends each follower an empty AppendEntries. Heartbeats also drive retries: we stop waiting for whatever is in
+    /// flight, and the reply shows what has to be sent again.
     pub(crate) fn send_heartbeats(&mut self, fx: &mut Fx) {
-        self.age_chunks_in_flight();
+        self.age_snapshot_chunks(); // does the same for a snapshot in flight (§7)
         for to in self.others() {
             let Some(peer) = self.peer_mut(to) else { continue };
             peer.forget_in_flight();
@@ -81,14 +86,15 @@ impl Raft {
 impl Raft {
     /// Adds an entry to the end of our log and starts replicating it (§5.3). Returns its index.
     ///
-    /// This is the only way a leader changes its log. The log therefore only grows, which is the
-    /// *Leader Append-Only* property (Fig. 3).
+    /// A client's command comes here from `on_request`. This is the only way a leader changes its log, so the log
+    /// only grows, which is the *Leader Append-Only* property (Fig. 3).
     pub(crate) fn propose(&mut self, content: Content, fx: &mut Fx) -> Index {
         let index = self.log.last_index() + 1;
         let term = self.current_term;
-        fx.fact(|| Fact::Proposed { term, index, content: content.hash() });
+        narrate::proposed(term, index, &content, fx);
         self.append(Entries::from([Entry { term, content }]), fx);
 
+        // With `leader-writes-first`, `count_own_entries` replicates the entry once it is on disk.
         let waits_for_disk = self.options.leader_writes_first && fx.obeys(WriteBeforeSending { index });
         if !waits_for_disk {
             self.replicate(fx);
@@ -107,9 +113,10 @@ impl Raft {
         for to in self.others() {
             let Some(peer) = self.peer(to).filter(|_| !self.waits_for_snapshot(to)) else { continue };
 
-            // Sending a full batch again would add nothing. Its reply triggers the next batch.
-            if self.pipelines(peer) {
-                self.pipeline(to, fx);
+            // By default there is no pipelining and no limit on a batch, so we just call `send_entries`. If a batch
+            // is full, sending it again would add nothing, and its reply triggers the next one.
+            if self.is_pipelining_to(peer) {
+                self.send_ahead_if_pipelining(to, fx);
             } else if !peer.has_full_batch_in_flight(self.options.max_entries_per_append) {
                 self.send_entries(to, fx);
             }
@@ -120,7 +127,7 @@ impl Raft {
     pub(crate) fn send_entries(&mut self, to: NodeId, fx: &mut Fx) {
         let Some(peer) = self.peer(to) else { return };
         self.send_entries_after(peer.next_index - 1, to, fx);
-        self.pipeline(to, fx);
+        self.send_ahead_if_pipelining(to, fx);
     }
 
     /// Sends the entries after `prev_log_index`, up to the limit for one message.
@@ -130,7 +137,7 @@ impl Raft {
         let last_sent = prev_log_index + entries.len() as Index;
         self.send_append_entries(follower, prev_log_index, entries, fx);
 
-        // The message may be lost, so `match_index` stays where it is until the follower replies.
+        // Record what is in flight. The message may be lost, so `match_index` stays put until the follower replies.
         let is_pipelining = self.options.max_inflight_msgs > 0;
         let Some(peer) = self.peer_mut(follower) else { return };
         peer.last_sent_index = last_sent;
@@ -149,7 +156,7 @@ impl Raft {
             prev_log_term: self.log.term_at(prev_log_index).unwrap_or_default(),
             entries,
             leader_commit: self.commit_index,
-            round: self.round(),
+            round: self.round(), // only for reads that bypass the log
         };
 
         // There's no need to wait for our own disk, because we only count our own copy towards a majority
@@ -169,17 +176,20 @@ impl Raft {
             return;
         }
 
-        // Even a rejection shows that the follower still follows us, which CheckQuorum and reads rely on.
-        self.note_answer(from, fx);
-        self.note_round(now, from, reply.round, fx);
+        // Even a rejection shows that the follower still follows us. Figure 2 has no use for that, but two options do.
+        self.record_reply_for_check_quorum(from, fx);
+        self.record_reply_for_reads(now, from, reply.round, fx);
 
+        // The paper's `success` is true for the first outcome and false for the others.
         narrate::append_reply(self, from, reply, fx);
         match reply.outcome {
             Outcome::Success { match_index, .. } => self.on_success(from, match_index, fx),
             Outcome::Mismatch { conflict_index, conflict_term } => {
                 self.on_mismatch(from, reply.prev_log_index, conflict_index, conflict_term, fx);
             }
+            // The follower's disk has been damaged, which the paper assumes never happens.
             Outcome::Lost { last_index } => self.on_lost(from, reply.prev_log_index, last_index, fx),
+            // The follower rejected a request that we sent in an earlier term.
             Outcome::Stale => {}
         }
     }
@@ -194,11 +204,12 @@ impl Raft {
 
         // A reply from an earlier term describes a log that may have changed since.
         let current_term = self.current_term;
-        !fx.refuses(term < current_term, IgnoreStaleReplies { follower, term, current_term })
-            && self.replicates_to(follower, fx)
+        let is_stale = fx.refuses(term < current_term, IgnoreStaleReplies { follower, term, current_term });
+        !is_stale && self.is_still_member(follower, fx)
     }
 
-    /// Handles an acknowledgement, which raises the follower's `match_index` and `next_index` (§5.3).
+    /// Handles an acknowledgement of the log up to `covered`, by raising the follower's `match_index` and
+    /// `next_index` (§5.3).
     #[inline(always)] // measured: runs for most messages
     pub(crate) fn on_success(&mut self, follower: NodeId, covered: Index, fx: &mut Fx) {
         let last_index = self.log.last_index();
@@ -210,21 +221,23 @@ impl Raft {
         let match_index = if fx.obeys(rule) { covered } else { without::count_what_was_sent(last_index) };
         peer.acknowledge(match_index);
         let Peer { next_index, last_sent_index, .. } = *peer;
-        let has_installed_snapshot = self.end_snapshot(follower, match_index);
+        let has_installed_snapshot = self.end_snapshot_if_caught_up(follower, match_index);
 
         if match_index > before.match_index {
             narrate::acknowledgement(self, follower, match_index, fx);
             self.advance_commit_index(fx);
-            self.send_timeout_now(fx);
+            self.hand_over_if_transferring(fx);
         }
 
-        // Send the next batch. If the reply shows no progress, the entries were lost before the last heartbeat.
-        let has_unsent = last_sent_index < next_index && next_index <= self.last_to_send();
+        // If last log index ≥ nextIndex, send the entries from nextIndex, unless they are already in flight. A
+        // reply that shows no progress means that they were lost, so this is a retry.
+        let is_in_flight = last_sent_index >= next_index;
+        let has_unsent = next_index <= self.last_to_send() && !is_in_flight;
         let is_progress = next_index > before.next_index || has_installed_snapshot;
         if has_unsent && (is_progress || fx.obeys(ResendUntilStored { follower, next_index })) {
             self.send_entries(follower, fx);
         } else {
-            self.pipeline(follower, fx);
+            self.send_ahead_if_pipelining(follower, fx);
         }
     }
 
@@ -239,7 +252,8 @@ impl Raft {
     ) {
         let Some(peer) = self.peer(follower) else { return };
 
-        // The hint says where to try next. It doesn't prove that the entries before it match.
+        // The follower's hint at where the logs conflict (end of §5.3) doesn't prove that the entries before it
+        // match, so `match_index` stays put.
         let before_hint = conflict_index.saturating_sub(1);
         if !fx.obeys(RefusalConfirmsNothing { follower, before_hint, match_index: peer.match_index }) {
             without::refusal_confirms_nothing(self, follower, before_hint, fx);
@@ -250,12 +264,14 @@ impl Raft {
             return;
         }
 
-        // Go back by at least one entry, but not into what the follower has acknowledged.
+        // Decrement nextIndex and retry. The hint lets us skip several entries, but never an acknowledged one.
         let hint = self.options.backtracking.next_index(&self.log, conflict_index, conflict_term);
         let next_index = hint.min(prev_log_index).max(peer.match_index + 1);
         if next_index <= self.log.compacted().index {
+            // We have discarded that entry (§7).
             self.send_snapshot(follower, next_index, fx);
         } else if next_index == peer.next_index {
+            // It refused an entry that it has acknowledged, so the reply is late or its disk was wiped.
             self.on_acknowledged_refused(follower, prev_log_index, hint, fx);
         } else if fx.obeys(BackUpAndRetry { follower, prev_log_index, next_index })
             && let Some(peer) = self.peer_mut(follower)
@@ -289,8 +305,10 @@ impl Raft {
         narrate::commit(self, replicas, fx);
         let previous = std::mem::replace(&mut self.commit_index, index);
         self.apply_committed(fx);
-        self.answer_reads(fx);
-        self.leave_if_removed(previous, fx);
+
+        // Beyond Figure 2, a read or our own removal from the cluster may have been waiting for this commit.
+        self.answer_waiting_reads(fx);
+        self.step_down_if_removed(previous, fx);
     }
 
     /// Finds the highest N that a majority has stored, going by each server's `match_index`.
@@ -308,7 +326,7 @@ impl Raft {
     }
 
     /// Returns the highest uncommitted index that a majority has stored, or 0 if there is none. `own` is the
-    /// leader's match index. During a membership change, it takes a majority of both the old and new members.
+    /// leader's match index. There is one group of voters, except in a joint configuration, which has two (§6).
     pub(crate) fn stored_by_majority(&self, own: Index) -> Index {
         let by_majority = |group: NodeSet| self.stored_by(group, majority(group.len()), own);
         self.members.groups().map(by_majority).min().unwrap_or(0)

@@ -277,7 +277,7 @@ impl Raft {
 
     /// Steps down if the change that removes this leader has just been committed (dissertation §4.2.2). `before` is
     /// the previous commit index.
-    pub(crate) fn leave_if_removed(&mut self, before: Index, fx: &mut Fx) {
+    pub(crate) fn step_down_if_removed(&mut self, before: Index, fx: &mut Fx) {
         let (index, members) = self.configurations.latest();
         if before < index
             && index <= self.commit_index

@@ -15,7 +15,7 @@ use crate::rules::{
     RandomTimeout, RunEachCommandOnce, figure_2,
 };
 use crate::state::{Raft, Role};
-use protocol::{Check, Clause, Command, Content, Fact, Index, NodeId, NodeSet, Repeated, compared};
+use protocol::{Check, Clause, Command, Content, Fact, Index, NodeId, NodeSet, Repeated, Term, compared};
 
 // All servers.
 
@@ -199,6 +199,16 @@ pub(crate) fn reply_waits_for_disk(server: &Raft, request: &AppendEntries, last_
 }
 
 // Leaders.
+
+pub(crate) fn elected(term: Term, voters: NodeSet, fx: &mut Fx) {
+    fx.fact(|| Fact::Led { term });
+    fx.fact(|| Fact::Counted { index: 0, servers: voters.bits() });
+}
+
+#[inline]
+pub(crate) fn proposed(term: Term, index: Index, content: &Content, fx: &mut Fx) {
+    fx.fact(|| Fact::Proposed { term, index, content: content.hash() });
+}
 
 pub(crate) fn request(server: &Raft, fx: &mut Fx) {
     fx.check(|| {

@@ -76,7 +76,7 @@ impl Protocol for Raft {
         raft.use_latest_configuration(fx);
         raft.drop_damaged_entries(&durable.damaged, fx);
         if durable.current_term.number > 0 {
-            raft.promise_lease(now);
+            raft.honour_any_lease(now);
         }
 
         narrate::first_timeout(&raft, fx);

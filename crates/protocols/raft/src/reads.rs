@@ -85,11 +85,17 @@ impl Raft {
         if round > 0 {
             self.report_unconfirmed_read(fx);
         }
-        self.answer_reads(fx);
+        self.answer_waiting_reads(fx);
+    }
+
+    /// Lets the heartbeats that are about to be sent renew a lease or confirm a waiting read.
+    pub(crate) fn use_heartbeats_for_reads(&mut self, now: Time, fx: &mut Fx) {
+        self.ask_for_lease(now);
+        self.report_unconfirmed_read(fx);
     }
 
     /// Reports that the heartbeats of this step are for a read, if one is waiting for confirmation.
-    pub(crate) fn report_unconfirmed_read(&self, fx: &mut Fx) {
+    fn report_unconfirmed_read(&self, fx: &mut Fx) {
         let Role::Leader(leader) = &self.role else { return };
         if let Some(read) = leader.reads.waiting.back().filter(|read| read.round > self.confirmed_round()) {
             fx.fact(|| Fact::read(&read.command, ReadCheck::Asking(self.confirmers(read.round))));
@@ -163,7 +169,7 @@ impl Raft {
 
     /// Records that a follower acknowledged `round`, which proves that it still followed this leader at the
     /// time.
-    pub(crate) fn note_round(&mut self, now: Time, from: NodeId, round: u32, fx: &mut Fx) {
+    pub(crate) fn record_reply_for_reads(&mut self, now: Time, from: NodeId, round: u32, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(answered) = leader.reads.answered.get_mut(from.slot()).filter(|last| **last < round) else {
             return;
@@ -171,7 +177,7 @@ impl Raft {
 
         *answered = round;
         self.renew_lease(now, fx);
-        self.answer_reads(fx);
+        self.answer_waiting_reads(fx);
     }
 
     /// Returns the latest heartbeat round acknowledged by a majority, including the leader.
@@ -186,7 +192,7 @@ impl Raft {
     }
 
     /// Steps 4 and 5: answers every waiting read that is ready.
-    pub(crate) fn answer_reads(&mut self, fx: &mut Fx) {
+    pub(crate) fn answer_waiting_reads(&mut self, fx: &mut Fx) {
         if !matches!(&self.role, Role::Leader(leader) if leader.reads.waiting() > 0) {
             return;
         }

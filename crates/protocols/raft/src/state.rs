@@ -83,7 +83,7 @@ pub(crate) enum Role {
         /// The servers that voted for it.
         votes_granted: NodeSet,
         /// The disk write that saves its vote for itself.
-        own_vote: WriteId,
+        own_vote_write: WriteId,
     },
     /// Accepts client commands and replicates the log.
     Leader(Box<Leader>),
@@ -217,7 +217,7 @@ impl Raft {
     }
 
     /// Returns the other voting members, in ascending order.
-    pub(crate) fn voters(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
+    pub(crate) fn other_voters(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
         self.members.counted().without(self.id).iter()
     }
 

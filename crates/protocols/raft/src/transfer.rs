@@ -44,14 +44,14 @@ impl Raft {
 
         leader.transfer = Some(Transfer { to, since: now, is_sent: false });
         let is_behind = leader.peers[to.slot()].match_index < last;
-        self.send_timeout_now(fx);
+        self.hand_over_if_transferring(fx);
         if is_behind && self.successor().is_some() {
             self.send_entries(to, fx);
         }
     }
 
     /// Tells the target to start an election, once it has acknowledged the whole log.
-    pub(crate) fn send_timeout_now(&mut self, fx: &mut Fx) {
+    pub(crate) fn hand_over_if_transferring(&mut self, fx: &mut Fx) {
         let last = self.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(transfer) = leader.transfer.as_mut().filter(|transfer| !transfer.is_sent) else { return };
@@ -69,7 +69,7 @@ impl Raft {
     }
 
     /// Abandons the transfer after an election timeout, since the target may be down or unreachable.
-    pub(crate) fn give_up_transfer(&mut self, now: Time, fx: &mut Fx) {
+    pub(crate) fn give_up_transfer_if_overdue(&mut self, now: Time, fx: &mut Fx) {
         let timeout = self.options.election_timeout_min;
         if let Role::Leader(leader) = &mut self.role
             && let Some(transfer) = leader.transfer

@@ -41,7 +41,7 @@ impl Raft {
 
     /// Records a reply from a follower. The leader's election timer restarts each time a majority, including
     /// the leader itself, has replied.
-    pub(crate) fn note_answer(&mut self, from: NodeId, fx: &mut Fx) {
+    pub(crate) fn record_reply_for_check_quorum(&mut self, from: NodeId, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         if self.options.check_quorum == CheckQuorum::Off {
             return;

@@ -108,7 +108,7 @@ impl Raft {
     }
 
     /// Records that a leader's lease may rely on this server from `now` on.
-    pub(crate) fn promise_lease(&mut self, now: Time) {
+    pub(crate) fn honour_any_lease(&mut self, now: Time) {
         if self.options.reads == Reads::Lease {
             self.promised_at = Some(now);
         }

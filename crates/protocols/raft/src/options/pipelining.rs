@@ -11,21 +11,21 @@ use protocol::NodeId;
 
 impl Raft {
     /// Returns true if the leader can send entries to this follower without waiting for replies.
-    pub(crate) fn pipelines(&self, peer: Peer) -> bool {
+    pub(crate) fn is_pipelining_to(&self, peer: Peer) -> bool {
         self.options.max_inflight_msgs > 0 && peer.is_matched()
     }
 
     /// Sends a follower any unsent entries, up to the in-flight limit.
     #[inline]
-    pub(crate) fn pipeline(&mut self, to: NodeId, fx: &mut Fx) {
+    pub(crate) fn send_ahead_if_pipelining(&mut self, to: NodeId, fx: &mut Fx) {
         if self.options.max_inflight_msgs > 0 {
             self.fill_pipeline(to, fx);
         }
     }
 
-    #[inline(never)] // keeps `pipeline` small enough to inline, so it's free with the option off
+    #[inline(never)] // keeps the caller small enough to inline, so it's free with the option off
     fn fill_pipeline(&mut self, to: NodeId, fx: &mut Fx) {
-        while let Some(peer) = self.peer(to).filter(|peer| self.pipelines(*peer))
+        while let Some(peer) = self.peer(to).filter(|peer| self.is_pipelining_to(*peer))
             && peer.in_flight < self.options.max_inflight_msgs
             && (peer.match_index..self.last_to_send()).contains(&peer.last_sent_index)
         {

@@ -25,7 +25,7 @@ impl Raft {
             last_log_index: self.log.last_index(),
             last_log_term: self.log.last_term(),
         };
-        for to in self.voters() {
+        for to in self.other_voters() {
             fx.send(to, Message::PreVote(request));
         }
 

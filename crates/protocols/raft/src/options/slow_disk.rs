@@ -42,7 +42,7 @@ impl Raft {
     }
 
     /// Steps down if the disk has stalled and there is another voter to take over. Returns true if it did.
-    pub(crate) fn step_down_if_stalled(&mut self, now: Time, fx: &mut Fx) -> bool {
+    pub(crate) fn step_down_if_disk_stalled(&mut self, now: Time, fx: &mut Fx) -> bool {
         let steps_down = self.is_stuck(now)
             && self.members.counted().len() > 1
             && fx.obeys(StepDownOnSlowDisk { term: self.current_term });

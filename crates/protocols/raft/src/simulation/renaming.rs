@@ -63,8 +63,8 @@ fn renamed(role: Role, names: &Names) -> Role {
         Role::PreCandidate { votes_granted } => {
             Role::PreCandidate { votes_granted: set(votes_granted, names) }
         }
-        Role::Candidate { votes_granted, own_vote } => {
-            Role::Candidate { votes_granted: set(votes_granted, names), own_vote }
+        Role::Candidate { votes_granted, own_vote_write } => {
+            Role::Candidate { votes_granted: set(votes_granted, names), own_vote_write }
         }
         Role::Leader(leader) => {
             let Leader { peers, pending, answered, transfer, outgoing, reads, changes } = *leader;
