@@ -180,12 +180,6 @@ impl Log {
         indices.filter_map(|index| self.entry(index).map(|entry| (index, entry)))
     }
 
-    /// Whether the log has a cached state machine for [`Log::cached_state`].
-    #[inline]
-    pub fn has_cached_state(&self) -> bool {
-        self.cached.get().is_some()
-    }
-
     /// Returns the cached state machine that applying this log led to, along with its last applied index. It
     /// picks the most advanced one that still matches the log and doesn't go beyond index `max`.
     pub fn cached_state(&self, max: Index) -> Option<(Index, &StateMachine)> {
@@ -303,7 +297,7 @@ mod tests {
         let mut log = log_of(&[1; 100]);
         let state = |engine: u16| StateMachine::of(engine);
         disk.remember(&log, 10, &state(2));
-        assert!(!disk.has_cached_state(), "short logs aren't cached");
+        assert_eq!(disk.cached_state(100), None, "short logs aren't cached");
         disk.remember(&log, 80, &state(2));
         disk.remember(&log, 100, &state(1));
         assert_eq!(

@@ -47,7 +47,7 @@ impl Quorum {
     pub(crate) fn phase_1<P: Shared>(quorums: Quorums, servers: usize, fx: &Effects<P>) -> Quorum {
         let mut quorum = Quorum::of(quorums.to_lead(servers), quorums, servers, fx);
         quorum.exceeds_majority = quorum.size > majority(servers);
-        if quorum.exceeds_majority && fx.is_off::<WholePromiseQuorum>() {
+        if quorum.exceeds_majority && !fx.is_on::<WholePromiseQuorum>() {
             without::whole_promise_quorum(&mut quorum);
         }
         quorum
@@ -66,7 +66,7 @@ impl Quorum {
     fn of<P: Shared>(size: usize, quorums: Quorums, servers: usize, fx: &Effects<P>) -> Quorum {
         let is_flexible = quorums.is_flexible();
         let mut quorum = Quorum { needed: size, size, servers, is_flexible, exceeds_majority: false };
-        if !is_flexible && fx.is_off::<Majority>() {
+        if !is_flexible && !fx.is_on::<Majority>() {
             without::majority(&mut quorum);
         }
         quorum

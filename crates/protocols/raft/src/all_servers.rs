@@ -83,7 +83,7 @@ impl Raft {
         self.skip_replay_if_cached(fx); // only speeds up simulated restarts
         self.apply_up_to_commit_index(fx);
 
-        if fx.is_off::<UseLatestConfiguration>() {
+        if !fx.is_on::<UseLatestConfiguration>() {
             without::use_configuration_once_committed(self, fx);
         }
         self.take_snapshot_if_due(fx);

@@ -36,7 +36,7 @@ impl Raft {
             return self.on_read(now, command, fx);
         }
 
-        if fx.is_off::<RunEachCommandOnce>() {
+        if !fx.is_on::<RunEachCommandOnce>() {
             narrate::ignored_retry(self, command, fx);
         } else if self.answer_retry(command, fx) {
             return;
@@ -45,7 +45,7 @@ impl Raft {
             return;
         }
 
-        if fx.is_off::<RespondAfterApplying>() {
+        if !fx.is_on::<RespondAfterApplying>() {
             return without::respond_after_applying(self, command, fx);
         }
         self.wait_for(Pending { index: self.log.last_index() + 1, client, seq }, fx);
@@ -120,7 +120,7 @@ impl Raft {
         let answer = match &entry.content {
             _ if is_skipped => is_expired.then_some(Answer::Expired),
             Content::Register(client) => Some(self.begin_session(index, *client, fx)),
-            Content::Command(command) if fx.is_off::<RunEachCommandOnce>() => {
+            Content::Command(command) if !fx.is_on::<RunEachCommandOnce>() => {
                 without::run_each_command_once(self, index, &command.clone(), fx)
             }
             content => {

@@ -6,7 +6,7 @@
 //! forward, and an entry from the current term is committed once a majority has it.
 //!
 //! `fx` collects a step's outputs and checks each rule by name, so that the playground can switch it off. Normally
-//! every rule is obeyed, and you can skip `without` and `narrate`.
+//! every rule is obeyed, and you can skip `without`, `narrate` and `fx.fact`.
 
 use crate::message::{AppendEntries, AppendEntriesReply, Message, Outcome};
 use crate::node::{Fx, HEARTBEAT};
@@ -16,7 +16,7 @@ use crate::rules::{
 };
 use crate::state::{Leader, Peer, Raft, Role};
 use crate::{narrate, without};
-use protocol::{Content, Entries, Entry, Index, NodeId, NodeSet, Term, Time, majority, reached_by};
+use protocol::{Content, Entries, Entry, Fact, Index, NodeId, NodeSet, Term, Time, majority, reached_by};
 
 /// Heartbeats.
 impl Raft {
@@ -91,7 +91,7 @@ impl Raft {
     pub(crate) fn propose(&mut self, content: Content, fx: &mut Fx) -> Index {
         let index = self.log.last_index() + 1;
         let term = self.current_term;
-        narrate::proposed(term, index, &content, fx);
+        fx.fact(|| Fact::Proposed { term, index, content: content.hash() });
         self.append(Entries::from([Entry { term, content }]), fx);
 
         // With `leader-writes-first`, `count_own_entries` replicates the entry once it is on disk.

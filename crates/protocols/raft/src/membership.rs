@@ -245,7 +245,7 @@ impl Raft {
     fn catch_up(&mut self, now: Time, learners: NodeSet, fx: &mut Fx) -> CatchingUp {
         let last = self.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return CatchingUp::Behind };
-        if fx.is_off::<CatchUpBeforeVoting>() {
+        if !fx.is_on::<CatchUpBeforeVoting>() {
             return CatchingUp::Done;
         }
 
@@ -295,5 +295,5 @@ fn allows_change<R: Rule>(condition: bool, rule: R, is_new_request: bool, fx: &m
 where
     Raft: HasRule<R>,
 {
-    (condition || is_new_request || fx.is_off::<R>()) && fx.allows(condition, rule)
+    (condition || is_new_request || !fx.is_on::<R>()) && fx.allows(condition, rule)
 }

@@ -96,7 +96,7 @@ pub(crate) fn election_timeout(server: &Raft, fx: &mut Fx) {
 
 /// Reports that a server boots with a fixed timeout. A random one goes without saying.
 pub(crate) fn first_timeout(server: &Raft, fx: &mut Fx) {
-    if fx.is_off::<RandomTimeout>() && server.is_electable() {
+    if !fx.is_on::<RandomTimeout>() && server.is_electable() {
         new_timeout(fx);
     }
 }
@@ -203,11 +203,6 @@ pub(crate) fn reply_waits_for_disk(server: &Raft, request: &AppendEntries, last_
 pub(crate) fn elected(term: Term, voters: NodeSet, fx: &mut Fx) {
     fx.fact(|| Fact::Led { term });
     fx.fact(|| Fact::Counted { index: 0, servers: voters.bits() });
-}
-
-#[inline]
-pub(crate) fn proposed(term: Term, index: Index, content: &Content, fx: &mut Fx) {
-    fx.fact(|| Fact::Proposed { term, index, content: content.hash() });
 }
 
 pub(crate) fn request(server: &Raft, fx: &mut Fx) {

@@ -109,7 +109,7 @@ pub(crate) fn count_replicas(server: &Raft, fx: &mut Fx) -> Replicas {
     let replicas = Replicas { index, counted, own };
     narrate::copies(server, replicas, fx);
 
-    if fx.is_off::<LookPastOldTerms>()
+    if !fx.is_on::<LookPastOldTerms>()
         && index > server.commit_index
         && look_past_old_terms(server, index, fx)
     {
@@ -123,7 +123,7 @@ pub(crate) fn count_replicas(server: &Raft, fx: &mut Fx) -> Replicas {
 fn look_past_old_terms(server: &Raft, index: Index, fx: &mut Fx) -> bool {
     let term = server.log.term_at(index).unwrap_or_default();
     let current_term = server.current_term;
-    let may_commit = term == current_term || fx.is_off::<CommitOwnTermOnly>();
+    let may_commit = term == current_term || !fx.is_on::<CommitOwnTermOnly>();
     let Some(rule) = narrate::old_entries_before(server, index).filter(|_| may_commit) else { return false };
 
     fx.check(|| CommitOwnTermOnly { index, term, current_term }.term_check(term == current_term));
@@ -163,12 +163,12 @@ pub(crate) const COMMIT_LIMIT_RULES: RuleSet =
 pub(crate) fn commit_limit(server: &Raft, leader_commit: Index, last_new: Index, fx: &Fx) -> Index {
     // It may commit up to the end of its own log, including entries that the request didn't check.
     let stored = leader_commit.min(server.log.last_index());
-    if fx.is_off::<CommitOnlyWhatWasChecked>() && stored > last_new.max(server.commit_index) {
+    if !fx.is_on::<CommitOnlyWhatWasChecked>() && stored > last_new.max(server.commit_index) {
         return stored;
     }
 
     // Entries that would leave a gap are appended at the end of the log, which may then end before `last_new`.
-    if fx.is_off::<PrevEntryExists>() { stored.min(last_new) } else { leader_commit.min(last_new) }
+    if !fx.is_on::<PrevEntryExists>() { stored.min(last_new) } else { leader_commit.min(last_new) }
 }
 
 /// [`rules::COUNT_WHAT_WAS_SENT`]: any acknowledgement counts for the leader's whole log.

@@ -66,7 +66,7 @@ impl Zab {
         }
 
         let index = self.log_txn(txn, fx);
-        if fx.is_off::<DeliverAfterCommit>() {
+        if !fx.is_on::<DeliverAfterCommit>() {
             without::deliver_after_commit(self, leader, index, fx);
         }
         self.acknowledge_proposal(leader, epoch, zxid, fx);

@@ -79,7 +79,7 @@ impl Zab {
         if seen == Zxid::default() {
             return true;
         }
-        if fx.is_off::<ServeAfterUptodate>() && without::admits_before_uptodate(self, seen) {
+        if !fx.is_on::<ServeAfterUptodate>() && without::admits_before_uptodate(self, seen) {
             return true;
         }
 

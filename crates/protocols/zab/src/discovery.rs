@@ -200,7 +200,7 @@ impl Zab {
         followers.iter().for_each(|node| self.sync_follower(node, fx));
 
         narrate::new_leader_sent(self, fx);
-        if fx.is_off::<NewleaderQuorumFirst>() {
+        if !fx.is_on::<NewleaderQuorumFirst>() {
             without::newleader_quorum_first(self, fx);
         }
     }

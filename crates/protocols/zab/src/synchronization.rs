@@ -93,7 +93,7 @@ impl Zab {
 
         let waits = fx.obeys(AckNewleaderWhenDurable { leader, epoch });
         self.acknowledge(leader, epoch, Zxid::of_epoch(epoch), waits, fx);
-        if fx.is_off::<ServeAfterUptodate>() {
+        if !fx.is_on::<ServeAfterUptodate>() {
             without::serve_after_uptodate(self, leader, fx);
         }
     }

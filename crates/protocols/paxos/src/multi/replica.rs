@@ -30,7 +30,7 @@ impl MultiPaxos {
             return self.redirect(&command, fx);
         }
 
-        if fx.is_off::<RunEachCommandOnce>() {
+        if !fx.is_on::<RunEachCommandOnce>() {
             without::recognise_retries(self, &command, fx);
         } else if let Some(repeated) = self.state_machine.repeated(&command)
             && let Some(answer) = self.state_machine.answer(&command)
@@ -106,7 +106,7 @@ impl MultiPaxos {
     /// Applies a command to the state machine and returns the reply for the client. A retried command can be
     /// decided in two slots, so the state machine skips duplicates.
     fn apply(&mut self, slot: Slot, command: &Command, fx: &mut Fx) -> Option<Answer> {
-        if fx.is_off::<RunEachCommandOnce>() {
+        if !fx.is_on::<RunEachCommandOnce>() {
             return without::run_each_command_once(self, slot, command, fx);
         }
 

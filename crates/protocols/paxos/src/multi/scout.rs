@@ -53,7 +53,7 @@ impl Scout {
     pub(crate) fn pmax(&self, slot: Slot, fx: &mut Fx) -> Option<&Proposal> {
         let highest = self.reports(slot).max_by_key(|report| report.ballot);
         narrate::highest_report(Some(slot), highest, fx);
-        if fx.is_off::<HighestBallotWins>() {
+        if !fx.is_on::<HighestBallotWins>() {
             return Some(without::highest_ballot_wins(highest?, self.reports(slot), fx));
         }
 

@@ -13,7 +13,7 @@ impl Raft {
     /// Skips ahead to the cached state, if nothing has been applied since the restart and the cache is valid.
     #[inline]
     pub(crate) fn skip_replay_if_cached(&mut self, fx: &mut Fx) {
-        if self.last_applied == 0 && self.log.has_cached_state() {
+        if self.last_applied == 0 {
             self.restore_cached_state(fx);
         }
     }
