@@ -78,6 +78,7 @@ impl Raft {
     }
 
     /// Acts on a new commit index: applies the entries, and takes a snapshot if enough have built up.
+    #[inline(always)] // runs for every commit
     pub(crate) fn apply_committed(&mut self, fx: &mut Fx) {
         narrate::unapplied(self, fx);
         self.skip_replay_if_cached(fx); // only speeds up simulated restarts

@@ -39,7 +39,7 @@ pub(crate) fn remember_boot(server: &mut Raft, fx: &mut Fx) {
     }
 }
 
-/// [`crate::rules::NEVER_RETURN`]: returns true if the server must ignore all input.
+/// Returns true if the server must ignore all input.
 pub(crate) fn forbid_running(server: &Raft, fx: &mut Fx) -> bool {
     fx.extra_forbids(server.history.has_crashed, NeverReturn)
 }
@@ -51,8 +51,7 @@ pub(crate) fn remember_leader(server: &mut Raft, fx: &mut Fx) {
     }
 }
 
-/// [`crate::rules::ONE_LEADER_EVER`], [`crate::rules::VOTER_NEVER_STANDS`] and [`crate::rules::STAND_ONCE`]: returns true if the
-/// server must not start an election.
+/// Returns true if the server must not start an election.
 pub(crate) fn forbid_election(server: &mut Raft, fx: &mut Fx) -> bool {
     let history = server.history;
     let forbids = fx.extra_forbids(history.has_followed, OneLeaderEver)
@@ -64,8 +63,7 @@ pub(crate) fn forbid_election(server: &mut Raft, fx: &mut Fx) -> bool {
     forbids
 }
 
-/// [`crate::rules::VOTE_ONCE_EVER`] and [`crate::rules::SAME_LOG_ONLY`]: returns true if the server must refuse this
-/// candidate.
+/// Returns true if the server must refuse this candidate.
 pub(crate) fn forbid_vote(server: &Raft, request: &RequestVote, fx: &mut Fx) -> bool {
     let candidate = request.candidate_id;
     let is_another = server.history.has_voted && server.voted_for != Some(candidate);
@@ -82,7 +80,7 @@ pub(crate) fn remember_vote(server: &mut Raft, fx: &mut Fx) {
     }
 }
 
-/// [`crate::rules::NEVER_DELETE`]: returns true if the request must be rejected because it would overwrite an entry.
+/// Returns true if the request must be rejected because it would overwrite an entry.
 pub(crate) fn forbid_overwriting(server: &Raft, request: &AppendEntries, fx: &mut Fx) -> bool {
     let conflicts =
         |(index, theirs): &(Index, Term)| server.log.term_at(*index).is_some_and(|ours| ours != *theirs);
@@ -94,18 +92,19 @@ pub(crate) fn forbid_overwriting(server: &Raft, request: &AppendEntries, fx: &mu
     false
 }
 
-/// [`crate::rules::ALL_MUST_CONFIRM`]: returns the highest index that the leader may commit.
+/// Returns the highest index that the leader may commit.
 pub(crate) fn limit_commit(server: &Raft, index: Index, own: Index, fx: &mut Fx) -> Index {
     let members = server.members.counted();
     let by_all = server.stored_by(members, members.len(), own);
     if fx.extra_forbids(by_all < index, AllMustConfirm { index }) { by_all } else { index }
 }
 
-/// [`crate::rules::ONCE_BY_CONTENT`]: returns true if `entry` must be skipped.
+/// Returns true if `entry` must be skipped.
 pub(crate) fn forbid_executing(server: &Raft, index: Index, entry: &Entry, fx: &mut Fx) -> bool {
-    let Some(command) = entry.content.command().filter(|_| fx.has_extra::<OnceByContent>()) else {
+    if !fx.has_extra::<OnceByContent>() {
         return false;
-    };
+    }
+    let Some(command) = entry.content.command() else { return false };
 
     let is_same = |earlier: &Index| {
         let entry = server.log.entry(*earlier);

@@ -18,6 +18,7 @@ impl Raft {
         }
     }
 
+    #[inline(never)] // keeps the usual commit short
     fn restore_cached_state(&mut self, fx: &mut Fx) {
         let commit_index = self.commit_index;
         let Some((last, state_machine)) = self.log.cached_state(commit_index) else { return };
