@@ -4,8 +4,11 @@
 //! next term, votes for itself and asks the others for their votes. If a majority agrees, it becomes the
 //! leader. Timeouts are random, which makes split votes rare and quick to resolve.
 //!
-//! `fx` collects a step's outputs and checks each rule by name, so that the playground can switch it off. Normally
-//! every rule is obeyed, and you can skip `without`, `extra_rules` and `narrate`.
+//! A message's term has already been checked in `all_servers.rs`, which turns us into a follower if it is newer.
+//!
+//! `fx` collects a step's outputs and checks each rule by name, so that the playground can switch it off. In plain
+//! Raft, `obeys`, `is_on` and `are_unchanged` are true, and `allows` and `refuses` return their condition. You can skip
+//! `without::x`, which runs when rule X is off, as well as `extra_rules` and `narrate`.
 
 use crate::message::{Campaign, Message, RequestVote, RequestVoteReply};
 use crate::node::{ELECTION, Fx};
@@ -64,7 +67,7 @@ impl Raft {
         self.leader = Some(leader);
         extra_rules::remember_leader(self, fx);
         self.last_heartbeat_at = now;
-        self.honour_any_lease(now);
+        self.honour_any_lease(now); // only for reads under a lease
 
         // With `election-timer runs-on`, we leave the timer alone and check `last_heartbeat_at` when it fires.
         if !self.options.timer_runs_on && fx.obeys(HeartbeatsRestartTimer { leader }) {

@@ -5,8 +5,9 @@
 //! has acknowledged. A rejection moves `next_index` back until the logs match. An acknowledgement moves both
 //! forward, and an entry from the current term is committed once a majority has it.
 //!
-//! `fx` collects a step's outputs and checks each rule by name, so that the playground can switch it off. Normally
-//! every rule is obeyed, and you can skip `without`, `narrate` and `fx.fact`.
+//! `fx` collects a step's outputs and checks each rule by name, so that the playground can switch it off. In plain
+//! Raft, `obeys` and `are_unchanged` are true, and `allows` and `refuses` return their condition. You can skip
+//! `without::x`, which runs when rule X is off, as well as `narrate` and `fx.fact`.
 
 use crate::message::{AppendEntries, AppendEntriesReply, Message, Outcome};
 use crate::node::{Fx, HEARTBEAT};
@@ -23,10 +24,10 @@ impl Raft {
     /// Takes over as leader, and announces it with a first round of heartbeats (§5.2).
     pub(crate) fn become_leader(&mut self, voters: NodeSet, fx: &mut Fx) {
         let term = self.current_term;
-        let last_index = self.log.last_index();
+        let last_before_no_op = self.log.last_index();
 
         // Each follower gets a `Peer`, with nextIndex = last log index + 1 and matchIndex = 0.
-        self.role = Role::Leader(Box::new(Leader::new(self.id, self.servers, last_index)));
+        self.role = Role::Leader(Box::new(Leader::new(self.id, self.servers, last_before_no_op)));
         self.leader = Some(self.id);
         self.stop_election_timer(fx);
         narrate::elected(term, voters, fx);
@@ -39,7 +40,7 @@ impl Raft {
         // A no-op that has just been sent takes the place of the first heartbeat.
         if fx.obeys(SendHeartbeats { term }) {
             self.restart_heartbeat_timer(fx);
-            let has_sent_no_op = self.last_to_send() != last_index;
+            let has_sent_no_op = self.last_to_send() != last_before_no_op;
             if !has_sent_no_op {
                 self.send_heartbeats(fx);
             }
@@ -113,8 +114,8 @@ impl Raft {
         for to in self.others() {
             let Some(peer) = self.peer(to).filter(|_| !self.waits_for_snapshot(to)) else { continue };
 
-            // By default there is no pipelining and no limit on a batch, so we just call `send_entries`. If a batch
-            // is full, sending it again would add nothing, and its reply triggers the next one.
+            // By default there is no pipelining and no limit on a batch, so `send_entries` sends every
+            // unacknowledged entry again, along with the new one. A full batch has no room for that, so it waits.
             if self.is_pipelining_to(peer) {
                 self.send_ahead_if_pipelining(to, fx);
             } else if !peer.has_full_batch_in_flight(self.options.max_entries_per_append) {
@@ -229,8 +230,8 @@ impl Raft {
             self.hand_over_if_transferring(fx);
         }
 
-        // If last log index ≥ nextIndex, send the entries from nextIndex, unless they are already in flight. A
-        // reply that shows no progress means that they were lost, so this is a retry.
+        // If last log index ≥ nextIndex, send the entries from nextIndex, unless they are already in flight.
+        // Each heartbeat forgets what is in flight, so if its reply shows no progress, we send the entries again.
         let is_in_flight = last_sent_index >= next_index;
         let has_unsent = next_index <= self.last_to_send() && !is_in_flight;
         let is_progress = next_index > before.next_index || has_installed_snapshot;
@@ -271,7 +272,8 @@ impl Raft {
             // We have discarded that entry (§7).
             self.send_snapshot(follower, next_index, fx);
         } else if next_index == peer.next_index {
-            // It refused an entry that it has acknowledged, so the reply is late or its disk was wiped.
+            // We can't back up, because it has acknowledged the entry that it refused. The reply is late, or its disk
+            // was wiped.
             self.on_acknowledged_refused(follower, prev_log_index, hint, fx);
         } else if fx.obeys(BackUpAndRetry { follower, prev_log_index, next_index })
             && let Some(peer) = self.peer_mut(follower)
@@ -304,7 +306,7 @@ impl Raft {
 
         narrate::commit(self, replicas, fx);
         let previous = std::mem::replace(&mut self.commit_index, index);
-        self.apply_committed(fx);
+        self.apply_committed(fx); // this also answers the clients
 
         // Beyond Figure 2, a read or our own removal from the cluster may have been waiting for this commit.
         self.answer_waiting_reads(fx);
