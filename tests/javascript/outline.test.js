@@ -53,13 +53,3 @@ test.each([
 ])("the highlights next to the captions of %j are %j", (script, looks) => {
   expect(Run.outline(`consensus 1\nprotocol raft\n${script}`).looks).toEqual(looks);
 });
-
-test.each([
-  ["option pre-vote on # avoid disruption option reads local option no-op off", "joined"],
-  ["without up-to-date-log # see what happens without commit-own-term-only", "maybe-joined"],
-  ["crash n1 # and then crash n2", "maybe-joined"],
-  ["option reads local # or option reads lease", ""],
-  ["servers 3 # or try servers 5", ""],
-])("the comment in %j counts as %j", (line, mangling) => {
-  expect(Run.mangling(line)).toBe(mangling);
-});

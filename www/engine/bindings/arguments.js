@@ -47,7 +47,7 @@ const VALIDATORS = {
   Amount: isAmount,
   Whole: (value) => Number.isInteger(value) && isAmount(value),
   number: isTime,
-  "Edit[]": Array.isArray, // the engine checks each one
+  "Edit[]": (value) => isListOf(value, Boolean), // the engine checks their contents
   "string[]": (value) => isListOf(value, isString),
   "string[][]": (value) => isListOf(value, isGroup) && /** @type {[]} */ (value).length > 0,
   '"time" | "steps"': (value) => value === "time" || value === "steps",

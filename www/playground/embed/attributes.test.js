@@ -1,4 +1,8 @@
 import { expect, test, vi } from "vitest";
+import { Run } from "../../../tests/javascript/engines.js";
+import { Connection } from "../../engine/connection.js";
+import { MainThreadHost } from "../../engine/main-thread-host.js";
+import { RemoteRun } from "../../engine/remote-run.js";
 import { partsOf, readUpTo, sourceOf } from "./attributes.js";
 
 test("a response is only read up to the scenario size limit", async () => {
@@ -37,7 +41,11 @@ test("the `text` attribute can leave out the header, like text inside the elemen
       getAttribute: (name) => attributes[name] ?? null,
       hasAttribute: (name) => name in attributes,
     };
-    return (await sourceOf(element)).text;
+    const run = await new RemoteRun().open(
+      new Connection(() => new MainThreadHost(Run)),
+      await sourceOf(element),
+    );
+    return run.source.text;
   };
 
   expect(await textOf({ text: "servers 5" })).toBe("consensus 1\nprotocol raft\nservers 5");

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../../tests/javascript/engines.js";
 import { addAdvice, lostLines, manglingOf } from "./mangling.js";
 
-const connection = { connect: () => ({ call: async (_, [[method, args]]) => [Run[method](...args)] }) };
+const connection = { request: (ask) => ask({ call: async (_, [[method, args]]) => [Run[method](...args)] }) };
 
 /** Asks about a scenario that is in the element's `content`, its `pre` or its `text` attribute. */
 function signsIn(written, where = "content") {
@@ -17,6 +17,7 @@ test.each([
   "// The leader crashes servers 5",
   "servers 5 // it's five servers protocol zab # and a crash crash n5",
   "names alice bob carol protocol zab servers 5",
+  "option pre-vote on # avoid disruption option reads local option no-op off",
 ])("%j has lost some lines, which everybody is told", async (line) => {
   expect(lostLines(await signsIn(line))).toEqual({
     errors: [expect.stringContaining("<pre>")],
@@ -24,22 +25,25 @@ test.each([
   });
 });
 
-test.each(["protocol zab # ZooKeeper servers 5", "servers 5 # also try protocol zab"])(
-  "%j may have lost a line, which only its author is told",
-  async (line) => {
-    expect(lostLines(await signsIn(line))).toEqual({
-      errors: [],
-      warnings: [expect.stringContaining("<pre>")],
-    });
-    expect(await signsIn(line, "pre")).toBe("");
-  },
-);
+test.each([
+  "protocol zab # ZooKeeper servers 5",
+  "servers 5 # also try protocol zab",
+  "without up-to-date-log # see what happens without commit-own-term-only",
+  "crash n1 # and then crash n2",
+])("%j may have lost a line, which only its author is told", async (line) => {
+  expect(lostLines(await signsIn(line))).toEqual({
+    errors: [],
+    warnings: [expect.stringContaining("<pre>")],
+  });
+  expect(await signsIn(line, "pre")).toBe("");
+});
 
 test.each([
   "servers 5",
   "# The protocol is Raft, with three servers",
   "# servers 5",
   "servers 5 # or servers 7",
+  "option reads local # or option reads lease",
   "servers 5 # protocol zab",
   "servers 5 // the servers never stop",
   "names stop heal link",

@@ -3,7 +3,7 @@
 use super::content::op_chip;
 use protocol::ProtocolSpec;
 use serde::Serialize;
-use sim::{Action, Change, Disk, Filter, Kind, Place, Target};
+use sim::{Action, Change, Disk, Filter, Target};
 
 /// The rate of a clock that keeps accurate time, in parts per million.
 const ACCURATE: u32 = 1_000_000;
@@ -24,10 +24,19 @@ pub struct ActionInfo {
     pub topic: &'static str,
     /// If the rest of the run depends on the action, the kinds of action that undo it, which may be none.
     pub lasts_until: Option<&'static [&'static str]>,
-    /// The kind, the sender and the recipient of the messages that the action singles out, if it does.
+    /// The messages that the action singles out, if it does.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
-    pub message: Option<(&'static str, String, String)>,
+    pub message: Option<MessageName>,
+}
+
+/// A kind of message, with its sender and its recipient.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct MessageName {
+    kind: &'static str,
+    from: String,
+    to: String,
 }
 
 /// What an action does to a run.
@@ -59,9 +68,9 @@ impl ActionInfo {
             | Action::ReleaseMessages(filter) => filter,
             _ => return self,
         };
-        let named =
-            |((kind, from), to): ((Kind, Place), Place)| (kind.name(spec), from.to_string(), to.to_string());
-        ActionInfo { message: kind.zip(from).zip(to).map(named), ..self }
+        let (Some(kind), Some(from), Some(to)) = (kind, from, to) else { return self };
+        let message = MessageName { kind: kind.name(spec), from: from.to_string(), to: to.to_string() };
+        ActionInfo { message: Some(message), ..self }
     }
 
     pub(crate) fn of(action: &Action) -> ActionInfo {
