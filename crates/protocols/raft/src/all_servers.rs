@@ -78,7 +78,6 @@ impl Raft {
     }
 
     /// Acts on a new commit index: applies the entries, and takes a snapshot if enough have built up.
-    #[inline(always)] // runs for every commit
     pub(crate) fn apply_committed(&mut self, fx: &mut Fx) {
         narrate::unapplied(self, fx);
         self.skip_replay_if_cached(fx); // only speeds up simulated restarts
@@ -91,6 +90,7 @@ impl Raft {
     }
 
     /// Applies committed entries in order, until `last_applied` has caught up with `commit_index` (§5.3).
+    #[inline(always)] // measured: runs for every commit
     pub(crate) fn apply_up_to_commit_index(&mut self, fx: &mut Fx) {
         while self.commit_index > self.last_applied {
             let next = self.last_applied + 1;
