@@ -2,6 +2,7 @@
 // back when the entry opens again. Modes and the sandbox read their own keys.
 
 import { restoreRun, saveRun } from "../../views/player/saved-run.js";
+import { isFirstStory } from "./run-kind.js";
 
 /** @import { App } from "./app.js" */
 
@@ -27,8 +28,9 @@ export async function describeScreen({ page, activity }) {
   ]);
 
   memory.run = saved;
-  if (link && lesson.shortLink === null && page.screen().name === "sandbox")
-    sandbox.lastRun.write(link, memory);
+  const isInSandbox = page.screen().name === "sandbox";
+  if (isInSandbox && link && lesson.shortLink === null) sandbox.keepAsLast(sandbox.lastRun, run, link);
+  if (!isInSandbox && isFirstStory(run)) sandbox.keepAsLast(sandbox.lastFirstRun, run, link ?? "");
   return { link, memory: isUsers ? memory : { ...memory, run: undefined } };
 }
 

@@ -19,6 +19,8 @@ const OPTION = "sandbox";
 export class PageSandbox extends Sandbox {
   /** The tab's last run in the sandbox, which the header's link leads back to. */
   lastRun = new ScreenCopy("consensus-playground.last-run");
+  /** Its last run on the front page, which always opens afresh. */
+  lastFirstRun = new ScreenCopy("consensus-playground.last-first-run");
 
   /** @param {App} app */
   constructor(app) {
@@ -62,6 +64,35 @@ export class PageSandbox extends Sandbox {
       isStepping: stepper.isStepping,
       stepStart: stepper.memory,
     };
+  }
+
+  async saveForReturn() {
+    return this.#returnTo(this.app.run.memory); // the router brings it up to date when the run is left
+  }
+
+  /** @param {import("./types").Memory} memory */
+  #returnTo(memory) {
+    return () => this.app.opener.navigate((to) => to.restore(memory));
+  }
+
+  /**
+   * Makes a run the last one of the sandbox or of the front page. If it takes the place of one that the
+   * user had changed, they are told, unless they have only come back to it through the browser's history.
+   * @param {ScreenCopy} copy
+   * @param {App["run"]} run
+   * @param {string} link
+   */
+  keepAsLast(copy, { memory, isChanged, info }, link) {
+    const previous = copy.memory;
+    const isRevisit = memory.kept !== undefined && this.app.opener.router.entry !== "new";
+    const isRewritten = memory.ownText !== undefined && this.tab === "text";
+
+    memory.kept = { id: memory.kept?.id ?? Date.now(), protocol: info?.protocol.name ?? "", isChanged };
+    copy.write(link, memory);
+
+    const { kept } = previous;
+    if (!kept?.isChanged || kept.id === memory.kept.id || isRevisit || isRewritten || memory.returnTo) return;
+    this.changes.sayReplaced({ protocol: kept.protocol, restore: this.#returnTo(previous) });
   }
 
   /** Shows what the run's memory asks for, once the run is at its first moment. */

@@ -13,11 +13,13 @@ declare module "../../views/player/types" {
     returnTo?: Memory;
     /** The step that a link opened a lesson at, which doesn't count as progress. */
     jumpedTo?: string;
+    /** Set once the run has been the last one of the sandbox or the front page. `id` tells it from the next. */
+    kept?: { id: number; protocol: string; isChanged: boolean };
 
     // The sandbox
     isInSandbox?: boolean;
     tab?: string;
-    selection?: Pick<Sandbox, "server" | "selectedLink" | "rule" | "logs">;
+    selection?: Pick<Sandbox, "server" | "selectedLink" | "rule" | "showsProgress">;
     isStepping?: boolean;
     stepStart?: Stepper["start"];
 

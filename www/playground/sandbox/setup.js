@@ -114,7 +114,7 @@ function clusterItems(sandbox, info, isRoomy) {
   const exit = sandbox.host.exit?.();
 
   const protocols = PROTOCOLS.map(({ key, name }) =>
-    radioItem(name, key === protocol, () => startFresh(sandbox, key, servers)),
+    radioItem(name, key === protocol, () => key === protocol || startFresh(sandbox, key, servers)),
   );
   const { compare } = sandbox.host;
   const comparing = compare ? [menuItem("Compare protocols", compare)] : [];
@@ -122,7 +122,7 @@ function clusterItems(sandbox, info, isRoomy) {
   // A scenario may have more servers than the sandbox offers.
   const counts = new Set([...Array.from({ length: MAX_SERVERS }, (_, n) => n + 1), servers]);
   const row = Array.from(counts, (count) =>
-    radioItem(String(count), count === servers, () => resize(sandbox, protocol, count)),
+    radioItem(String(count), count === servers, () => count === servers || resize(sandbox, protocol, count)),
   );
   const sizes = [{ label: "Servers", enabled: true, why: "", row }];
 

@@ -31,13 +31,12 @@ import { MistakeReporter } from "./mistakes.js";
 /**
  * The part of the sandbox that the element uses.
  * @typedef {object} Sandbox
- * @property {(calls: Call[]) => Call[]} placeClients
+ * @property {(cursor: Cursor, calls: Call[]) => Promise<void>} perform
  * @property {(target: string) => import("./action-menus.js").OwnItem[]} itemsFor
- * @property {(calls: Call[]) => boolean} wouldBranch
- * @property {(cursor: Cursor, calls: Call[], seenUntil: number) => Promise<void>} keepActionsInView
- * @property {(hasBranched: boolean) => void} noteBranch
  * @property {{ marked: (frame: Frame) => Frame }} stepper
  */
+
+/** @typedef {{ label: string, press: () => unknown }} NoticeOffer a button that also closes its notice */
 
 /** Styles for the loading message and for notices. */
 export const noticeStyles = css`
@@ -86,7 +85,11 @@ export const noticeStyles = css`
   .notice a {
     color: inherit;
   }
-  .notice button {
+  .notice .offer {
+    display: block;
+    margin-top: 8px;
+  }
+  .notice > button {
     border: 0;
     background: none;
     min-height: 30px;
@@ -127,6 +130,8 @@ export class RunElement extends BaseElement {
   isPreparingRun = false;
   /** True if the notice is information, not an error. */
   quiet = false;
+  /** @type {NoticeOffer | undefined} */
+  noticeOffer;
   /**
    * The notice's ARIA role, which is fixed when it appears so that it isn't announced at some later time.
    * @type {"alert" | "status" | "note"}
@@ -401,14 +406,19 @@ export class RunElement extends BaseElement {
   }
 
   renderNotice() {
-    const { notice, quiet } = this;
+    const { notice, quiet, noticeOffer: offer } = this;
     if (!notice) return nothing;
 
     // A quiet notice may hold a link, which has to stay as it is.
     const message = typeof notice === "string" ? withCode(notice, quiet ? null : this.player.info) : notice;
+    const accept = () => {
+      this.notify("");
+      offer?.press();
+    };
+    const button = offer ? html`<button class="offer" @click=${accept}>${offer.label}</button>` : nothing;
     const box = html`
       <div class="notice ${quiet ? "quiet" : ""}" role=${this.noticeRole}>
-        <p>${message}</p>
+        <p>${message}${button}</p>
         <button aria-label="Close this message" @click=${() => this.notify("")}>✕</button>
       </div>`;
     return keyed(this.noticeCount, box);
@@ -418,9 +428,11 @@ export class RunElement extends BaseElement {
    * Shows a notice above the stage.
    * @param {string | import("lit").TemplateResult} message
    * @param {boolean} [quiet] true for information, false for an error
+   * @param {NoticeOffer} [offer]
    */
-  notify(message, quiet = false) {
+  notify(message, quiet = false, offer = undefined) {
     this.notice = message;
+    this.noticeOffer = offer;
     this.quiet = quiet;
     if (this.isMuted) this.noticeRole = "note";
     else this.noticeRole = quiet ? "status" : "alert";
@@ -491,13 +503,7 @@ export class RunElement extends BaseElement {
    * @param {Call[]} calls
    */
   async perform(cursor, calls) {
-    const { presenter, sandbox } = this;
-    // This must be asked first, because acting changes the answer.
-    const isBranching = sandbox?.wouldBranch(calls) ?? false;
-    const seenUntil = cursor.run.visited.time;
-    await presenter.actAndPlay(cursor, ...(sandbox?.placeClients(calls) ?? calls));
-    await sandbox?.keepActionsInView(cursor, calls, seenUntil);
-    sandbox?.noteBranch(isBranching);
+    await (this.sandbox?.perform(cursor, calls) ?? this.presenter.actAndPlay(cursor, ...calls));
   }
 
   /**

@@ -261,7 +261,6 @@ export class ProgramCluster extends RunElement {
 
     const [violation] = frame.checks.broken;
     const isFirstViolation = player.isTicking && violation && sandbox.violations === 0 && !this.flags;
-    if (this.hasStoryBar) sandbox.violations = frame.checks.broken.length; // a lesson doesn't stop for one
 
     this.followRun(frame, now);
     sandbox.follow(frame, now);
