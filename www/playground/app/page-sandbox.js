@@ -67,11 +67,7 @@ export class PageSandbox extends Sandbox {
   }
 
   async saveForReturn() {
-    return this.#returnTo(this.app.run.memory); // the router brings it up to date when the run is left
-  }
-
-  /** @param {import("./types").Memory} memory */
-  #returnTo(memory) {
+    const { memory } = this.app.run; // the router brings it up to date when the run is left
     return () => this.app.opener.navigate((to) => to.restore(memory));
   }
 
@@ -83,8 +79,9 @@ export class PageSandbox extends Sandbox {
    * @param {string} link
    */
   keepAsLast(copy, { memory, isChanged, info }, link) {
+    const { opener } = this.app;
     const previous = copy.memory;
-    const isRevisit = memory.kept !== undefined && this.app.opener.router.entry !== "new";
+    const isRevisit = memory.kept !== undefined && opener.router.entry !== "new";
     const isRewritten = memory.ownText !== undefined && this.tab === "text";
 
     memory.kept = { id: memory.kept?.id ?? Date.now(), protocol: info?.protocol.name ?? "", isChanged };
@@ -92,7 +89,12 @@ export class PageSandbox extends Sandbox {
 
     const { kept } = previous;
     if (!kept?.isChanged || kept.id === memory.kept.id || isRevisit || isRewritten || memory.returnTo) return;
-    this.changes.sayReplaced({ protocol: kept.protocol, restore: this.#returnTo(previous) });
+
+    const restore = () => {
+      copy.clear(); // or the same notice would appear again, as if the button hadn't worked
+      return opener.navigate((to) => to.restore(previous));
+    };
+    this.changes.sayReplaced({ protocol: kept.protocol, restore });
   }
 
   /** Shows what the run's memory asks for, once the run is at its first moment. */

@@ -1,6 +1,6 @@
 // Tells the user when their run has been branched, rewound or replaced, and offers the way back to where they were.
 
-import { formatTime } from "../../ui/format.js";
+import { formatSeconds } from "../../ui/format.js";
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -50,8 +50,12 @@ export class RunChanges {
     // A replay or another branch may begin before the user's later actions, which must stay in view.
     if (rewrite === "switchBranch") await this.#showBranch(cursor);
     else if (rewrite) {
+      // The engine stays at the same event if it can, but forgets the time that has passed since.
+      const { position, at } = cursor.frame;
+      if (position === before.position && at < before.at) await cursor.run.request(["run", [before.at]]);
+
       await cursor.showFuture(seenUntil);
-      if (rewoundFrom || cursor.frame.position < before.position) this.#sayRewound(rewoundFrom ?? before);
+      if (rewoundFrom || position < before.position) this.#sayRewound(rewoundFrom ?? before);
     } else if (hasLaterActions && !wasInStory) this.#sayBranched();
   }
 
@@ -73,8 +77,8 @@ export class RunChanges {
   #sayRewound(rewoundFrom) {
     const { player } = this.owner;
     const isTimed = player.scale === "time";
-    const text = "The run went back to before your change makes a difference. Your later actions are kept.";
-    const label = isTimed ? `Play on to ${formatTime(rewoundFrom.at)}` : "Play on";
+    const text = "The run has gone back to before this change makes a difference.";
+    const label = isTimed ? `Play on to ${formatSeconds(rewoundFrom.at)}` : "Play on";
 
     const playOn = async () => {
       const wasPaused = player.state === "paused";

@@ -86,8 +86,8 @@ export const noticeStyles = css`
     color: inherit;
   }
   .notice .offer {
-    display: block;
-    margin-top: 8px;
+    min-height: 24px;
+    font-weight: 600;
   }
   .notice > button {
     border: 0;
@@ -415,7 +415,9 @@ export class RunElement extends BaseElement {
       this.notify("");
       offer?.press();
     };
-    const button = offer ? html`<button class="offer" @click=${accept}>${offer.label}</button>` : nothing;
+    const button = offer
+      ? html` <button class="plain offer" @click=${accept}>${offer.label}</button>`
+      : nothing;
     const box = html`
       <div class="notice ${quiet ? "quiet" : ""}" role=${this.noticeRole}>
         <p>${message}${button}</p>
