@@ -1,8 +1,8 @@
 // Tests the error message and the recovery when a download fails or the worker dies.
 
 import { expect } from "@playwright/test";
-import { menuItem, open, server, step, stepUntilLeader, toSandbox } from "../support/cluster.js";
-import { settled } from "../support/playback.js";
+import { follow, menuItem, open, server, step, stepUntilLeader, toSandbox } from "../support/cluster.js";
+import { runElement, settled } from "../support/playback.js";
 import { test } from "../support/playground.js";
 import { freshTest } from "../support/reused-page.js";
 import { countingServer } from "../support/static-server.js";
@@ -109,6 +109,22 @@ test("a worker that dies during a request is replaced, and the request succeeds"
   await menuItem(page, /^Crash/).click();
   await expect(server(page, leader)).toHaveAccessibleName(/down/);
   await expect(page.getByRole("alert")).toHaveCount(0);
+});
+
+test("after an idle worker has died, Back opens a game with its moves", async ({ page }) => {
+  await open(page, "?play=build-raft");
+  await page
+    .getByRole("button", { name: /^Deliver/ })
+    .first()
+    .click();
+  await settled(page);
+  await follow(page, LESSON);
+
+  await expect.poll(() => page.workers().length).toBe(1);
+  await runElement(page).evaluate(({ connection }) => connection.host.worker.terminate());
+  await expect.poll(() => page.workers().length).toBe(0);
+  await page.goBack();
+  await expect(page.getByText(/1 move, par/)).toBeVisible();
 });
 
 freshTest("a damaged last run gives way to a fresh cluster", async ({ page }) => {
