@@ -90,10 +90,8 @@ export class PageSandbox extends Sandbox {
     const { kept } = previous;
     if (!kept?.isChanged || kept.id === memory.kept.id || isRevisit || isRewritten || memory.returnTo) return;
 
-    const restore = () => {
-      copy.clear(); // or the same notice would appear again, as if the button hadn't worked
-      return opener.navigate((to) => to.restore(previous));
-    };
+    // Going back doesn't count as a replacement, or the same notice would appear again.
+    const restore = () => opener.navigate((to) => to.restore(previous, { enter: () => copy.clear() }));
     this.changes.sayReplaced({ protocol: kept.protocol, restore });
   }
 

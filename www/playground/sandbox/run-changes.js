@@ -84,7 +84,7 @@ export class RunChanges {
       const wasPaused = player.state === "paused";
       const playing = isTimed
         ? player.playToTime(rewoundFrom.at)
-        : player.playTo(({ scriptDone }) => scriptDone);
+        : player.playTo(({ position, scriptDone }) => scriptDone || position >= rewoundFrom.position);
       if ((await playing) && wasPaused) player.pause();
     };
     this.#say({ text, rewoundFrom }, { label, press: playOn });
