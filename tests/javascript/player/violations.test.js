@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { openingScenario } from "../../../www/content/scenarios.js";
+import { leadersOf } from "../../../www/engine/leaders.js";
 import { Screen } from "./screen.js";
 
 afterEach(() => vi.useRealTimers());
@@ -15,11 +16,12 @@ test("after a violation, a read that violates more invariants plays on to its an
   await screen.wait(player.move((cursor) => cursor.seekLine(player.info.story.at(-1).line)));
 
   await act("crash n1", "crash n2", "crash n3", "wipe n1", "wipe n2", "restart n1", "restart n2");
-  await screen.pass(15_000);
+  await screen.wait(player.move((cursor) => cursor.runTo(player.at + 3_000_000)));
+  screen.draw();
   const { length } = player.frame.checks.broken;
   expect(screen.content.tone).toBe("failure");
 
-  await act("submit c1 get x");
+  await act(`submit c1 -> ${leadersOf(player.frame)[0].name} get x`);
   await screen.pass(15_000);
   expect(player.frame.checks.broken.length).toBeGreaterThan(length);
   expect(player.frame.clients[0].ops.at(-1).outcome).toBe("ok");
