@@ -14,7 +14,8 @@ export class Connection {
   host = null;
   #start;
   #needsOwnHost = false;
-  #closings = 0;
+  /** @type {Superseded | null} what the requests that were pending at the last `close` reject with */
+  #closed = null;
   /** @type {Set<() => void>} a function that cancels each run that is opening */
   #openings = new Set();
 
@@ -39,12 +40,12 @@ export class Connection {
    */
   async request(ask, isSuspect = false) {
     const host = this.connect();
-    const closings = this.#closings;
+    const closed = this.#closed;
     try {
       return await ask(host);
     } catch (error) {
       if (!(error instanceof EngineDied)) throw error;
-      if (closings !== this.#closings) throw new Superseded("The engine was closed.");
+      if (closed !== this.#closed) throw this.#closed;
 
       this.#abandon(host, error.isCausedByCall);
       if (error.isCausedByCall && (isSuspect || error.cause)) throw error;
@@ -53,8 +54,8 @@ export class Connection {
   }
 
   /** Ends the host. Its pending requests reject with `Superseded`, and the next one starts another. */
-  close() {
-    this.#closings += 1;
+  close(why = "The engine was closed.") {
+    this.#closed = new Superseded(why);
     this.#abandon(this.host, false);
   }
 

@@ -29,7 +29,7 @@ export class FigureRemoval {
     figure.stopTime();
     run.suspend(GONE);
     figure.host.failureNotice.hide();
-    connection.close();
+    connection.close(GONE);
 
     if (opener.isSettled) {
       this.#kept = { wasAutoplaying };
