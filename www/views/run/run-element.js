@@ -411,12 +411,12 @@ export class RunElement extends BaseElement {
 
     // A quiet notice may hold a link, which has to stay as it is.
     const message = typeof notice === "string" ? withCode(notice, quiet ? null : this.player.info) : notice;
-    const accept = () => {
+    const takeOffer = () => {
       this.notify("");
       offer?.press();
     };
     const button = offer
-      ? html` <button class="plain offer" @click=${accept}>${offer.label}</button>`
+      ? html` <button class="plain offer" @click=${takeOffer}>${offer.label}</button>`
       : nothing;
     const box = html`
       <div class="notice ${quiet ? "quiet" : ""}" role=${this.noticeRole}>
