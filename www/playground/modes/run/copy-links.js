@@ -28,9 +28,10 @@ export function describeResult({ frame, info }, tries) {
   const protocol = info?.protocol.name;
   if (!frame?.harm) return `I tried ${tries} times to make ${protocol} lose x=1.`;
 
+  // The run doesn't record which try won, and the user may have acted since.
   const result = frame.harm.lost ? `lose ${frame.harm.lost}` : "break a guarantee";
   const means = changedRules(frame).length > 0 ? ", after changing its rules" : "";
-  return `I made ${protocol} ${result} in ${tries} tries${means}.`;
+  return `I made ${protocol} ${result}${means}.`;
 }
 
 /**

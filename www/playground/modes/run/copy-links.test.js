@@ -12,8 +12,8 @@ function resultOf(state) {
 
 test("a challenge from the first screen says whether the user won, and how", () => {
   expect(resultOf({})).toBe("I tried 5 times to make Raft lose x=1.");
-  expect(resultOf({ harm: { lost: "x=1" } })).toBe("I made Raft lose x=1 in 5 tries.");
+  expect(resultOf({ harm: { lost: "x=1" } })).toBe("I made Raft lose x=1.");
   expect(resultOf({ harm: {}, off: [{ key: "one-vote-per-term" }] })).toBe(
-    "I made Raft break a guarantee in 5 tries, after changing its rules.",
+    "I made Raft break a guarantee, after changing its rules.",
   );
 });
