@@ -41,7 +41,12 @@ test("the essential lessons lead from the first story to the Rules page", () => 
   expect(next).toEqual([...names, "Switch off any of Raft's rules"]);
   expect(lessonAfter("Who will lead?").next?.title).toBe("Rejoining after a partition");
   expect(lessonAfter("Somebody's own run").next).toBe(null);
-  expect(lessonAfter("Randomised election timeouts").ending).toMatch(/^Lesson complete: Randomised/);
+});
+
+test("every lesson but a puzzle ends by saying that it's complete", () => {
+  for (const { key, lessons } of course())
+    for (const { title } of lessons)
+      expect(lessonAfter(title).ending.startsWith("Lesson complete"), title).toBe(key !== "puzzles");
 });
 
 test("the last essential lesson only says that they're all finished if the others are", () => {

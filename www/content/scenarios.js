@@ -36,8 +36,6 @@ export function isQuestion(title) {
   return title.endsWith("?");
 }
 
-/** The chapter whose titles describe what went wrong instead of stating a fact. */
-const BUGS = "bugs-of-real-systems";
 export const PUZZLES = "puzzles";
 
 /**
@@ -128,10 +126,9 @@ export function usesEverydayWords(title) {
  * @param {Lesson | undefined} lesson
  */
 function endingOf(lesson) {
-  // A puzzle's title would only describe one of its solutions.
-  if (!lesson || lesson.isQuestion || lesson.chapter.key === PUZZLES) return "";
-  const begins = lesson.chapter.key === BUGS ? "You've seen how this happens:" : "Lesson complete:";
-  return `${begins} ${lesson.title}.`;
+  // Watching a puzzle's solution doesn't complete it.
+  if (!lesson || lesson.chapter.key === PUZZLES) return "";
+  return lesson.isQuestion ? "Lesson complete." : `Lesson complete: ${lesson.title}.`;
 }
 
 /**

@@ -1,11 +1,11 @@
 // The side-by-side mode, which compares several protocols under the same failure, or two branches of one run.
 // The player treats all sides as a single run that temporarily replaces the user's own.
 
-import { edited } from "../../../engine/scenario.js";
 import "../../compare/lanes.js";
 import "../../compare/tables.js";
 import { COMPARISONS, defaultComparison, toWatchedTime } from "../../../content/comparisons.js";
-import { endOfEssentials, lesson, START_TITLE } from "../../../content/scenarios.js";
+import { endOfEssentials, lesson, lessonAfter, START_TITLE } from "../../../content/scenarios.js";
+import { edited } from "../../../engine/scenario.js";
 import { decidesOneValue } from "../../../engine/terms.js";
 import { html } from "../../../ui/element.js";
 import { partsOf } from "../../../views/player/commands.js";
@@ -156,7 +156,8 @@ export class ComparisonMode {
     ];
 
     const showsSummary = !hasStory || (story.isOver && !player.isTicking);
-    const ending = hasStory && showsSummary ? endOfEssentials(player.info?.title ?? "") : "";
+    const title = player.info?.title ?? "";
+    const ending = hasStory && showsSummary ? endOfEssentials(title) || lessonAfter(title).ending : "";
     // Without a story or a difference, the headline already has the sentence.
     const summary = showsSummary
       ? [note, sentence === content.text ? "" : sentence, ending].filter(Boolean)
