@@ -1,7 +1,7 @@
 // The state of a story: its steps, the current step, the user's answers and the autoplay timer. Rendering is
 // done by story-bar.js.
 
-import { splitQuestion } from "../../../ui/format.js";
+import { counted, splitQuestion } from "../../../ui/format.js";
 import { readingTime } from "../captions.js";
 import { answerAt, openAnswers } from "./picture-answers.js";
 
@@ -303,6 +303,7 @@ export class Story {
   /** The question or the goal at the cursor. */
   get question() {
     const { pause } = this;
+    if (pause?.moves) return `${pause.text} You have ${counted(pause.moves, "move")}.`;
     return pause?.kind === "ask" || pause?.kind === "goal" ? pause.text : "";
   }
 
