@@ -120,7 +120,7 @@ export function statesOf(op, frame, { struck }, shorten) {
 
   if (outcome === "pending")
     return tries > 1 ? [`pending · attempt ${tries}`, "retrying…", sign] : ["pending", sign];
-  if (outcome === "failed") return [`failed ${sign}`, sign];
+  if (outcome === "failed") return [op.summary ?? `failed ${sign}`, sign];
   if (outcome === "unknown") return isQuery(op) ? [NO_ANSWER, sign] : ["outcome unknown", "unknown", sign];
 
   if (replyKind !== "done" || op.summary) {
