@@ -141,6 +141,8 @@ const CLAIMS = {
     m.history.every((frame) => lacks(value)(m.server(who, frame))) && m.after.nodes.some(has(value)),
   "{who} has {v} from term {#}": (m, who, value, term) =>
     m.server(who).cells.some((cell) => cell.chip === value && cell.term === term),
+  "{who} has {v} with number {#}": (m, who, value, number) =>
+    m.server(who, m.before).cells.some((cell) => cell.chip === value && cell.mark === number),
   "{who} has (?:an old entry, |accepted )?{v}": (m, who, value) => has(value)(m.server(who, m.before)),
   "Two out of three have {v}": (m, _, value) => m.after.nodes.filter(has(value)).length === 2,
   "{who} (?:deletes|has deleted) {v}": (m, who, value) => m.becomes(who, lacks(value)),
@@ -158,6 +160,10 @@ const CLAIMS = {
     [...m.sent, ...m.arrived].some((one) => matching({ family: "support", from })(one) && !one.entries[0]),
   "{who} says it has {v}": (m, from, value) =>
     [...m.sent, ...m.arrived].some(matching({ family: "support", from, value })),
+  "{who} hears about {v} with number {#}": (m, to, value, number) =>
+    m.arrived.some(
+      (one) => matching({ family: "support", to, value })(one) && one.entries[0].term === number,
+    ),
   "{who} hears about {v}": (m, to, value) => m.delivers({ family: "support", to, value }),
   "{who} counts itself": (m, who) => m.becomes(who, leads()),
   "{who} counts it for {#}": (m, from, term) => m.sends({ family: "propose", from, term }),
