@@ -29,6 +29,20 @@ fn a_violation_says_what_happened_and_then_where_the_write_is_now() {
 }
 
 #[test]
+fn the_headline_covers_every_disk_that_has_failed() {
+    for (last, fates) in [
+        ("wipe n3", "n1's, n2's, n3's and n4's were erased"),
+        ("crash n3\ndamage n3 entry 1", "n1's, n2's and n4's were erased and n3's was damaged"),
+    ] {
+        let said = after_write("raft\nservers 5", &format!("wipe n2\nwipe n1\nwipe n4\n{last}"));
+        assert!(said.contains(&format!("Raft assumes that disks survive, but {fates}.")), "{said}");
+    }
+
+    let said = after_write("raft\nservers 5", "wipe n2\nwipe n1\nwipe n4\nwipe n3");
+    assert!(said.starts_with("x=1 was committed, but is now on only 1 of 5 disks. Raft"), "{said}");
+}
+
+#[test]
 fn a_write_survives_once_its_damaged_copy_is_repaired() {
     let damaged = "run 1500ms\ncrash n3\nfire n1 election\nrun 1s\nsubmit c1 -> n1 set x=1\nrun 1s\ncrash n2\n\
                    damage n2 entry 3\nrestart n2";
