@@ -51,7 +51,7 @@ function start(sandbox, { text }) {
       preventScroll: true,
     });
   };
-  sandbox.start(text, focusNext);
+  sandbox.start(Promise.resolve({ text }), focusNext);
 }
 
 /**

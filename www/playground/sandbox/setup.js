@@ -144,7 +144,7 @@ function clusterItems(sandbox, info, isRoomy) {
  * @param {number} servers
  */
 function startFresh(sandbox, protocol, servers) {
-  sandbox.start(freshText(sandbox, protocol, servers), () => sandbox.autoplay());
+  sandbox.start(freshScenario(sandbox, protocol, servers), () => sandbox.autoplay());
 }
 
 /**
@@ -152,9 +152,9 @@ function startFresh(sandbox, protocol, servers) {
  * @param {string} protocol
  * @param {number} servers
  */
-async function freshText({ host, owner }, protocol, servers) {
+function freshScenario({ host, owner }, protocol, servers) {
   const { text, edits } = host.fresh?.(servers) ?? freshCluster(protocol, servers);
-  return (await edited(owner.run, text, edits)).text;
+  return edited(owner.run, text, edits);
 }
 
 /**
@@ -164,9 +164,7 @@ async function freshText({ host, owner }, protocol, servers) {
  * @param {number} servers
  */
 function resize(sandbox, protocol, servers) {
-  const resizing = freshText(sandbox, protocol, servers).then((fresh) =>
-    sandbox.owner.run.do("resized", fresh),
-  );
-  const text = resizing.then(({ text }) => text);
-  sandbox.start(text, () => sandbox.autoplay());
+  const fresh = freshScenario(sandbox, protocol, servers);
+  const resized = fresh.then(({ text }) => sandbox.owner.run.do("resized", text));
+  sandbox.start(resized, () => sandbox.autoplay());
 }

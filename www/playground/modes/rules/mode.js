@@ -195,10 +195,11 @@ export class RulesMode {
   renderProtocols() {
     const { page } = this;
     const choose = closingMenuFirst(page);
+    const isShown = (/** @type {string} */ key) => key === this.protocol && this.keys.length === 0;
     return PROTOCOLS.map(
       ({ key, name }) => html`
         <button aria-current=${key === page.player.info?.protocol.key ? "true" : nothing}
-          @click=${choose(() => this.show({ protocol: key }))}>${name}</button>`,
+          @click=${choose(() => isShown(key) || this.show({ protocol: key }))}>${name}</button>`,
     );
   }
 
