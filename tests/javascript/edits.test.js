@@ -38,6 +38,19 @@ test("a title and a caption stay text, whatever they contain", () => {
   ]);
 });
 
+test("the highlights that drafts have stored keep their meaning", () => {
+  const looks = [
+    { place: "c1" },
+    { entry: [2, "n1"] },
+    { message: ["RequestVote", "n1", "*"] },
+    { message: null },
+  ];
+  const { text } = Run.edited(HEADER, [{ add: [{ pause: { caption: "A", looks } }] }]);
+  expect(Run.outline(text).looks).toEqual([
+    ["look c1", "look entry 2 at n1", "look message RequestVote n1->*", "look no-messages"],
+  ]);
+});
+
 test("a text that is too large only loses its title and its opening if it's trimmed", () => {
   const script = `caption "${"x".repeat(488)}"\n`.repeat(524);
   const edits = [{ title: "t".repeat(500) }];

@@ -42,7 +42,7 @@ pub struct Pause {
     looks: Vec<Look>,
 }
 
-/// What a step highlights.
+/// What a step highlights. The page stores these in its drafts, so their names and shapes must stay.
 #[derive(Clone, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "NewLook"))]
 #[serde(rename_all = "camelCase")]
