@@ -5,10 +5,10 @@ import { PROTOCOLS } from "../../content/protocols.js";
 import { edited } from "../../engine/scenario.js";
 import { css, html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
 import { menuItem, radioItem, section, submenu } from "../../ui/menu-item.js";
 import { experimentItems } from "./experiment-controls.js";
 import { freshCluster, MAX_SERVERS } from "./fresh-cluster.js";
-import { icon } from "./icons.js";
 
 /** @import { Info } from "../../engine/types" */
 /** @import { Item } from "../../views/run/action-menus.js" */

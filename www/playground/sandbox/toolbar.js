@@ -7,6 +7,7 @@ import { leadersOf } from "../../engine/leaders.js";
 import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { BaseElement, define, html, nothing, onSend } from "../../ui/element.js";
 import { truncate } from "../../ui/format.js";
+import { icon, iconStyles } from "../../ui/icons.js";
 import { menuItem } from "../../ui/menu-item.js";
 import { nameOf, templateWithNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
@@ -14,7 +15,6 @@ import { textWidth } from "../../views/draw/labels.js";
 import { wordForms } from "../../views/draw/shorten.js";
 import { commandsIn } from "../../views/player/commands.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
-import { icon, iconStyles } from "./icons.js";
 import { clientFor, isMinoritysTurn, leaderMinority, reachableServer, sidesToWriteTo } from "./partitions.js";
 import { toolbarStyles } from "./toolbar-styles.js";
 

@@ -1,9 +1,9 @@
 // The controls around the editor: the bar with the program's name and menus, the API reference, and the row
 // with the Attack button.
 
-import { icon } from "../../playground/sandbox/icons.js";
 import { html, nothing } from "../../ui/element.js";
 import { groupDigits } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
 import { API } from "../program/api.js";
 import { STAGES } from "../program/stages.js";
 import { download } from "./files.js";

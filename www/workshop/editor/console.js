@@ -1,10 +1,10 @@
 // <program-console> lists what every server has printed during the run. Pressing a line goes to its event. Only the
 // lines in view are rendered, so a long run scrolls as quickly as a short one.
 
-import { icon, iconStyles } from "../../playground/sandbox/icons.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
 import { formatMoment, groupDigits } from "../../ui/format.js";
+import { icon, iconStyles } from "../../ui/icons.js";
 import { base, controls } from "../../ui/styles.js";
 import { ConsoleLines, countUpTo } from "./console-lines.js";
 import { consoleStyles, GUTTER, ROW_HEIGHT } from "./console-styles.js";

@@ -1,8 +1,8 @@
 // The task says what to do next: delete a line, reach a workshop goal, follow a lesson, or agree to run a link's
 // program. The result of an attack takes its place, or goes above a workshop's instructions (see verdict.js).
 
-import { icon } from "../../playground/sandbox/icons.js";
 import { html, nothing } from "../../ui/element.js";
+import { icon } from "../../ui/icons.js";
 import { EXAMPLES } from "../program/examples.js";
 import { deletionsIn } from "./deletions.js";
 import { savedDrafts } from "./drafts.js";

@@ -1,9 +1,9 @@
 // The workshop's parts of the page: the stage bar, and each stage's goal, explanation, starter code and
 // solution.
 
-import { icon } from "../../playground/sandbox/icons.js";
 import { html, nothing } from "../../ui/element.js";
 import { capitalise, groupDigits } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
 import { withStarter } from "../program/starter.js";
 import { WORKSHOP } from "../program/workshop.js";
 import { isSolution, passedStages, readDraft } from "./drafts.js";

@@ -1,7 +1,7 @@
 // The playback buttons. The sandbox leads with Step, while a story's own button leads and these stay small.
 
 import { css, html, nothing } from "../../ui/element.js";
-import { icon } from "./icons.js";
+import { icon } from "../../ui/icons.js";
 
 export const playbackStyles = css`
   .playback {

@@ -1,6 +1,6 @@
-// The icons on the sandbox's buttons.
+// The icons on buttons.
 
-import { css, html, svg } from "../../ui/element.js";
+import { css, html, svg } from "./element.js";
 
 const SHAPES = {
   back: svg`<path class="solid" d="M13 3v10L6 8z"></path><path d="M3.5 3v10"></path>`,
