@@ -1,5 +1,5 @@
-// The bottom bar. After the front page, every story's main button is at the bottom left, at one size, and the rest of the
-// bar makes room for it. Without a story, the sandbox's Step is there. On a phone, a lesson's steps are in the header.
+// The bottom bar. After the front page, the playback buttons are at the bottom left, at one size, and the rest of the bar
+// makes room for them. On a phone, a lesson's steps are in the header.
 
 import { css, media } from "../../ui/element.js";
 import { LOW, PORTRAIT, SIDE_BY_SIDE } from "../../ui/media-queries.js";
@@ -16,10 +16,6 @@ const anySize = css`
     border-top: 1px solid var(--line);
     font-size: var(--s1);
   }
-  /* The event buttons come and go, which mustn't move the track. */
-  .steps > .playback {
-    flex: 0 0 84px;
-  }
   .steps > :is(playground-steps, playground-track, playground-lane-track) {
     flex: 1;
     min-width: 0;
@@ -35,29 +31,23 @@ const anySize = css`
   }
   :host {
     --main-type: calc(var(--s2) + var(--growth, 0px));
-    --main-button: calc(11.5 * var(--main-type));
+    --main-button: calc(196px + 11.5 * var(--growth, 0px));
+    --playback: calc(var(--main-button) + 100px);
     --main-left: 34px;
     --main-bottom: 12px;
-    --main-right: calc(var(--main-left) + var(--main-button));
-    --buttons: calc(var(--main-right) + 0.3 * var(--main-button));
+    --buttons: calc(var(--main-left) + var(--playback) + 20px);
   }
-  /* The button stays with its text in the markup, so that the keyboard reaches it straight after. */
-  :host([docked]) playground-story::part(go),
-  :host([docked]) .sandbox .experiment button {
+  /* The buttons stay with their text in the markup, so that the keyboard reaches them straight after. */
+  playground-story:not(.head > *)::part(playback) {
     position: absolute;
     inset: auto auto var(--main-bottom) var(--main-left);
-    flex: none;
-    gap: 8px;
+    width: var(--playback);
+  }
+  playground-story:not(.head > *)::part(alone) {
     width: var(--main-button);
-    max-width: none;
-    min-height: 44px;
-    padding: 0 10px;
-    border: 1px solid var(--edge);
-    border-radius: 12px;
-    font-size: var(--main-type);
-    line-height: 1.15;
-    text-align: center;
-    text-decoration-line: none;
+  }
+  .steps > .by-event {
+    margin: 0 -4px 0 -8px;
   }
 `;
 
@@ -79,12 +69,6 @@ const sideBySide = css`
     &[asks]::part(controls) {
       align-content: space-between;
     }
-    &::part(back) {
-      position: absolute;
-      inset: auto auto var(--main-bottom) calc(var(--main-right) + 16px);
-      min-height: 44px;
-      font-size: var(--s1);
-    }
   }
   /* Without a bar across the page, the text and “Why?” end above the button. */
   :host([docked]) > playground-story:not(:has(~ .steps)) {
@@ -99,16 +83,18 @@ const sideBySide = css`
 const low = css`
   :host {
     --main-type: 15px;
+    --main-button: 172px;
     --main-left: 14px;
     --main-bottom: 6px;
   }
 `;
 
-/** The links share the button's row, in as many lines as they need. */
+/** The links share the buttons' row, in as many lines as they need. If one is too wide for that, they go above. */
 const portrait = css`
   :host {
     --main-type: calc(15px + var(--growth, 0px));
     --main-button: min(50vw - 16px, 260px);
+    --playback: clamp(216px, 64vw, 360px);
     --main-left: 12px;
     --main-bottom: 7px;
   }
@@ -125,16 +111,17 @@ const portrait = css`
     &::part(answers) {
       order: 1; /* the rows wrap upwards */
     }
-    &::part(go) {
+    &::part(playback) {
       position: static;
     }
     &::part(links) {
       --link-height: 24px;
-      flex: 1 1 0;
+      flex: 1 1 min-content;
       flex-wrap: wrap;
       align-items: stretch;
       gap: 0 14px;
-      min-height: 48px;
+      align-self: stretch;
+      min-height: 0;
       margin-block: -2px;
       overflow: visible;
       mask: none;
@@ -144,19 +131,15 @@ const portrait = css`
   .steps {
     gap: 8px;
     height: 36px;
-    padding: 0 12px 0 8px;
+    padding: 0 12px;
     border: 0;
   }
   header.site > .steps {
     flex: 99 1 0;
     gap: 4px;
     min-width: 36vw;
-    margin-inline: -6px;
+    margin-right: -6px;
     padding: 0;
-
-    & > .playback {
-      flex: none;
-    }
   }
   @media (max-width: 599px) {
     header.site:has(.steps) > :is(.name:not(:focus-within), .space) {
@@ -175,58 +158,14 @@ const portrait = css`
   }
 `;
 
-/** The sandbox with a story or an experiment. An embedded one has no such bar, and keeps the button in its headline. */
+/** An embedded sandbox keeps a story's buttons in its headline instead. */
 const inSandbox = css`
-  /* The head can't be the story's container here, because the button couldn't leave it. */
+  /* The head can't be the story's container here, because the buttons couldn't leave it. */
   .sandbox-room:has(.head > playground-story) {
     container-name: headline;
   }
-  :host .sandbox:has(> .head > playground-story, .experiment) {
-    --playback: 164px;
-    --before-playback: calc(var(--main-right) + 12px - var(--margin));
-    position: relative;
-
-    & > .head {
-      container: none;
-    }
-    & playground-headline {
-      position: static;
-    }
-    & > .playback > .first {
-      border-color: var(--line);
-      background: var(--raised);
-      color: inherit;
-    }
-    &:is([data-size="short"], [data-size="stack"]) {
-      --playback: 116px;
-
-      & > .playback > button {
-        flex-basis: 30px;
-        font-size: var(--s1);
-      }
-      & > .playback > .first {
-        flex-basis: 44px;
-      }
-    }
-    &[data-size="stack"] {
-      --before-playback: 0px;
-
-      & > .playback {
-        align-self: start;
-        width: var(--playback);
-        margin-top: 4px;
-      }
-      & > .playback > button {
-        height: 32px;
-      }
-      & > .time {
-        gap: 0;
-        margin-left: calc(var(--playback) + 12px);
-      }
-      & .speed {
-        display: none;
-      }
-    }
+  :host .sandbox > .head:has(> playground-story) {
+    container: none;
   }
 `;
 

@@ -44,7 +44,7 @@ const frameStyles = css`
     grid-template:
       "head" var(--head)
       "stage" minmax(0, 47fr)
-      "bar" 92px
+      "bar" var(--bar)
       "panel" minmax(0, 53fr)
       / minmax(0, 1fr);
   }

@@ -106,7 +106,7 @@ export function renderLiveControls(figure) {
   const text = shown.parts.has("caption") ? html`<b>${label}</b>` : nothing;
 
   return html`
-    <playground-toolbar slot="toolbar" compact splits .owner=${live} .frame=${player.frame}></playground-toolbar>
+    <playground-toolbar slot="toolbar" compact outlined .owner=${live} .frame=${player.frame}></playground-toolbar>
     <button class="out again" slot="out" aria-label=${label}
       aria-disabled=${live.isAtStart} @click=${startAgain}>
       <svg viewBox="0 0 16 16" aria-hidden="true">${AGAIN}</svg>${text}

@@ -1,7 +1,7 @@
-// Renders the ways to start an experiment, and the button that leads through one. It's beside the headline, unless the
-// page moves it to its bottom bar.
+// Renders the ways to start an experiment, and the buttons that lead through one.
 
 import { css, html, nothing } from "../../ui/element.js";
+import { icon } from "../../ui/icons.js";
 import { menuItem } from "../../ui/menu-item.js";
 import { performOffer } from "../../views/player/controls.js";
 import { experimentAfter, experimentsOf } from "./experiments.js";
@@ -12,29 +12,11 @@ import { experimentAfter, experimentsOf } from "./experiments.js";
 
 export const experimentStyles = css`
   .sandbox .experiment {
-    display: grid;
     float: right;
-    justify-items: end;
-    gap: 2px;
-    max-width: 40%;
     margin: 2px 4px 0 8px;
     color: var(--dim);
     font-size: var(--s1);
     line-height: 1.15;
-  }
-  .sandbox .experiment button {
-    min-width: 4.4em;
-    min-height: 2.3em;
-    padding: 2px 10px;
-    border-radius: 10px;
-    font-weight: 650;
-  }
-  .sandbox .experiment button:not(.first) {
-    color: var(--ink);
-  }
-  .sandbox .experiment p {
-    justify-self: center;
-    margin: 0;
   }
 `;
 
@@ -47,7 +29,7 @@ function start(sandbox, { text }) {
   const { owner } = sandbox;
   const focusNext = async () => {
     await owner.updateComplete;
-    /** @type {HTMLElement | null} */ (owner.renderRoot.querySelector(".experiment button"))?.focus({
+    /** @type {HTMLElement | null} */ (owner.renderRoot.querySelector(".playback .go"))?.focus({
       preventScroll: true,
     });
   };
@@ -85,20 +67,37 @@ function offerOf(sandbox, info) {
 }
 
 /**
- * Renders the button that continues the current experiment, and the number of its step.
+ * A link to a run that has left the experiment doesn't contain the rest of it.
+ * @param {Sandbox} sandbox
+ */
+function canContinue({ hasExperiment, owner: { story, player } }) {
+  return hasExperiment && (story.onStory || player.frame?.storyWaits);
+}
+
+/**
+ * Returns the playback buttons that move through the current experiment, or null if there is none.
  * @param {Sandbox} sandbox
  * @param {Info} info
  */
-export function renderExperimentProgress(sandbox, info) {
-  const { story, player } = sandbox.owner;
-  // A link to a run that has left the experiment doesn't contain the rest of it.
-  if (!sandbox.hasExperiment || !(story.onStory || player.frame?.storyWaits)) return nothing;
+export function experimentButtons(sandbox, info) {
+  if (!canContinue(sandbox)) return null;
 
+  const { owner } = sandbox;
+  const { story } = owner;
   const { label, press } = offerOf(sandbox, info);
-  const step = `${Math.max(story.now, 0) + 1} of ${story.steps.length}`;
-  return html`
-    <div class="experiment" role="group" aria-label="Experiment">
-      <button class=${story.onStory && story.pause ? "first" : ""} @click=${press}>${label}</button>
-      <p>${story.onStory ? step : "Your own branch"}</p>
-    </div>`;
+  const main = html`<button class="go ${story.onStory && story.pause ? "first" : ""}"
+    @click=${press}>${label}${icon("forward")}</button>`;
+  const back = () => owner.reportErrors(story.onStory ? owner.presenter.goBack() : sandbox.move("stepBack"));
+  return { main, back: { press: back } };
+}
+
+/**
+ * Renders the number of the experiment's step.
+ * @param {Sandbox} sandbox
+ */
+export function renderExperimentProgress(sandbox) {
+  if (!canContinue(sandbox)) return nothing;
+
+  const { onStory, now, steps } = sandbox.owner.story;
+  return html`<p class="experiment">${onStory ? `${Math.max(now, 0) + 1} of ${steps.length}` : "Your own branch"}</p>`;
 }

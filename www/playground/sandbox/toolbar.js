@@ -8,7 +8,7 @@ import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { BaseElement, define, html, nothing, onSend } from "../../ui/element.js";
 import { truncate } from "../../ui/format.js";
 import { icon, iconStyles } from "../../ui/icons.js";
-import { menuItem } from "../../ui/menu-item.js";
+import { menuItem, section } from "../../ui/menu-item.js";
 import { nameOf, templateWithNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { textWidth } from "../../views/draw/labels.js";
@@ -40,7 +40,7 @@ export class Toolbar extends BaseElement {
     typed: { attribute: false },
     side: { attribute: false },
     compact: { type: Boolean },
-    splits: { type: Boolean },
+    otherFaults: { attribute: false },
   };
 
   static styles = [base, controls, iconStyles, toolbarStyles];
@@ -62,8 +62,11 @@ export class Toolbar extends BaseElement {
      */
     this.side = null;
     this.compact = false;
-    /** True if a compact toolbar has room to split Submit. */
-    this.splits = false;
+    /**
+     * Returns the host's own items for the menu of faults.
+     * @type {(() => import("../../views/run/action-menus.js").Item[]) | undefined}
+     */
+    this.otherFaults = undefined;
   }
 
   get command() {
@@ -161,7 +164,7 @@ export class Toolbar extends BaseElement {
   renderFull(frame) {
     const isAlone = frame.nodes.length < 2;
     /** @param {Event} event */
-    const offerPartitions = (event) => this.owner?.openMenu?.("Partition", this.partitionItems(), event);
+    const offerFaults = (event) => this.owner?.openMenu?.("Faults", this.faultItems(), event);
     const noClients = html`<span class="dim">This run has no clients.</span>`;
 
     return html`
@@ -170,8 +173,8 @@ export class Toolbar extends BaseElement {
         <button title="Put the leader in a minority (X)" ?disabled=${isAlone} @click=${() => this.partition()}>
           ${icon("cut")}Partition
         </button>
-        <button class="more" aria-haspopup="menu" aria-label="Other partitions" ?disabled=${isAlone}
-          @click=${offerPartitions}>${icon("down")}</button>
+        <button class="more" aria-haspopup="menu" aria-label="Other faults" title="Other faults"
+          @click=${offerFaults}>${icon("down")}</button>
       </span>
       <span class="group">
         <button title="Restore every link (H)" aria-disabled=${frame.cuts.length === 0} @click=${this.heal}>
@@ -188,7 +191,7 @@ export class Toolbar extends BaseElement {
     const { nodes, clients, cuts } = frame;
     const isCut = cuts.length > 0;
     const info = this.owner?.player.info;
-    const sidesIn = (/** @type {Frame} */ shown) => (this.splits && info ? sidesToWriteTo(shown, info) : []);
+    const sidesIn = (/** @type {Frame} */ shown) => (info ? sidesToWriteTo(shown, info) : []);
     const halves = sidesIn(frame).map(({ side, server }) => {
       const isEarly = side === "majority" && info && isMinoritysTurn(frame, info);
       const title = isEarly ? "This side has no leader yet" : `Submit ${this.shortCommand} to ${server}`;
@@ -295,7 +298,12 @@ export class Toolbar extends BaseElement {
     );
   }
 
-  /** Returns the menu items for the partitions that have no button. */
+  /** Returns the menu items for the faults that have no button. */
+  faultItems() {
+    const isAlone = (this.frame?.nodes.length ?? 0) < 2;
+    return [...(isAlone ? [] : this.partitionItems()), ...section(this.otherFaults?.() ?? [])];
+  }
+
   partitionItems() {
     const leader = this.leaderIn(this.frame);
     const follower = this.frame?.nodes.findLast(({ up, kind }) => up && kind !== "leading")?.name;

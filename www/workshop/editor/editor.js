@@ -242,9 +242,9 @@ export class ProgramEditor extends BaseElement {
         ${renderAnnouncement(this.announcement, null)}
         <div class="steps" ?hidden=${!this.canStep}>
           <button aria-label="Previous event" title="Go back one event (,)"
-            @click=${() => this.emit("step", -1)}>${icon("back")}</button>
+            @click=${() => this.emit("step", -1)}>${icon("previous")}</button>
           <button aria-label="Next event" title="Run the next event (.)"
-            @click=${() => this.emit("step", 1)}>${icon("step")}</button>
+            @click=${() => this.emit("step", 1)}>${icon("next")}</button>
         </div>
       </div>`;
   }

@@ -1,5 +1,4 @@
-// The page's items in the sandbox's Tools menu: searches, comparisons, random faults and the run's other
-// branches.
+// The page's items in the sandbox's Tools menu: searches, comparisons and the run's other branches.
 
 import { menuItem, submenu } from "../../../ui/menu-item.js";
 
@@ -19,17 +18,10 @@ export async function sandboxTools(app) {
 
   const whyNoRule = off.length + extra.length > 0 ? "" : "No rule has been switched off";
   const whyNotLate = harm ? whyNoRule : "No invariant has been violated";
-  const whyNoFaults = player.info?.byHand ? "Time doesn't pass in this run" : "";
-  const [faults] = modes.menuItems("faults");
   return [
     menuItem("Find a counterexample", () => page.reportErrors(findCounterexample())),
     menuItem("When was it too late?", () => modes.open("late"), whyNotLate),
     menuItem("Compare protocols", () => modes.open("comparison")),
-    menuItem(
-      faults.isOpen ? faults.name : "Inject random faults",
-      () => faults.open(),
-      faults.isOpen ? "" : whyNoFaults,
-    ),
     ...(await branchItems(app)),
   ];
 }

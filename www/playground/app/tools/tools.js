@@ -13,9 +13,9 @@ import { renderSmallPlayback } from "../bar.js";
  * @param {Page} page
  * @param {import("../screens.js").Screen} screen
  */
-export function renderTools(page, { name, bar, hasTools }) {
+export function renderTools(page, { name, bar, hasTools, hasPlayback }) {
   const { player, runMode } = page;
-  if (!player.frame) return nothing;
+  if (!player.frame || (hasPlayback && !hasTools)) return nothing;
   if (!hasTools) return html`<span slot="tools">${renderPause(page)}${renderResume(page)}</span>`;
 
   // Show at most three items below the main button, unless a goal needs them.
@@ -26,7 +26,7 @@ export function renderTools(page, { name, bar, hasTools }) {
     <span slot="tools">
       ${offersWrite ? renderWrite(page, player.frame) : nothing}
       ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
-      ${bar === "none" ? renderSmallPlayback(page) : nothing}
+      ${bar === "none" && !hasPlayback ? renderSmallPlayback(page) : nothing}
     </span>`;
 }
 

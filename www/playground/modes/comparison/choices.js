@@ -1,16 +1,14 @@
-// The controls that a protocol comparison adds to the cluster menu: the scenario, the protocols to compare
-// and the speed.
+// The controls that a protocol comparison adds to the cluster menu: the scenario and the protocols to compare.
 
 import { COMPARISONS, MAX_COMPARED, othersThan } from "../../../content/comparisons.js";
 import { html, nothing } from "../../../ui/element.js";
 import { readSelection } from "../../../ui/lists.js";
-import { SPEEDS } from "../../../views/player/player.js";
 
 /** @import { ComparisonMode } from "./mode.js" */
 
 /** @param {ComparisonMode} mode */
 export function renderChoices(mode) {
-  const { player, reportErrors } = mode.page;
+  const { reportErrors } = mode.page;
   const { title, sides } = /** @type {import("../../../engine/types").Comparison} */ (mode.comparison);
   const [first, ...others] = sides.map(({ key }) => key);
   const builtIn = COMPARISONS.find((one) => one.title === title);
@@ -36,10 +34,5 @@ export function renderChoices(mode) {
         ${scenarios}
       </select>
     </label>
-    ${switches}
-    <label>Speed
-      <select @change=${(/** @type {Event} */ event) => player.setSpeed(Number(readSelection(event)))}>
-        ${SPEEDS.map((one) => html`<option value=${one} .selected=${one === player.speed}>${one}×</option>`)}
-      </select>
-    </label>`;
+    ${switches}`;
 }

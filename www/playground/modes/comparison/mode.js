@@ -167,6 +167,7 @@ export class ComparisonMode {
       ...content,
       about: "",
       isAlone: !hasStory,
+      ...(!hasStory && { offer: { kind: "moment", words: "Step", lit: true }, lastAction: "" }),
       detail,
       ...(more.length > 0 && {
         sentences: more.map((text) => partsOf(text, content.stateOfCommand)),

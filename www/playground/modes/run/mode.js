@@ -243,7 +243,8 @@ export class RunMode {
   move(name) {
     const { player, story, modes, reportErrors } = this.page;
     const { isPlaying: playing, isReplayOver } = player;
-    const { picture } = modes.wants;
+    // A mode's own picture hides the run, unless it has playback buttons, as a comparison does.
+    const picture = !this.page.screen().hasPlayback && modes.wants.picture;
 
     if (name === "back" && (modes.handlerFor(name) || !picture)) return reportErrors(this.do(name));
     if (picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;

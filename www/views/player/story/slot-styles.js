@@ -44,7 +44,7 @@ export const slotStyles = css`
       gap: 0 12px;
       margin: 0 -5px;
     }
-    .controls .go:not(.plain) {
+    .controls > .go:not(.plain) {
       flex: none;
       gap: 8px;
       max-width: 100%;
@@ -60,7 +60,8 @@ export const slotStyles = css`
     :host([asks]) .links {
       display: contents;
     }
-    .controls button.plain,
+    .controls :not(.playback) > button.plain,
+    .controls > button.plain,
     .note {
       min-height: 26px;
     }
