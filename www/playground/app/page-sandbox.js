@@ -10,6 +10,7 @@ import { screenOf } from "./screens.js";
 import { statusButtons } from "./status.js";
 import { ScreenCopy } from "./stored-memory.js";
 import { renderStory } from "./template.js";
+import { randomFaultItems } from "./tools/random-faults.js";
 
 /** @import { App } from "./app.js" */
 
@@ -32,6 +33,7 @@ export class PageSandbox extends Sandbox {
         app.hasStoryBar ? renderStory(app) : (app.screen.hasSheet && app.page.modes.wants.head?.()) || null,
       exit: () => (this.canClose ? () => this.choose(false) : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
+      faults: () => randomFaultItems(app.page),
       statuses: () => statusButtons(app.page),
       compare: () => app.page.modes.open("comparison"),
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
