@@ -64,10 +64,10 @@ const sideBySide = css`
       padding-bottom: 8px;
     }
     &::part(controls) {
-      align-content: safe end;
-    }
-    &[asks]::part(controls) {
-      align-content: space-between;
+      display: grid;
+      grid-template: 1fr / minmax(0, 1fr); /* the first row pushes the links down */
+      place-content: stretch;
+      align-items: start;
     }
   }
   /* Without a bar across the page, the text and “Why?” end above the button. */

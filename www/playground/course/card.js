@@ -210,5 +210,5 @@ function unansweredClient({ frame, at, r }) {
   const from = x + r + 4;
   const to = WIDTH - 16;
   const d = `M${to - 8} ${round(y + 10)}a8 9 0 0 1 16 0zM${to} ${round(y - 9)}a4.5 4.5 0 1 0 .1 0z`;
-  return [cross({ x: (from + to - 10) / 2, y }), part("person", "path", { d })];
+  return [cross({ x: (from + to - 10) / 2, y }), part("person", "path", { d, fill: "var(--dim)" })];
 }

@@ -45,6 +45,9 @@ export class Toolbar extends BaseElement {
 
   static styles = [base, controls, iconStyles, toolbarStyles];
 
+  /** The key of the protocol that was last shown. */
+  protocol = "";
+
   constructor() {
     super();
     /** @type {(Pick<RunElement, "player" | "actOn"> & Partial<Pick<RunElement, "openMenu">>) | null} */
@@ -142,6 +145,13 @@ export class Toolbar extends BaseElement {
 
   togglePartition() {
     this.owner?.actOn((frame) => (frame.cuts.length > 0 ? [["heal"]] : this.partitionCalls(frame)));
+  }
+
+  /** Forgets a command that was typed for another protocol, which may not accept it. */
+  willUpdate() {
+    const protocol = this.owner?.player.info?.protocol.key ?? this.protocol;
+    if (protocol !== this.protocol) this.typed = null;
+    this.protocol = protocol;
   }
 
   render() {

@@ -355,7 +355,9 @@ export class ProgramCluster extends RunElement {
 
   renderTask() {
     const { sandbox, player } = this;
-    const checks = sandbox.size === "beside" && player.frame ? renderChecks(sandbox, player.frame) : nothing;
+    // The verdict on a failure is about the whole run, which a count at an earlier moment would seem to contradict.
+    const hasChecks = sandbox.size === "beside" && !this.isFailure;
+    const checks = hasChecks && player.frame ? renderChecks(sandbox, player.frame) : nothing;
     return html`<slot name="task"></slot>${checks}`;
   }
 

@@ -27,8 +27,9 @@ const styles = css`
   .consent .invitation {
     display: grid;
     gap: 12px;
-    align-content: safe center;
     justify-items: start;
+    align-self: center;
+    max-height: 100%;
     padding: 20px 24px;
     overflow: auto;
     overflow-wrap: anywhere;

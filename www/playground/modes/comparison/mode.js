@@ -37,6 +37,8 @@ export class ComparisonMode {
       this.showsTables = !this.showsTables;
       this.page.redraw();
     },
+    moment: () => this.step(true),
+    back: () => (this.page.story.steps.length > 0 ? this.page.presenter.goBack() : this.step(false)),
     difference: () =>
       this.page.player.move((cursor) => cursor.seekTime(this.comparison?.difference?.at ?? 0)),
   };
@@ -119,6 +121,16 @@ export class ComparisonMode {
       { branches: { all, shown: ids } },
       this.branches ? router.returnTo : run.memory,
     );
+  }
+
+  /**
+   * Pauses, and moves to the next or the previous moment at which something happens on any side.
+   * @param {boolean} isForward
+   */
+  step(isForward) {
+    const { player } = this.page;
+    player.pause();
+    return player.press((cursor) => (isForward ? cursor.next() : cursor.previous()));
   }
 
   /** @param {string} key the key of a built-in comparison, or "own" */
