@@ -38,7 +38,7 @@ const SCREENS = {
   },
   "a partition's chosen side": async (page) => {
     await open(page, "?play=free");
-    await button(page, "Other partitions").click();
+    await button(page, "Other faults").click();
     await menuItem(page, "Choose sides…").click();
     await button(page, /^n1$/).click();
     return [button(page, /^n1$/)];

@@ -124,7 +124,7 @@ test("nothing moves during Figure 8 on a phone, and the timeline labels its step
   await open(page, "?play=free");
   await button(page, "Experiments").click();
   await page.getByRole("menuitem", { name: "Figure 8", exact: true }).click();
-  await expect(page.locator(".experiment button")).toContainClass("first");
+  await expect(page.locator(".playback .go")).toContainClass("first");
   await settled(page);
 
   const layout = await layoutOf(page);

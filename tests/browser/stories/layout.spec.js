@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { clippedTexts } from "../support/clipped-text.js";
 import { bar, open } from "../support/cluster.js";
-import { settled } from "../support/playback.js";
+import { playFor, runElement, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 const PHONE = { width: 390, height: 664 };
@@ -61,39 +61,67 @@ const STORIES = {
   "puzzle in the sandbox": "?sandbox#leave-a-hole-in-a-log",
 };
 
-/** Each window, with the main button's box. */
+/** Each window, with the box of the playback buttons, and its width if the main button is alone. */
 const WINDOWS = [
-  { size: { width: 1366, height: 650 }, main: { x: 34, y: 594, width: 195.5, height: 44 } },
-  { size: { width: 1280, height: 800 }, main: { x: 34, y: 744, width: 195.5, height: 44 } },
-  { size: PHONE, main: { x: 12, y: 613, width: 179, height: 44 } },
+  { size: { width: 1366, height: 650 }, box: { x: 34, y: 594, width: 296, height: 44 }, alone: 196 },
+  { size: { width: 1280, height: 800 }, box: { x: 34, y: 744, width: 296, height: 44 }, alone: 196 },
+  { size: PHONE, box: { x: 12, y: 613, width: 250, height: 44 }, alone: 179 },
 ];
+const WITHOUT_PLAYBACK = ["six rules", "game", "quiz"];
 
 for (const [name, address] of Object.entries(STORIES))
-  test(`${name}: the main button is at the bottom left, and nothing is hidden`, async ({ page }) => {
+  test(`${name}: the playback buttons are at the bottom left, and nothing is hidden`, async ({ page }) => {
     await open(page, address);
-    const button = page.locator("playground-story .go, .experiment button");
+    const buttons = page.locator(".playback");
 
-    for (const { size, main } of WINDOWS) {
+    for (const { size, box, alone } of WINDOWS) {
       await page.setViewportSize(size);
       await settled(page);
-      expect(await button.boundingBox(), `at ${size.width}`).toEqual(main);
-      await button.click({ trial: true });
+      const width = WITHOUT_PLAYBACK.includes(name) ? alone : box.width;
+      expect(await buttons.boundingBox(), `at ${size.width}`).toEqual({ ...box, width });
+      await buttons.locator(".go").click({ trial: true });
       // The breadcrumb ends in an ellipsis on purpose.
       expect(await clippedTexts(page, "header.site"), `at ${size.width}`).toEqual([]);
     }
   });
 
-test("on a laptop, a lesson and a rule's story have Back in the same place", async ({ page }) => {
-  await page.setViewportSize(WINDOWS[0].size);
+test("a resting pointer keeps pressing Play, and then Back, from one end of a run to the other", async ({
+  page,
+}) => {
+  const comparison = "#same-failure-three-protocols-the-entry-dies/9";
+  const runs = [
+    ["?play=free", 3],
+    ["#which-write-will-stay", 3],
+    [SHARED, 1],
+    [comparison, 3],
+  ];
+  const boxes = () =>
+    page
+      .locator(".playback > button")
+      .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+  const moment = () =>
+    runElement(page).evaluate(({ player: { frame, state } }) => [frame.position, frame.line, state].join());
 
-  const places = [];
-  for (const hash of ["#rules/raft/one-vote-per-term", PARTITION, `${PARTITION}/9`, SHARED]) {
-    await page.goto("about:blank");
-    await open(page, hash);
-    const { x, y, height } = await bar(page).locator(".back").boundingBox();
-    places.push([x, y + height / 2]);
-  }
-  for (const place of places.slice(1)) expect(place).toEqual(places[0]);
+  for (const size of [WINDOWS[0].size, PHONE])
+    for (const [address, presses] of runs) {
+      await page.setViewportSize(size);
+      await page.goto("about:blank");
+      await open(page, address);
+      const start = await boxes();
+      const [back, , play] = start;
+
+      for (const { x, y } of [play, back])
+        for (let n = 0; n < presses; n += 1) {
+          const before = await moment();
+          await page.mouse.click(x + 20, y + 20);
+          await settled(page);
+          expect(await boxes(), address).toEqual(start);
+
+          await playFor(page, 20_000);
+          expect(await boxes(), address).toEqual(start);
+          expect(await moment(), address).not.toBe(before);
+        }
+    }
 });
 
 test("a shared story or moment shows its whole title at every width", async ({ page }) => {

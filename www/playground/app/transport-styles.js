@@ -94,7 +94,7 @@ const portrait = css`
   :host {
     --main-type: calc(15px + var(--growth, 0px));
     --main-button: min(50vw - 16px, 260px);
-    --playback: clamp(216px, 64vw, 360px);
+    --playback: clamp(216px, 100vw - 140px, 360px);
     --main-left: 12px;
     --main-bottom: 7px;
   }

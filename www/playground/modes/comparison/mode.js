@@ -19,6 +19,8 @@ import { renderChoices } from "./choices.js";
 /** @import { ShownBranches } from "../../compare/branch-heading.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
+const STEP = { kind: "moment", words: "Step", lit: true };
+
 export class ComparisonMode {
   /**
    * The user's own run, if it's one of the scenarios on offer.
@@ -179,7 +181,8 @@ export class ComparisonMode {
       ...content,
       about: "",
       isAlone: !hasStory,
-      ...(!hasStory && { offer: { kind: "moment", words: "Step", lit: true }, lastAction: "" }),
+      lastAction: "",
+      ...(!hasStory && !player.frame?.ended && { offer: STEP }),
       detail,
       ...(more.length > 0 && {
         sentences: more.map((text) => partsOf(text, content.stateOfCommand)),

@@ -250,6 +250,9 @@ export class RunMode {
     if (picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;
     const advancesOnSpace = !playing && (isReplayOver || story.advancesOnSpace);
     if (name === "go" || (name === "toggle" && advancesOnSpace)) return this.bar?.press();
+    const isReplay =
+      ["play", "toggle"].includes(name) && player.frame?.ended && this.content?.offer.kind === "again";
+    if (isReplay) return reportErrors(this.do("again"));
     return reportErrors(move(player, name === "toggle" ? "play" : name));
   }
 
