@@ -19,6 +19,7 @@ test("deleting a line leads to a failing run, which can be stepped through and f
 
   await button(page, "Start").click();
   await expect(strip(page)).toContainText("Event 1 of");
+  await expect(button(page, /invariants hold/)).toBeHidden();
   await button(page, "Step").click();
   await expect(strip(page)).toContainText("Event 2 of");
   await button(page, "Failure").click();

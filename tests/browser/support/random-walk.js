@@ -7,7 +7,7 @@ const WATCH_MS = 2_000;
 
 /** The controls that open a dialog or a file picker, copy something, start a search or leave the page. */
 const LEFT_ALONE =
-  /^(Share|Help|Switch theme|Options|More|Why|Copy|Challenge|Open |Choose|Save|Print|Start the course|Search|Attack|Find|Drafts|Inject|Random|Present|Stop presenting|Skip to|Next lesson|Close)|…$/;
+  /^(Share|Help|Switch theme|Options|More|Why|Copy|Challenge|Open |Choose|Save|Print|Start the course|Search|Attack|Find|Drafts|Random|Present|Stop presenting|Skip to|Next lesson|Close)|…$/;
 const OPEN_OVERLAY = "[role=menu]:visible, dialog[open], :popover-open";
 const ROLES = ["button", "tab", "checkbox", "switch", "radio"];
 

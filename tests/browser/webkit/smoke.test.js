@@ -45,13 +45,13 @@ after(async () => {
 function playbackState() {
   const { shadowRoot, page } = document.querySelector("consensus-app");
   return {
-    name: shadowRoot.querySelector(".playback button").getAttribute("aria-label"),
+    name: shadowRoot.querySelector(".small-playback button").getAttribute("aria-label"),
     isReplaying: page.firstScreen.isReplaying,
   };
 }
 
 function playButton() {
-  return document.querySelector("consensus-app").shadowRoot.querySelector(".playback button");
+  return document.querySelector("consensus-app").shadowRoot.querySelector(".small-playback button");
 }
 
 test("the page opens and the cluster starts automatically", async () => {

@@ -7,6 +7,7 @@ import { icon } from "../../ui/icons.js";
 export const playbackStyles = css`
   .playback {
     display: flex;
+    align-items: end;
     gap: var(--playback-gap, 6px);
   }
   .playback > button,
@@ -28,9 +29,6 @@ export const playbackStyles = css`
     text-align: center;
     text-decoration-line: none;
   }
-  .playback > [aria-disabled="true"] .symbol {
-    opacity: 0.35;
-  }
   .playback > button.go {
     flex: 1;
     min-width: 0;
@@ -44,6 +42,11 @@ export const playbackStyles = css`
   }
   .playback > button.go.first {
     border-color: var(--ink);
+  }
+  @media (width < 380px) {
+    .playback > .go .symbol {
+      display: none;
+    }
   }
 
   .by-event {
