@@ -2,7 +2,15 @@ import { readFileSync } from "node:fs";
 import { loadEngine } from "../../scripts/build/engine.mjs";
 import { listFiles } from "../../scripts/files.mjs";
 import { violationsInBothThemes } from "./support/axe.js";
-import { caption, compareProtocols, open, optionsButton, proceed, storyButton } from "./support/cluster.js";
+import {
+  caption,
+  compareProtocols,
+  open,
+  optionsButton,
+  playbackButton,
+  proceed,
+  storyButton,
+} from "./support/cluster.js";
 import { playFor, playUntil, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
@@ -85,7 +93,7 @@ test("a comparison link opens at the first difference, plays and returns to it",
   await page.goto(`./#${link}`);
   await playUntil(page, sentence(page), comparison.sentence);
   await expect.poll(() => at(page)).toBe(comparison.difference.at);
-  await proceed(page);
+  await playbackButton(page, "Play").click();
   await playUntil(page, async () => (await at(page)) > comparison.difference.at + 50_000);
   await page.keyboard.press("Space");
   await settled(page);

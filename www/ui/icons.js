@@ -3,8 +3,8 @@
 import { css, html, svg } from "./element.js";
 
 const SHAPES = {
-  back: svg`<path stroke-width="2.2" d="M10 3L5 8l5 5"></path>`,
-  forward: svg`<path stroke-width="2.2" d="M6 3l5 5-5 5"></path>`,
+  back: svg`<path stroke-width="2.4" d="M10 3L5 8l5 5"></path>`,
+  forward: svg`<path stroke-width="2.4" d="M6 3l5 5-5 5"></path>`,
   undo: svg`<path stroke-width="2" d="M5.5 2.5L2 6l3.5 3.5M2.5 6H10a3.75 3.75 0 0 1 0 7.5H7"></path>`,
   previous: svg`<path class="solid" d="M13 3v10L6 8z"></path><path d="M3.5 3v10"></path>`,
   next: svg`<path class="solid" d="M3 3v10l7-5z"></path><path d="M12.5 3v10"></path>`,

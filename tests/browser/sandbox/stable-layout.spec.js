@@ -60,7 +60,7 @@ function layoutOf(page) {
     "playground-track",
     "playground-panel [role=tab]",
     ".playback button",
-    "playground-toolbar button",
+    "playground-toolbar :is(.submit, button:not(.submit > *))", // Submit splits in two within its own box
     "playground-log-grid tbody th",
   ];
   const rectangles = (elements) =>

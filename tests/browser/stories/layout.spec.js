@@ -91,7 +91,7 @@ test("a resting pointer keeps pressing Play, and then Back, from one end of a ru
   const comparison = "#same-failure-three-protocols-the-entry-dies/9";
   const runs = [
     ["?play=free", 3],
-    ["#which-write-will-stay", 3],
+    [`${PARTITION}/5`, 4],
     [SHARED, 1],
     [comparison, 3],
   ];
@@ -100,7 +100,9 @@ test("a resting pointer keeps pressing Play, and then Back, from one end of a ru
       .locator(".playback > button")
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
   const moment = () =>
-    runElement(page).evaluate(({ player: { frame, state } }) => [frame.position, frame.line, state].join());
+    runElement(page).evaluate(({ player: { frame, state } }) =>
+      [frame.at, frame.position, frame.line, state].join(),
+    );
 
   for (const size of [WINDOWS[0].size, PHONE])
     for (const [address, presses] of runs) {

@@ -49,7 +49,7 @@ test("watching a friend's solution isn't recorded, but going back and solving th
 
 test("the user's own moves in a friend's run are recorded, even after a reload", async ({ page }) => {
   await openSolution(page);
-  await playbackButton(page, "Play").click();
+  await playbackButton(page, /^Play$/).click();
   await playToStop(page);
   await choose(page, server(page, "n3"), "Fire its election timer");
   await page.reload();

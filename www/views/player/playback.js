@@ -43,6 +43,9 @@ export const playbackStyles = css`
   .playback > button.go.first {
     border-color: var(--ink);
   }
+  .playback > .go .symbol {
+    width: 0.8em;
+  }
   @media (width < 380px) {
     .playback > .go .symbol {
       display: none;
