@@ -8,7 +8,6 @@ import {
   open,
   optionsButton,
   playbackButton,
-  proceed,
   storyButton,
 } from "./support/cluster.js";
 import { playFor, playUntil, settled } from "./support/playback.js";
