@@ -2,6 +2,7 @@
 // story there too. In that case the address says so, so that a reload or a shared link shows the same screen.
 
 import { isManual } from "../../engine/manual-mode.js";
+import { menuItem } from "../../ui/menu-item.js";
 import { track } from "../../ui/pending.js";
 import { Sandbox } from "../sandbox/sandbox.js";
 import { mayReplay } from "./authored-story.js";
@@ -10,7 +11,6 @@ import { screenOf } from "./screens.js";
 import { statusButtons } from "./status.js";
 import { ScreenCopy } from "./stored-memory.js";
 import { renderStory } from "./template.js";
-import { randomFaultItems } from "./tools/random-faults.js";
 
 /** @import { App } from "./app.js" */
 
@@ -33,7 +33,7 @@ export class PageSandbox extends Sandbox {
         app.hasStoryBar ? renderStory(app) : (app.screen.hasSheet && app.page.modes.wants.head?.()) || null,
       exit: () => (this.canClose ? () => this.choose(false) : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
-      faults: () => randomFaultItems(app.page),
+      faults: () => this.randomFaultItems(),
       statuses: () => statusButtons(app.page),
       compare: () => app.page.modes.open("comparison"),
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
@@ -95,6 +95,13 @@ export class PageSandbox extends Sandbox {
     // Going back doesn't count as a replacement, or the same notice would appear again.
     const restore = () => opener.navigate((to) => to.restore(previous, { enter: () => copy.clear() }));
     this.changes.sayReplaced({ protocol: kept.protocol, restore });
+  }
+
+  randomFaultItems() {
+    const { modes, player } = this.app.page;
+    const whyNot = player.info?.byHand ? "Time doesn't pass in this run" : "";
+    const [{ name, open, isOpen }] = modes.menuItems("faults");
+    return [menuItem(name, () => open(), isOpen ? "" : whyNot)];
   }
 
   /** Shows what the run's memory asks for, once the run is at its first moment. */
