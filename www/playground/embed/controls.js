@@ -3,7 +3,8 @@
 import { SHARED } from "../../content/glossary.js";
 import { lessonAfter } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
-import { html, nothing, svg } from "../../ui/element.js";
+import { html, nothing } from "../../ui/element.js";
+import { icon } from "../../ui/icons.js";
 import { FeedSource } from "../../views/player/feed-source.js";
 import { hasHeadline } from "../../views/player/headline.js";
 import { inSentences, liveContent } from "./live-band.js";
@@ -12,8 +13,6 @@ import { inSentences, liveContent } from "./live-band.js";
 /** @import { Figure } from "./figure.js" */
 
 export const TRY = "Try it yourself";
-const PLAY = svg`<path d="M4 2.5v11l9-5.5z"></path>`;
-const PAUSE = svg`<path d="M4.5 3h2.4v10H4.5zM9.1 3h2.4v10H9.1z"></path>`;
 
 /**
  * Returns the content of a figure's story bar.
@@ -133,6 +132,6 @@ function playButton(figure) {
   const name = canPause ? "Pause (space)" : "Play";
   return html`
     <button slot="play" class="play" title=${name} aria-label=${name} @click=${() => figure.input.toggle()}>
-      <svg viewBox="0 0 16 16" aria-hidden="true">${canPause ? PAUSE : PLAY}</svg>
+      ${icon(canPause ? "pause" : "play")}
     </button>`;
 }
