@@ -9,6 +9,7 @@ import { edited } from "../../../engine/scenario.js";
 import { decidesOneValue } from "../../../engine/terms.js";
 import { html } from "../../../ui/element.js";
 import { partsOf } from "../../../views/player/commands.js";
+import { performOffer } from "../../../views/player/controls.js";
 import { branchHeading } from "../../compare/branch-heading.js";
 import { renderChoices } from "./choices.js";
 
@@ -129,10 +130,10 @@ export class ComparisonMode {
    * Pauses, and moves to the next or the previous moment at which something happens on any side.
    * @param {boolean} isForward
    */
-  step(isForward) {
+  async step(isForward) {
     const { player } = this.page;
-    player.pause();
-    return player.press((cursor) => (isForward ? cursor.next() : cursor.previous()));
+    await performOffer(player, "halt");
+    await player.press((cursor) => (isForward ? cursor.next() : cursor.previous()));
   }
 
   /** @param {string} key the key of a built-in comparison, or "own" */
