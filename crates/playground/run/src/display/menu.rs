@@ -4,13 +4,13 @@
 //! disabled item also carries the reason.
 
 use crate::display::attempt::attempted_goal;
-use crate::display::draw::{ServerFacts, holds};
+use crate::display::draw::{ServerFacts, frame, holds};
 use crate::display::members::in_force;
+use crate::frame::FrameLimits;
 use crate::play::cluster::{Cluster, Server};
 use crate::play::next_write::NextWrite;
 use crate::play::partition::is_partitioned;
 use crate::play::session::RunSession;
-use crate::run::Playback;
 use crate::views::ActionView;
 use protocol::{Content, NodeId, Op, RoleKind};
 use scenario::{Expr, Line, parse_action, print_action};
@@ -220,7 +220,7 @@ impl Menu<'_> {
         if self.goal().is_some() {
             // A redirect would defeat a move such as duplicating the request, so it goes straight to the leader.
             menu.extend(requests_to(cluster.leader().or(reachable)));
-            for node in self.session.frame().nodes {
+            for node in frame(self.session, FrameLimits::PAGE).nodes {
                 let heading = format!("To {} ({})", node.name, node.role.to_lowercase());
                 let headed = |entry| ActionView { recipient: Some(heading.clone()), ..entry };
                 menu.extend(requests_to(Some(NodeId(node.id))).map(headed));
