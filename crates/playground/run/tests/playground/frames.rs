@@ -33,7 +33,8 @@ fn a_server_has_its_term_and_its_store_as_data() {
     assert_eq!(node(2)["store"], serde_json::json!({ "a": "b c=d", "x": "1" }));
     assert_eq!(node(2).get("hasMoreKeys"), None);
 
-    assert_eq!(node(1)["store"], serde_json::json!({ "a": "b c=d" }));
+    // The key that was used last is the one to keep.
+    assert_eq!(node(1)["store"], serde_json::json!({ "x": "1" }));
     assert_eq!(node(1)["hasMoreKeys"], true);
 }
 
