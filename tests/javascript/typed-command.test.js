@@ -31,3 +31,7 @@ test.each([
 ])("the unfinished “%s” gets the example “%s”", (command, example) => {
   expect(() => check("multi-paxos", command)).toThrow(`Try \`${example}\`.`);
 });
+
+test.each(["Hello", "del x", "set x=1 2"])("“%s” is left for the parser to explain", (command) => {
+  expect(() => check("multi-paxos", command)).not.toThrow();
+});

@@ -124,7 +124,7 @@ test("after an idle worker has died, Back opens a game with its moves", async ({
   await runElement(page).evaluate(({ connection }) => connection.host.worker.terminate());
   await expect.poll(() => page.workers().length).toBe(0);
   await page.goBack();
-  await expect(page.getByText(/1 move, par/)).toBeVisible();
+  await expect(page.getByText(/1 move, par 3$/)).toBeVisible();
 });
 
 freshTest("a damaged last run gives way to a fresh cluster", async ({ page }) => {

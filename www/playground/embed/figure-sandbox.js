@@ -54,7 +54,7 @@ export class FigureSandbox extends Sandbox {
   /** @param {Figure} figure */
   constructor(figure) {
     super(figure, {
-      start: (text) => figure.opener.fromText(text),
+      start: (text) => figure.opener.openNext(async () => ({ text: await text })),
       fresh: (servers) => figure.program?.freshCluster(servers),
       isWanted: () => figure.host.hasAttribute("sandbox") && !figure.player.isFixed,
       isMuted: () => figure.isMuted,

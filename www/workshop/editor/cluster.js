@@ -79,7 +79,7 @@ export class ProgramCluster extends RunElement {
   drawnRevision = -1;
 
   sandbox = new EditorSandbox(this, {
-    start: (text) => this.start(text),
+    start: async (text) => this.start(await text),
     fresh: (servers) => freshProgramCluster(this.program?.stage ?? "retries", servers),
     isWanted: () => this.program !== null,
     renderStory: () => null, // a lesson is told in the Task tab

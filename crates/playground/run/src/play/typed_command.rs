@@ -22,9 +22,10 @@ pub(crate) fn check(session: &RunSession, command: &str) -> Result<(), Error> {
             // A command is unfinished if more words, or an `=` before its last, would make it valid.
             let longer = ["x", "x x", "x x x", "=x", "x=x"].map(|rest| format!("{command} {rest}"));
             let assigned = command.rsplit_once(' ').map(|(start, last)| format!("{start}={last}"));
-            let Some(op) = longer.iter().chain(&assigned).find_map(|text| parse(text).ok()) else {
-                return Ok(());
-            };
+            // An unknown operation mustn't pass for the key of a write that lacks both `set` and `=`.
+            let is_meant = |op: &Op| command.contains('=') || command.split(' ').next() != Some(op.key());
+            let mut completed = longer.iter().chain(&assigned).filter_map(|text| parse(text).ok());
+            let Some(op) = completed.find(is_meant) else { return Ok(()) };
 
             let next = NextWrite::of(session.cluster());
             let key = next.key.clone();
