@@ -86,7 +86,7 @@ export class Simulator {
     });
   }
 
-  /** Returns the protocol's rules. Those that the player has to find are off. */
+  /** Returns the protocol's rules as the first round has them, so the rules to be found are off. */
   async rules() {
     const [rules] = await this.ask({ text: this.subject.rounds[0].text, edits: [] }, [["rules"]]);
     return /** @type {import("../../engine/types").RuleView[]} */ (rules);
