@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import {
   claims,
   course,
@@ -57,7 +57,6 @@ test("the last essential lesson only says that they're all finished if the other
     vi.stubGlobal("localStorage", { getItem: () => JSON.stringify({ lessons }) });
     return endOfEssentials(titles.get(key));
   };
-  onTestFinished(() => vi.unstubAllGlobals());
 
   expect(endingAfter(keys.slice(0, -1), keys.at(-1))).toContain("finished all");
   expect(endingAfter(keys.slice(1), keys.at(-1))).toContain("the last of");

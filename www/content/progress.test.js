@@ -1,7 +1,5 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { courseProgress, moveProgress, noteProgress, progressError } from "./progress.js";
-
-afterEach(() => vi.unstubAllGlobals());
 
 /** Stubs localStorage with the given progress, and returns a function that reads it back. */
 function stubStorage(value) {

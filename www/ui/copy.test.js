@@ -1,7 +1,5 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { copyText } from "./copy.js";
-
-afterEach(() => vi.unstubAllGlobals());
 
 test("a text is copied, unless the browser forbids it or has no clipboard", async () => {
   const writeText = vi.fn(async () => {});

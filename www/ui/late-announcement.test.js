@@ -1,7 +1,5 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { LateAnnouncement } from "./late-announcement.js";
-
-afterEach(() => vi.useRealTimers());
 
 test("an announcement waits for the picture, and a newer one replaces it", () => {
   vi.useFakeTimers();

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 // The query gives this file its own copy of the module, without the work that other files have left pending.
 import { delay, settled, track } from "./pending.js?alone";
 
@@ -8,7 +8,6 @@ beforeEach(() => {
   vi.stubGlobal("requestAnimationFrame", (draw) => setTimeout(draw));
   vi.stubGlobal("document", { fonts: { status: "loaded" } });
 });
-afterEach(() => vi.unstubAllGlobals()); // or the next file would load Lit with this `document`
 
 const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 

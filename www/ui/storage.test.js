@@ -1,8 +1,6 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { stubStorage } from "../engine/testing/fake-storage.js";
 import { storedText, storeText } from "./storage.js";
-
-afterEach(() => vi.unstubAllGlobals());
 
 test("without storage, each area's text stays in memory until it is cleared", () => {
   vi.stubGlobal("localStorage", undefined);

@@ -1,9 +1,7 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { plain, printJsonItem } from "../../../www/package/cli/output.js";
 
 const HOSTILE = "::error::x\r\n::stop-commands::y \u001b[2J\u009b1m \u202e ###[error] ##vso[task.complete]";
-
-afterEach(() => vi.restoreAllMocks());
 
 test("untrusted text can't control the terminal or command a CI runner", () => {
   expect(plain(HOSTILE)).toBe(

@@ -6,7 +6,7 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { link, verify } from "../../../www/package/cli/scenarios.js";
 import { expandWildcards } from "../../../www/package/cli/wildcards.js";
 
@@ -14,7 +14,6 @@ const CLI = fileURLToPath(new URL("../../../www/package/cli.js", import.meta.url
 
 const folder = mkdtempSync(path.join(tmpdir(), "scenarios-"));
 afterAll(() => rm(folder, { recursive: true }));
-afterEach(() => vi.restoreAllMocks());
 
 function write(name, lines = "") {
   const file = path.join(folder, name);

@@ -13,10 +13,7 @@ beforeEach(() => {
   vi.stubGlobal("history", { state: {}, replaceState });
   vi.stubGlobal("addEventListener", () => {});
 });
-afterEach(async () => {
-  await vi.runAllTimersAsync(); // a write that never ended would keep the page unsettled in the next file
-  vi.useRealTimers();
-});
+afterEach(() => vi.runAllTimersAsync()); // a write that never ended would keep the page unsettled in the next file
 
 /** Returns an address for a screen whose `link` takes some time to make. */
 function addressOf(screen, ms = 0) {

@@ -1,6 +1,6 @@
 // Checks that a figure's playback doesn't depend on when its frames are drawn. The engine takes longer than a frame.
 
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { partsOf } from "../../../www/playground/embed/attributes.js";
 import { Figure } from "../../../www/playground/embed/figure.js";
 import { LiveFigure } from "../../../www/playground/embed/live.js";
@@ -51,8 +51,6 @@ async function openAtStep(text, index) {
   await figure.move((cursor) => figure.steps.goTo(cursor, index));
   return figure;
 }
-
-afterEach(() => vi.useRealTimers());
 
 test.each([STORY, STORY.replace(/^caption .*\n/gm, "$&stop\n")])(
   "going to the last step after an action doesn't start playback (%#)",

@@ -1,4 +1,4 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { firstStory } from "../../../www/content/scenarios.js";
 import { leadersOf } from "../../../www/engine/leaders.js";
 import { readingTime } from "../../../www/views/player/captions.js";
@@ -6,8 +6,6 @@ import { plainText } from "../../../www/views/player/commands.js";
 import { toFirstStep } from "../../../www/views/player/controls.js";
 import { FeedSource } from "../../../www/views/player/feed-source.js";
 import { Screen } from "./screen.js";
-
-afterEach(() => vi.useRealTimers());
 
 /** Advances screen time while a condition holds, and returns the elapsed milliseconds. */
 async function passWhile(screen, holds) {

@@ -1,8 +1,6 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { scenarios } from "../engines.js";
 import { Screen } from "./screen.js";
-
-afterEach(() => vi.useRealTimers());
 
 const STARTS = scenarios("www/content/starts").map(({ path, text }) => [
   /([\w-]+)\.scenario$/.exec(path)[1],

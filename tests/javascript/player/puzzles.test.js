@@ -1,12 +1,10 @@
 // Every puzzle can be solved with its own menus and the main button, and the main button alone replays the link.
 
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { lesson, puzzleKeys } from "../../../www/content/scenarios.js";
 import { ActionMenus } from "../../../www/views/run/action-menus.js";
 import { Run } from "../engines.js";
 import { Screen } from "./screen.js";
-
-afterEach(() => vi.useRealTimers());
 
 /** The most seconds of screen time that it may take to see a solution work. */
 const PATIENCE = 120;

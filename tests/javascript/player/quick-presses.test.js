@@ -1,4 +1,4 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { move, toStep } from "../../../www/views/player/controls.js";
 import { RunElement } from "../../../www/views/run/run-element.js";
 import { freshText } from "../sources.js";
@@ -6,8 +6,6 @@ import { openPlayer } from "./open-player.js";
 import { Screen } from "./screen.js";
 
 const CLUSTER = freshText("raft", 3);
-
-afterEach(() => vi.useRealTimers());
 
 /** Opens a screen that acts as the page does. */
 async function open(text = CLUSTER) {

@@ -1,11 +1,9 @@
 // What the story bar says is a function of the run, so a link to a moment must say what the screen said there.
 
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { lesson, openingScenario } from "../../../www/content/scenarios.js";
 import { captionTextOf } from "../../../www/views/player/story/content.js";
 import { Screen } from "./screen.js";
-
-afterEach(() => vi.useRealTimers());
 
 /** Opens a story at its first invitation or goal. */
 async function openAtPause(text) {

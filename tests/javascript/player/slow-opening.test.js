@@ -45,7 +45,6 @@ describe.each([
   });
 
   afterEach(() => {
-    vi.useRealTimers();
     connection.close();
     expect(liveHosts.size).toBe(0);
   });

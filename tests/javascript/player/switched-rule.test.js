@@ -1,8 +1,6 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { openingScenario } from "../../../www/content/scenarios.js";
 import { Screen } from "./screen.js";
-
-afterEach(() => vi.useRealTimers());
 
 /** Returns a run in which the user has acted after the first story, and then switched off a rule. */
 async function withoutRule(rule) {

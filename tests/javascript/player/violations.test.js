@@ -1,9 +1,7 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { openingScenario } from "../../../www/content/scenarios.js";
 import { leadersOf } from "../../../www/engine/leaders.js";
 import { Screen } from "./screen.js";
-
-afterEach(() => vi.useRealTimers());
 
 test("after a violation, a read that violates more invariants plays on to its answer", async () => {
   const screen = await Screen.open(openingScenario());

@@ -1,11 +1,9 @@
 // Plays lessons on a browserless screen and records every text that the story bar shows on the way.
 
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { UNFOLDING, WITHOUT } from "../../../www/views/player/captions.js";
 import { scenarios } from "../engines.js";
 import { Screen } from "../player/screen.js";
-
-afterEach(() => vi.useRealTimers());
 
 const INVITATION = 'invite "See b=2 committed anyway" without commit-own-term-only\n';
 const READ_OF_B = "submit c4 -> n5 set d=4\ndeliver all\nsubmit c1 -> n5 get b\ndeliver all\n";

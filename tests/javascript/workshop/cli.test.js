@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { text as textOf } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { attack } from "../../../www/workshop/cli/attack.js";
 import { Spreadsheet } from "../../../www/workshop/cli/csv.js";
 import { grade, isProvisional, unfinished } from "../../../www/workshop/cli/grade.js";
@@ -25,7 +25,6 @@ const THROWS = "onRequest(() => { throw new Error('=1+1'); });";
 
 const folder = mkdtempSync(path.join(tmpdir(), "attack-"));
 afterAll(() => rm(folder, { recursive: true }));
-afterEach(() => vi.restoreAllMocks());
 
 function write(name, text) {
   mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });

@@ -172,7 +172,6 @@ test("a character that the bundled font lacks gets a warning, and one that it ha
     '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><text>Żółć \u{10fffd}</text></svg>',
   );
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/such as \u{10fffd},.* SVG/u)]]);
-  warn.mockRestore();
 });
 
 test("a scenario's moment is drawn deterministically without a browser", async () => {

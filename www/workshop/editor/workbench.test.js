@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { stubStorage } from "../../engine/testing/fake-storage.js";
 import { ProgramError } from "../program/mistake.js";
 import { newDraft, passedStages, savedDrafts } from "./drafts.js";
@@ -11,7 +11,6 @@ beforeEach(() => {
   stubStorage();
   vi.useFakeTimers();
 });
-afterEach(() => vi.useRealTimers());
 
 /** Opens a program. The words in its source decide whether it has a typo, throws at load or has a bug. */
 async function setUp(source, fields = {}) {

@@ -1,11 +1,10 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { attackWith } from "./coordinator.js";
 
 const PROGRAM = { source: "", stage: "retries" };
 const BATCH = 100;
 
 beforeEach(() => vi.useFakeTimers());
-afterEach(() => vi.useRealTimers());
 
 /**
  * Returns a pool of fake workers, with the batches that they started and the workers that are still alive.

@@ -1,11 +1,10 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { Engine } from "../../engine/engine.js";
 import { Heartbeat } from "./heartbeat.js";
 import { ProgramError } from "./mistake.js";
 import { SILENCE_MS, WARM_UP_MS, WatchedWorker } from "./watchdog.js";
 
 beforeEach(() => vi.useFakeTimers());
-afterEach(() => vi.useRealTimers());
 
 /** Returns a fake worker. `answer` returns the result of a request, or undefined to stay silent. */
 function fakeWorker(answer = () => undefined) {

@@ -17,7 +17,6 @@ function earlierSession() {
 
 afterEach(() => {
   for (const text of texts()) discard(text);
-  vi.unstubAllGlobals();
 });
 
 test("edits change one draft, and erasing its text removes it", () => {

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { Story, stepAt, stepsOf } from "./story.js";
 
 const INFO = /** @type {any} */ ({
@@ -42,7 +42,6 @@ function begun() {
 }
 
 beforeEach(() => vi.useFakeTimers());
-afterEach(() => vi.useRealTimers());
 
 test("steps have text and record whether a pause follows them", () => {
   const steps = stepsOf(INFO);
