@@ -49,7 +49,7 @@ impl Raft {
     }
 
     /// Accepts the sender of an AppendEntries or InstallSnapshot as the leader, and restarts the election timer.
-    /// Returns false if the request must be ignored, which only happens when a rule is off.
+    /// Returns false if the request must be ignored, which never happens in correct Raft.
     #[inline(always)] // measured: runs for most messages
     pub(crate) fn follow(&mut self, now: Time, leader: NodeId, term: Term, fx: &mut Fx) -> bool {
         let follows = match self.role {

@@ -210,7 +210,7 @@ impl Raft {
     }
 
     /// Handles an acknowledgement of the log up to `covered`, by raising the follower's `match_index` and
-    /// `next_index` (§5.3).
+    /// `next_index` (§5.3). A late reply doesn't lower either.
     #[inline(always)] // measured: runs for most messages
     pub(crate) fn on_success(&mut self, follower: NodeId, covered: Index, fx: &mut Fx) {
         let last_index = self.log.last_index();
@@ -265,15 +265,16 @@ impl Raft {
             return;
         }
 
-        // Decrement nextIndex and retry. The hint lets us skip several entries, but never an acknowledged one.
+        // Decrement nextIndex and retry. By default, we use the hint to skip a whole term's entries, but never an
+        // acknowledged one.
         let hint = self.options.backtracking.next_index(&self.log, conflict_index, conflict_term);
         let next_index = hint.min(prev_log_index).max(peer.match_index + 1);
         if next_index <= self.log.compacted().index {
             // We have discarded that entry (§7).
             self.send_snapshot(follower, next_index, fx);
         } else if next_index == peer.next_index {
-            // We can't back up, because it has acknowledged the entry that it refused. The reply is late, or its disk
-            // was wiped.
+            // We can't back up, because it has acknowledged the entry that it refused. The reply may be late, so
+            // we ignore it at first. If it still refuses after a heartbeat, its disk was wiped, and we resend.
             self.on_acknowledged_refused(follower, prev_log_index, hint, fx);
         } else if fx.obeys(BackUpAndRetry { follower, prev_log_index, next_index })
             && let Some(peer) = self.peer_mut(follower)
