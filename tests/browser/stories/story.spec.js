@@ -193,3 +193,12 @@ test("autoplay advances a lesson automatically", async ({ page }) => {
   await page.mouse.move(200, 300); // the bar hides while the mouse is idle
   await chooseInMenu(page, "Stop autoplay");
 });
+
+test("a story that opens at a question doesn't seem to have skipped its first step", async ({ page }) => {
+  await open(page, "#which-transaction-will-be-deleted");
+  await expect(step(page)).toHaveText("Steps 1–2 of 4");
+
+  await playAndPress(page, "Just show me");
+  await playToOffer(page, "Next");
+  await expect(step(page)).toHaveText("Step 3 of 4");
+});

@@ -239,15 +239,21 @@ export class Story {
     return this.line <= this.end;
   }
 
-  /**
-   * The story's caption at the cursor. If a question directly follows a caption, the two are shown together.
-   */
-  get words() {
-    const { step, pause } = this;
-    if (!step) return "";
-    if (pause?.kind !== "ask" && pause?.kind !== "goal") return this.textOf(step);
+  /** True while the story waits at a question or a goal. */
+  get isAsking() {
+    return this.pause?.kind === "ask" || this.pause?.kind === "goal";
+  }
+
+  /** True at a question or a goal that directly follows a caption. The two steps are shown together. */
+  get showsTwoSteps() {
     const before = this.steps[this.now - 1];
-    return before?.kind === "caption" && !before.waits ? this.textOf(before) : "";
+    return this.isAsking && before?.kind === "caption" && !before.waits;
+  }
+
+  /** The story's caption at the cursor. */
+  get words() {
+    if (this.showsTwoSteps) return this.textOf(this.steps[this.now - 1]);
+    return this.step && !this.isAsking ? this.textOf(this.step) : "";
   }
 
   /** The small print below the first caption. It is empty at every other step. */
@@ -304,7 +310,7 @@ export class Story {
   get question() {
     const { pause } = this;
     if (pause?.moves) return `${pause.text} You have ${counted(pause.moves, "move")}.`;
-    return pause?.kind === "ask" || pause?.kind === "goal" ? pause.text : "";
+    return pause && this.isAsking ? pause.text : "";
   }
 
   /**

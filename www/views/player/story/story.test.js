@@ -131,10 +131,11 @@ test("a caption directly before a question is shown with it", () => {
   const said = { line: 2, kind: "caption", text: "n1 stands for election." };
   story.begin(/** @type {any} */ ({ story: [said, { line: 3, kind: "ask", text: "How does it ask?" }] }));
   story.update(frame({ line: 3, pause: { ...ask, line: 3 } }));
-  expect(story.words).toBe("n1 stands for election.");
+  expect(story).toMatchObject({ words: "n1 stands for election.", showsTwoSteps: true });
+
   const waited = begun();
   waited.update(frame({ line: 8, pause: ask }));
-  expect(waited.words).toBe("");
+  expect(waited).toMatchObject({ words: "", showsTwoSteps: false });
 });
 
 test("the verdict appears once the run has decided, and lasts through the next step", () => {
