@@ -114,6 +114,9 @@ const portrait = css`
     &::part(playback) {
       position: static;
     }
+    &:has(> [slot="tools"] button) {
+      --link-wrapping: nowrap; /* together with the tools, a wrapped link would be taller than the buttons */
+    }
     &::part(links) {
       --link-height: 24px;
       flex: 1 1 min-content;
