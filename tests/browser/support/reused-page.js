@@ -62,8 +62,8 @@ export const freshTest = test.extend({
 async function leave({ page, storage }) {
   if (page.isClosed()) return;
 
-  // The tab's storage belongs to an origin, and the test may have ended on another one.
-  if (new URL(page.url()).origin !== new URL(storage.url()).origin) await page.goto(storage.url());
+  // The tab's storage can only be cleared from our origin, and a running playground might write to it again.
+  await page.goto(storage.url());
   await page.evaluate(() => sessionStorage.clear());
 
   await page.goto("about:blank");
