@@ -81,6 +81,15 @@ for (const [where, address] of Object.entries({ "the page": "?play=free", "a fig
     expect(await goBackToRun(page)).toEqual(run);
   });
 
+test("a notice leaves the panel's last control within reach", async ({ page }) => {
+  await changeRun(page, "?play=free");
+  await chooseCluster(page, "3");
+  await openSandboxTab(page, "Network");
+  await expect(wayBack(page)).toBeVisible();
+
+  await page.getByRole("button", { name: "Apply", exact: true }).click({ trial: true });
+});
+
 test("a cluster that the user hasn't touched is replaced without a notice", async ({ page }) => {
   await open(page, "?play=free");
   await playFor(page, 5_000);
