@@ -268,3 +268,13 @@ test("an untimed run labels events with consistent numbers instead of times", as
   await openSandboxTab(page, "Events");
   await expect(page.locator("playground-feed .moment").first()).toHaveText(new RegExp(`${step}.*n2`, "s"));
 });
+
+test("a tab that was opened after the last move is still open after a reload", async ({ page }) => {
+  await openTab(page, "Network");
+  await cell(page, "n1", "n2").click();
+  await settled(page);
+
+  await openSandboxTab(page, "Rules");
+  await page.reload();
+  await expect(page.getByRole("tab", { name: "Rules", selected: true })).toBeVisible();
+});

@@ -68,6 +68,12 @@ export class PageSandbox extends Sandbox {
     };
   }
 
+  /** @type {Sandbox["select"]} */
+  select(choice) {
+    super.select(choice);
+    this.app.onScreenChange({ isContinuous: false }); // the choice is part of the memory, and no move may follow it
+  }
+
   async saveForReturn() {
     const { memory } = this.app.run; // the router brings it up to date when the run is left
     return () => this.app.opener.navigate((to) => to.restore(memory));
